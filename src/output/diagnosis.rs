@@ -106,6 +106,9 @@ impl<'a> Diagnosis<'a> {
 }
 
 /// Explains the errors of the services, each cause once.
+///
+/// Details about one service are preferred to the general explanation of its error, which is looked up once for each
+/// error text.
 pub(super) fn diagnoses<'a>(
     failed: &[&'a Progress],
     evidence: &WatchEvidence,

@@ -65,6 +65,9 @@ impl Doubts {
     }
 
     /// Returns the sentence about the files, followed by those about other changes.
+    ///
+    /// Files with the same reason are listed together after "Changed, but not checked". Each list is shortened unless
+    /// the report `shows_all`.
     pub(super) fn sentences(&self, shows_all: bool) -> Vec<String> {
         let most = if shows_all { usize::MAX } else { MAX_DOUBTS };
         let mut by_reason: IndexMap<&str, Vec<&str>> = IndexMap::new();

@@ -27,35 +27,36 @@ struct LineSpan {
     range: Range<usize>,
 }
 
-/// Returns the lines on which the indexed spans in `places` start, in order and at most `most`
+/// Returns the lines on which the indexed spans in `places` start, in order and at most `max_width`
 /// columns wide. All spans must be in `source`, and `hidden` must be sorted.
 pub(super) fn lines(
     source: &Source,
     places: &[(usize, Span)],
     hidden: &[Span],
-    most: usize,
+    max_width: usize,
 ) -> Vec<ExcerptLine> {
-    let shown = places.iter().map(|(index, span)| {
+    let line_spans = places.iter().map(|(index, span)| {
         let line = source.line_of(span.start());
         let range = source.line_range(line);
         let start = floor(&source.text, span.start().clamp(range.start, range.end));
         let end = floor(&source.text, span.end().clamp(start, range.end));
         LineSpan { index: *index, line, range: start..end }
     });
-    let mut shown: Vec<_> = shown.collect();
-    shown.sort_by_key(|it| (it.line, it.index));
+    let mut line_spans: Vec<_> = line_spans.collect();
+    line_spans.sort_by_key(|it| (it.line, it.index));
 
-    let mut whole = None;
+    // A file outside the repository must not be printed, so all of it counts as hidden.
+    let mut whole_file = None;
     if let Some((_, span)) = places.first()
         && stream::is_outside(&source.text)
     {
         stream::note_hidden();
-        whole = Some(Span::new(span.source, 0, source.text.len()));
+        whole_file = Some(Span::new(span.source, 0, source.text.len()));
     }
-    let hidden = if whole.is_some() { whole.as_slice() } else { hidden };
+    let hidden = if whole_file.is_some() { whole_file.as_slice() } else { hidden };
 
-    let by_line = shown.chunk_by(|one, other| one.line == other.line);
-    by_line.map(|it| line(source, it, hidden, most)).collect()
+    let by_line = line_spans.chunk_by(|one, other| one.line == other.line);
+    by_line.map(|it| line(source, it, hidden, max_width)).collect()
 }
 
 /// Returns those of the sorted `spans` that overlap a `range`.

@@ -29,6 +29,9 @@ impl CheckReport<'_> {
 }
 
 /// Computes the fingerprints of one stack. `counts` has the number of earlier findings with each hash.
+///
+/// A fingerprint lets a CI system recognize a finding in a later run. It hashes the rule, the file, and either the
+/// cause or the service and key. It has no line number, so it survives edits above the finding.
 fn of_stack(report: &CheckReport, stack: &Checked, counts: &mut FxHashMap<u128, u64>) -> Prints {
     let mut outlines = Outlines::of(stack);
     let keys = stack.diagnostics.iter().map(|it| outlines.entry(it.span)).collect();

@@ -88,7 +88,7 @@ fn suite<W: io::Write>(writer: &mut Writer<W>, name: &str, suite: &Suite) -> io:
             case.with_attributes([("name", "no findings"), ("classname", name)]).write_empty()?;
         }
         for (stack, finding) in &suite.reported {
-            found(writer, name, stack, finding)?;
+            write_finding_case(writer, name, stack, finding)?;
         }
         for (stack, silenced) in &suite.silenced {
             skipped(writer, name, stack, silenced)?;
@@ -99,7 +99,7 @@ fn suite<W: io::Write>(writer: &mut Writer<W>, name: &str, suite: &Suite) -> io:
 }
 
 /// Writes the `testcase` element of a reported finding.
-fn found<W: io::Write>(
+fn write_finding_case<W: io::Write>(
     writer: &mut Writer<W>,
     file: &str,
     stack: &Checked,

@@ -1,4 +1,8 @@
 //! The reports of all commands, for terminals and for other programs. Each format has its own file.
+//!
+//! Start with the folder of a command, such as `check`, `plan` or `ports`. Each builds one report value, which its
+//! formats print. `views` converts the results of the analysis for them. They share the layout of a finding
+//! (`finding`), the list of unchecked inputs (`not_checked`), and `table` and `text`.
 
 mod changes;
 mod check;

@@ -16,6 +16,10 @@ use crate::rules::framework::identity::FindingIdentity;
 use crate::rules::framework::rule::{Check, Group, Stops};
 
 /// A finding that affects the verdict on a deploy, with its location resolved so that a report needs no sources.
+///
+/// For example, `diff` reports a newly published database port at `stack.yml:7`, and `weight` says how that counts in
+/// the verdict. `plan` and `ports` use this type too. `check` lists its findings as `ListedFinding`s instead, which
+/// borrow the sources for their excerpts.
 #[derive(Clone, Debug)]
 pub(crate) struct ReportedFinding {
     /// Its diagnostic is masked.
@@ -132,6 +136,7 @@ impl ReportedFinding {
                 .chain(error.clone())
                 .chain(self.essential_notes().map(str::to_owned))
                 .collect(),
+            // The error is in `notes` too. Listing it here lets a report drop it without `-v`.
             docker_notes: Vec::from_iter(error),
             help: self.help.as_deref().map(HelpLine::split).unwrap_or_default(),
             ignore_comments: Vec::from_iter(ignore_comment),

@@ -116,19 +116,19 @@ struct Locator<'a> {
 
 /// Returns the fields of the result for a finding. `rule` is the index of its rule, and `print` its fingerprint.
 fn result(
-    place: &mut Locator,
+    locator: &mut Locator,
     finding: &Diagnostic,
     rule: usize,
     print: &str,
 ) -> Map<String, Value> {
     let mut text = escaped(finding.message()).into_owned();
     let help = finding.help_lines().map(|it| ("help", it));
-    for (lead, more) in help.chain(finding.remarks().map(|it| ("note", &**it))) {
-        text.extend(["\n", lead, ": ", &*escaped(more)]);
+    for (prefix, detail) in help.chain(finding.remarks().map(|it| ("note", &**it))) {
+        text.extend(["\n", prefix, ": ", &*escaped(detail)]);
     }
 
-    let mut location = place.location(finding.span);
-    let path = place.outlines.path(finding.span);
+    let mut location = locator.location(finding.span);
+    let path = locator.outlines.path(finding.span);
     if !path.is_empty() {
         let name = path.rsplit('.').next().unwrap_or_default();
         location["logicalLocations"] = json!([{ "name": name, "fullyQualifiedName": path }]);
@@ -144,7 +144,7 @@ fn result(
     set("partialFingerprints", json!({ "swarmPlan/v1": print }));
 
     let related = finding.related.iter().enumerate().map(|(at, label)| {
-        let mut location = place.location(label.span);
+        let mut location = locator.location(label.span);
         location["id"] = json!(at + 1);
         location["message"] = json!({ "text": escaped(label.text()) });
         location
@@ -155,7 +155,7 @@ fn result(
     }
 
     if let Some(fix) = &finding.fix {
-        set("fixes", json!([place.fix(fix)]));
+        set("fixes", json!([locator.fix(fix)]));
     }
     result
 }

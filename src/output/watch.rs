@@ -261,39 +261,39 @@ impl WatchView {
 
     /// Describes the state of a service, such as `2/3 tasks replaced`, with the cause of a failure.
     fn state(&self, progress: &Progress, details: Option<&ProgressDetails>) -> String {
-        let run = doing(progress, details);
+        let activity = doing(progress, details);
         let is_manual =
             progress.cause.is_none() && details.is_some_and(ProgressDetails::is_manual_rollback);
         let tasks = format!("{}/{} tasks", progress.done, progress.tasks);
         let cause = progress.cause.as_ref().map(|it| self.cause(it));
-        let because = cause.as_ref().map(|it| format!(": {it}")).unwrap_or_default();
+        let cause_suffix = cause.as_ref().map(|it| format!(": {it}")).unwrap_or_default();
         let task = progress.cause.as_ref().map_or("a task", |it| it.task.as_str());
         let error =
             progress.cause.as_ref().map(|it| without_secrets(&it.error)).unwrap_or_default();
 
         match progress.state {
-            State::Starting | State::Converged => format!("{tasks} {run}"),
+            State::Starting | State::Converged => format!("{tasks} {activity}"),
             State::Updating => format!("{tasks} replaced"),
-            State::Restarting => format!("{tasks} {run}{because}"),
-            State::Watched => format!("{tasks} {run}, checking for failures"),
+            State::Restarting => format!("{tasks} {activity}{cause_suffix}"),
+            State::Watched => format!("{tasks} {activity}, checking for failures"),
             State::RollingBack if is_manual => "a manual rollback is in progress".to_owned(),
             State::RolledBack if is_manual => {
                 "rolled back to the previous version by hand".to_owned()
             }
-            State::RollingBack => format!("Swarm is rolling back the update{because}"),
-            State::Paused => format!("the update is paused{because}"),
-            State::RolledBack => format!("rolled back to the previous version{because}"),
-            State::RollbackPaused => format!("the rollback is paused{because}"),
+            State::RollingBack => format!("Swarm is rolling back the update{cause_suffix}"),
+            State::Paused => format!("the update is paused{cause_suffix}"),
+            State::RolledBack => format!("rolled back to the previous version{cause_suffix}"),
+            State::RollbackPaused => format!("the rollback is paused{cause_suffix}"),
             State::Pending if progress.tasks == 0 => format!("has no task: {error}"),
             State::Pending if details.is_some_and(|it| it.may_be_forgotten) => {
                 format!("{task} has been pending since before the last deploy")
             }
             State::Pending => format!("{task} is pending: {error}"),
-            State::Crashing => format!("keeps failing{because}"),
+            State::Crashing => format!("keeps failing{cause_suffix}"),
             State::Failed if details.is_some_and(|it| it.has_next_run) => {
-                format!("failed, and is waiting for its next run{because}")
+                format!("failed, and is waiting for its next run{cause_suffix}")
             }
-            State::Failed => format!("failed, and Swarm will not restart it{because}"),
+            State::Failed => format!("failed, and Swarm will not restart it{cause_suffix}"),
             State::NoImage => format!("{task} cannot start: {error}"),
             State::NoNetwork => {
                 format!(
@@ -475,19 +475,21 @@ fn still_running(progress: &Progress, details: &ProgressDetails) -> Option<Strin
     let shows_count = matches!(state, State::Starting | State::Restarting);
     let is_down = state.is_bad() && state != State::Removed && tasks > 0;
 
-    let old = || {
+    // In a rollback the roles are swapped: the old tasks have the failed version, and the current ones the previous
+    // version.
+    let describe_old = || {
         let version = if is_rollback { "failed" } else { "old" };
         let tasks = count(old_tasks as usize, "task");
         format!("{tasks} of the {version} version still running")
     };
-    let current = || {
+    let describe_current = || {
         let version = if is_rollback { "previous" } else { "new" };
         format!("{done}/{tasks} tasks of the {version} version {}", doing(progress, Some(details)))
     };
 
     // The text of such a state already has the number of current tasks.
     if shows_count && old_tasks > 0 {
-        return Some(old());
+        return Some(describe_old());
     }
     if !is_down {
         return None;
@@ -495,9 +497,9 @@ fn still_running(progress: &Progress, details: &ProgressDetails) -> Option<Strin
 
     match (done, old_tasks) {
         (0, 0) => Some("no tasks running".to_owned()),
-        (0, _) => Some(old()),
-        (_, 0) => Some(current()),
-        _ => Some(format!("{}, and {}", current(), old())),
+        (0, _) => Some(describe_old()),
+        (_, 0) => Some(describe_current()),
+        _ => Some(format!("{}, and {}", describe_current(), describe_old())),
     }
 }
 

@@ -52,8 +52,9 @@ pub(super) fn advice(
     let diff = reviewed.diff;
     let swarm = &*reviewed.review.swarm;
     let shares_files = reviewed.review.shares_files;
-    let has = |path: &str| change.fields.iter().any(|it| it.path == path);
+    let changes_field = |path: &str| change.fields.iter().any(|it| it.path == path);
 
+    // A command with a guessed stack name could hit the wrong service, so it gets a placeholder instead.
     let guessed_stack = reviewed.review.is_name_guessed.then_some(diff.name);
     let placeholder = stack_placeholder_hint(guessed_stack);
     if let Some(commands) = free_ports(swarm, diff, change, guessed_stack) {
@@ -68,27 +69,30 @@ pub(super) fn advice(
         return Some(RejectionAdvice::before_deploy("create it", &create));
     }
 
-    let remove = |text: String, service: &str| RejectionAdvice {
+    let advise_removal = |text: String, service: &str| RejectionAdvice {
         text: text + placeholder,
         command: Some(SuggestedCommand::remove_service(swarm, service, guessed_stack).into()),
     };
     match (change.object, change.outcome) {
-        (Object::Secret | Object::Config, Outcome::Fails) if has("Data") => {
+        // Swarm cannot change the content of a secret or config, so new content needs a new name.
+        (Object::Secret | Object::Config, Outcome::Fails) if changes_field("Data") => {
             Some(RejectionAdvice::edit(new_name(change, diff, shares_files)))
         }
-        (Object::Service, Outcome::Fails) if has("Mode") => {
+        // Swarm cannot change the mode of a service, as from `replicated` to `global`.
+        (Object::Service, Outcome::Fails) if changes_field("Mode") => {
             let spec = diff.specs.services.get(change.key.as_ref()?)?;
-            Some(remove(
+            Some(advise_removal(
                 SuggestedAction::Recreate(spec).advise("remove the service first"),
                 &change.name,
             ))
         }
+        // A renamed service can conflict with its old self, which keeps running.
         (Object::Service, Outcome::Fails) => {
             let old = change.remarks.iter().find_map(|it| match it {
                 Remark::RenamedFrom { old, runs_on: true, .. } => diff.running.services.get(old),
                 _ => None,
             })?;
-            Some(remove(
+            Some(advise_removal(
                 SuggestedAction::Remove(&old.spec, diff.specs)
                     .advise("remove the old service before the deploy"),
                 &old.spec.name,
@@ -107,6 +111,9 @@ fn missing_object(message: &str) -> Option<(stack::Object, &str)> {
 }
 
 /// Returns the commands that free the ports which a service needs and another one still publishes.
+///
+/// For example, port 80 moves from `web` to `proxy`. Docker updates services in random order, and Swarm rejects
+/// `proxy` while `web` still has the port.
 fn free_ports(
     swarm: &SwarmSelection,
     diff: &Diff,
@@ -122,6 +129,7 @@ fn free_ports(
             continue;
         };
 
+        // Free each port of the holder that any other service of the deploy wants, not only this one.
         let others = diff.specs.services.values().filter(|it| it.name != *holder);
         let wanted: Vec<_> =
             others.flat_map(|it| &it.endpoint_spec).flat_map(|it| &it.ports).collect();

@@ -434,21 +434,23 @@ impl<'a> StepBuilder<'_, 'a> {
     fn field(&self, change: &diff::Change, field: &'a diff::Field) -> FieldChangeJson<'a> {
         // The name in the last brackets of the path, such as that of a variable.
         let key = field.path.rsplit_once('[').map_or("", |(_, key)| key.trim_end_matches(']'));
-        let shown = |value: &Option<Value>| {
+        let for_display = |value: &Option<Value>| {
             value.as_ref().map(|value| match field.unit {
                 Unit::Content => content(change.object, value),
                 _ if is_saved_as_hash(&field.path, value) => SAVED_AS_HASH.into(),
                 _ => self.mask.value(&field.path, key, value),
             })
         };
+        // The running value of a variable can be only a hash. If a commit has the value, show that instead.
         let committed = field
             .old
             .as_ref()
             .and_then(|it| self.comparison.review.committed_values.get(it.as_str()?));
         let known_old = committed.map(|it| it.as_str().into()).or_else(|| field.old.clone());
-        let old = shown(&known_old);
-        let new = shown(&field.new);
+        let old = for_display(&known_old);
+        let new = for_display(&field.new);
 
+        // Content is always summarized, so a difference from the original does not mean that it is secret.
         let hidden = match field.unit {
             Unit::Content => change.object == Object::Secret,
             _ => old != known_old || new != field.new,

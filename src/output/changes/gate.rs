@@ -174,6 +174,8 @@ impl GateReport {
     }
 
     /// Writes the report to the `log`, and returns it as Markdown. `checked` has all findings, and the verdict.
+    ///
+    /// The report is that of `diff`, followed by the findings of `check` that it does not already show.
     pub(crate) fn write(
         mut self,
         checked: &CheckReport,
@@ -186,7 +188,7 @@ impl GateReport {
         let stacks = stacks.iter().zip(&findings).map(|(stack, diagnostics)| {
             ReportedStack::of_findings(Checked { diagnostics, ..*stack }, None)
         });
-        let others = CheckReport::of_findings(
+        let other_findings_report = CheckReport::of_findings(
             stacks.collect(),
             CheckOptions { again: None, ..checked.options },
         );
@@ -200,6 +202,7 @@ impl GateReport {
         change.listed_elsewhere = self.others;
 
         let mut report = DiffReport::new(&change, verdict, options);
+        // Nothing was compared, so the usual verdict is only kept as the reason for a failure.
         if !has_base {
             let reason = verdict.fails().then(|| report.verdict_text + "; ");
             report.verdict_text = reason.unwrap_or_default() + NO_BASE;
@@ -210,14 +213,14 @@ impl GateReport {
         let mut printer = Printer::new(view, log);
         printer.body(&report)?;
 
-        let levels = findings.iter().flatten().map(|it| it.severity);
-        if levels.clone().next().is_some() {
-            let title = format!("Other findings: {}", finding_counts(levels));
+        let severities = findings.iter().flatten().map(|it| it.severity);
+        if severities.clone().next().is_some() {
+            let title = format!("Other findings: {}", finding_counts(severities));
             let out = printer.paragraph()?;
             writeln!(out, "{title}")?;
-            ReportFormat::Short.print(&others, out)?;
+            ReportFormat::Short.print(&other_findings_report, out)?;
             let is_folded = change.listed_elsewhere.is_empty();
-            check::markdown::add_findings(&others, &title, is_folded, links.top, &mut comment);
+            check::markdown::add_findings(&other_findings_report, &title, is_folded, links.top, &mut comment);
         }
         printer.ending(&report)?;
         Ok(comment.into_text())

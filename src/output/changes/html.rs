@@ -59,6 +59,7 @@ impl PlanData {
 impl DiffReport<'_> {
     /// Writes the page.
     pub(super) fn write_page(&self, out: &mut dyn WriteColor) -> io::Result<()> {
+        // Unchanged stacks are left out of the title and the plans, unless there is only one stack.
         let changed = self.stacks.iter().filter(|it| !it.rows.is_empty() || self.stacks.len() == 1);
         let labels: Vec<_> = changed.map(|it| &it.label).collect();
         let title =
@@ -114,6 +115,7 @@ impl DiffReport<'_> {
         writeln!(page, "</main>")
     }
 
+    /// Writes the header of the page: the verdict, the counts, and what the files were compared with.
     fn banner(&self, page: &mut String) -> fmt::Result {
         let status = self.verdict.status();
         let class = match status {
@@ -141,6 +143,7 @@ impl DiffReport<'_> {
     }
 }
 
+/// Writes a finding as a card with its message, location, rule, notes and help.
 fn finding(block: &FindingBlock, page: &mut String) -> fmt::Result {
     let class = if block.severity == Severity::Error { "bad" } else { "doubtful" };
     let message = prose(&block.message);
@@ -156,6 +159,7 @@ fn finding(block: &FindingBlock, page: &mut String) -> fmt::Result {
         writeln!(page, "<p class=\"soft\">{}</p>", shown(&origin.join(" · ")))?;
     }
     for remark in block.remarks() {
+        // This remark lists other places with the same problem, so its `commands` are places too.
         if remark.label == ALSO {
             writeln!(page, "<p><span class=\"label\">{ALSO}:</span></p><ul>")?;
             let mut places = std::iter::once(&remark.text).chain(&remark.commands);

@@ -79,6 +79,10 @@ pub(crate) struct CommitVerdict {
 }
 
 impl CommitVerdict {
+    /// Describes one commit of `diff --last`, with two verdicts.
+    ///
+    /// `verdict` covers everything that its deploy runs into. `own_verdict` leaves out inherited problems, so that
+    /// one broken commit is not blamed on all the commits after it.
     pub(crate) fn new(
         commit: String,
         subject: String,

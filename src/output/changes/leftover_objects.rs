@@ -26,6 +26,9 @@ pub(super) const TITLE: &str = "No longer in the stack file, but Docker will not
 const KINDS: [Object; 3] = [Object::Network, Object::Secret, Object::Config];
 
 /// Groups the objects that stay in the swarm, sorted by kind. Services get a finding or a row instead.
+///
+/// Each group becomes one sentence. Objects share one if they have the same kind and the same users, and either all
+/// or none of them have former users. Volumes come last, in one group without an `object`.
 pub(super) fn groups(diff: &Diff, swarm: &SwarmSelection) -> Vec<OrphanGroup> {
     let mut groups: Vec<OrphanGroup> = Vec::new();
     for leftover in diff.left.iter().filter(|it| it.object != Object::Service) {

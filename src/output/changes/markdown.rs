@@ -83,6 +83,7 @@ fn row_lines(row: &ShownRow) -> Vec<String> {
     lines
 }
 
+/// Adds the optional sections of a stack: the update chart, the listings, and the folded table of placements.
 fn add_details(stack: &ComparedStack, is_one_of_several: bool, comment: &mut MarkdownComment) {
     let details = &stack.details;
     if let Some(chart) = &details.timeline {
@@ -100,11 +101,12 @@ fn add_details(stack: &ComparedStack, is_one_of_several: bool, comment: &mut Mar
     }
 
     if let Some(table) = &details.placement {
-        let of = if is_one_of_several { format!(" of {}", stack.label) } else { String::new() };
-        let title = format!("After the deploy{of}");
+        let stack_suffix = if is_one_of_several { format!(" of {}", stack.label) } else { String::new() };
+        let title = format!("After the deploy{stack_suffix}");
         let mut text = Vec::new();
         let is_added = markdown_table(table, &mut text).is_ok()
             && comment.add(&folded(&title, &String::from_utf8_lossy(&text)));
+        // A comment has a size limit, and `add` refuses what would exceed it.
         if !is_added {
             comment.add(&format!("\n{}: too long for a comment.\n", plain(&title)));
         }

@@ -1,4 +1,8 @@
 //! The output of `diff`. People get the [`DiffReport`] in a terminal, as Markdown or as HTML. Programs get JSON.
+//!
+//! Start with `report`, which decides what is said. `terminal`, `markdown` and `html` print it, and `document` and
+//! `documents` write the JSON for one stack and for several. `gate` builds the report of a CI job on it, and `last`
+//! that of `diff --last`.
 
 mod advice;
 mod document;

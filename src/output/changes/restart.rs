@@ -109,12 +109,14 @@ impl ReviewedComparison<'_> {
         {
             return RestartImpact::Stuck;
         }
+        // A service that is meant to exit, such as a migration, is not down just because no task runs.
         let one_shot = OneShot::of(spec, self.diff.specs.services.values());
         if one_shot.is_none() && self.is_already_down(change) {
             return RestartImpact::AlreadyDown;
         }
 
         let tasks = UpdatedTasks { replaced: change.replaced(), all: change.tasks };
+        // Without a simulation, the forecast comes from the service's own settings.
         RestartImpact::Proceeds(match self.simulation(change) {
             Some((plan, update)) => UpdateForecast::simulated(plan, update, self.entrances()),
             None if tasks.replaced == Some(0) => return RestartImpact::Unknown,

@@ -102,6 +102,9 @@ impl<'a> Listing<'a> {
 }
 
 /// Divides the groups into those that get a block, and those that are only counted. Both keep their order.
+///
+/// An overview of all stacks has `MAX_BLOCKS` blocks, and beyond that the first error of each rule. Any other report
+/// only limits the blocks of each rule and severity.
 fn select<'a>(
     groups: Vec<FindingGroup<'a>>,
     report: &CheckReport,
@@ -124,11 +127,11 @@ fn select<'a>(
 
     let is_overview = matches!(report.scope, CheckScope::All) && options.least >= Severity::Warning;
     let mut is_shown = vec![false; groups.len()];
-    for (rank, (Reverse(severity), earlier, index)) in priorities.into_iter().enumerate() {
+    for (rank, (Reverse(severity), earlier_of_rule, index)) in priorities.into_iter().enumerate() {
         is_shown[index] = if is_overview {
-            rank < MAX_BLOCKS || severity == Severity::Error && earlier == 0
+            rank < MAX_BLOCKS || severity == Severity::Error && earlier_of_rule == 0
         } else {
-            earlier < MAX_BLOCKS_OF_RULE
+            earlier_of_rule < MAX_BLOCKS_OF_RULE
         };
     }
     let mut is_shown = is_shown.into_iter();

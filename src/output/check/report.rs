@@ -66,6 +66,10 @@ pub(crate) trait Secrets: Sync {
 }
 
 /// A stack in a report. To print its findings without secrets, get them from [`Self::masked`].
+///
+/// There is one for each checked stack, such as `shop` from `base.yml` and `prod.yml`. A `StackReport` owns the
+/// results of the analysis, and [`Checked`] only borrows sources and diagnostics. This type adds what else the
+/// formats print about the stack and its findings, and masks the findings on first use.
 pub(crate) struct ReportedStack<'a> {
     pub about: Option<&'a About>,
     /// `None` if the findings do not come from the analysis of a deploy.
@@ -85,7 +89,12 @@ pub(crate) struct ReportedDeploy<'a> {
     pub evidence: DeployEvidence,
 }
 
-/// One finding of a report.
+/// A handle to one finding of a [`CheckReport`], with which `check` and the hook count, group and select findings.
+///
+/// For example, the verdict only needs the `severity` of a finding about `DB_PASSWORD=hunter2`. To print it, call
+/// `masked`, because the facts in `mark` are not masked.
+///
+/// Unlike a `ReportedFinding`, it borrows its stack with the sources, so it can be printed with an excerpt.
 #[derive(Clone, Copy)]
 pub(in crate::output) struct ListedFinding<'a> {
     pub stack: &'a ReportedStack<'a>,

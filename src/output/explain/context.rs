@@ -83,6 +83,10 @@ impl Context {
     }
 
     /// Returns whether the match at `range` meets the conditions.
+    ///
+    /// Other programs print some of Docker's words too. So an entry can require that the match `begins` a message, or
+    /// that its lines have one of the texts in `with`. It can also exclude texts (`without`), and restrict the
+    /// captured key or version.
     pub(super) fn fits(
         &self,
         input: &NormalizedInput,
@@ -91,23 +95,23 @@ impl Context {
     ) -> bool {
         let lines = input.lines(range);
         let before = &input.text[lines.start..range.start];
-        let is_whole = (!self.begins && self.with.is_empty())
+        let has_required_context = (!self.begins && self.with.is_empty())
             || (self.begins && PREFIX.as_ref().is_some_and(|it| it.is_match(before)))
             || self.with.iter().any(|it| input.text[lines.clone()].contains(it));
-        let is_below = |limit: &Vec<u32>| {
+        let is_version_below = |limit: &Vec<u32>| {
             words.iter().any(|(name, value)| *name == "version" && version(value) < *limit)
         };
 
         // A status such as 404 can be a piece of a port, a time or an ID.
-        let is_piece = input.text[range.clone()].bytes().all(|it| it.is_ascii_digit())
+        let is_part_of_token = input.text[range.clone()].bytes().all(|it| it.is_ascii_digit())
             && (before.ends_with(|it: char| it.is_alphanumeric() || ".:-/".contains(it))
                 || input.text[range.end..].starts_with(char::is_alphanumeric));
 
-        is_whole
-            && !is_piece
+        has_required_context
+            && !is_part_of_token
             && !self.without.iter().any(|it| input.text[lines.clone()].contains(it))
             && self.key.is_none_or(|it| it.fits(words))
-            && self.below.as_ref().is_none_or(is_below)
+            && self.below.as_ref().is_none_or(is_version_below)
     }
 }
 

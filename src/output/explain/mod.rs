@@ -165,6 +165,7 @@ impl Entry {
         let first_own = found.len();
         for (range, words) in self.patterns.iter().flat_map(|it| it.find(&input.text)) {
             let lines = input.lines(&range);
+            // A line can have several wordings of this entry, but gets one explanation.
             let has_other_wording = !self.also.is_empty()
                 && found[first_own..].iter().any(|it| lines.contains(&it.range.start));
             if has_other_wording {
@@ -180,6 +181,7 @@ impl Entry {
             }
 
             let explained = self.explain_range(swarm, &input.text, &range, &words);
+            // A secondary message is sorted after the others on its line.
             let position = if self.is_secondary { lines.end - 1 } else { range.start };
             found.push(Located { range, position, explained });
         }

@@ -66,10 +66,11 @@ pub(crate) fn group_by_remedy(
     let mut conflict_keys = FxHashMap::default();
     let mut keys_by_text = FxHashMap::default();
     let keyed = blocks.map(|block| {
-        let own = (shows_all || block.rule.is_none())
+        // With its message and locations in the key, a block only joins its own copies.
+        let unique_part = (shows_all || block.rule.is_none())
             .then(|| (block.message.clone(), block.locations.clone()));
-        let can_share = own.is_none();
-        let mut key = (block.is_existing, Remedy::of_block(&block), own);
+        let can_share = unique_part.is_none();
+        let mut key = (block.is_existing, Remedy::of_block(&block), unique_part);
         if can_share {
             // A help for a missing label names all its services, so taking out only the own name makes equal helps differ.
             let help: String =

@@ -2,6 +2,8 @@
 //!
 //! Each command converts its findings to [`FindingBlock`]s. `check` prints each with a [`Snippet`] of the
 //! source. A report that has already shown the edit or the service omits it, and names the service instead.
+//!
+//! `grouping` merges the blocks that have the same remedy, and `terminal` and `markdown` print them.
 
 mod grouping;
 mod markdown;
@@ -34,6 +36,12 @@ pub(in crate::output) const ALSO: &str = "also";
 const MAX_NAMES: usize = 10;
 
 /// One finding, or several with the same remedy, ready to be printed. Its texts are masked, but not escaped.
+///
+/// Findings share a block if they have the same rule and severity, and their helps differ only in their own names or
+/// the rule sets `has_one_remedy`. If `web` and `api` need the same edit, the block shows `web` in full, and has
+/// `api` in `others`.
+///
+/// The `ListedFinding`s of `check` and the `ReportedFinding`s of other commands are both converted to this type.
 #[derive(Clone, Debug)]
 pub(crate) struct FindingBlock {
     pub severity: Severity,

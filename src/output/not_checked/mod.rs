@@ -1,4 +1,6 @@
 //! What a report did not check: two sentences by default, and a table of all topics with `-v`.
+//!
+//! Start with `topic`, which groups the unchecked inputs and describes each group. `sentences` has the short form.
 
 mod sentences;
 mod topic;

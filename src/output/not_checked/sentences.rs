@@ -20,6 +20,8 @@ enum Place {
     Limit,
 }
 
+/// Says where a kind of gap is mentioned: among the unread inputs, in the phrase that suggests `--live`, or as a
+/// limit of its own.
 fn place(kind: GapKind) -> Place {
     match kind {
         GapKind::UnreadParts

@@ -23,6 +23,9 @@ variable \"vpc_id\" {
 ";
 
 /// Writes the security groups, and the rules for each required port.
+///
+/// Ports between nodes and those of the routing mesh go into `swarm_node`, except for the control port, which only
+/// `swarm_manager` needs. A port in host mode gets its own group, because only the nodes with its tasks need it.
 pub(super) fn write(matrix: &Matrix, clients: &Clients, out: &mut dyn Write) -> io::Result<()> {
     write!(out, "{HEAD}")?;
     let everybody = Clients { v4: vec!["0.0.0.0/0".to_owned()], v6: vec!["::/0".to_owned()] };

@@ -10,6 +10,9 @@ use crate::output::ports::peers::Clients;
 use crate::output::ports::words;
 
 /// Writes the script. It closes the `forbidden` ports to everyone.
+///
+/// Docker forwards published ports, so rules in the chain `INPUT` don't see them. `DOCKER-USER` runs before Docker's
+/// own rules, and can limit them to the `clients`.
 pub(super) fn write(
     matrix: &Matrix,
     forbidden: &[Row],
@@ -37,6 +40,7 @@ pub(super) fn write(
     {
         writeln!(out, "\n{program} --noflush <<'END'\n*filter\n:DOCKER-USER - [0:0]")?;
         for row in forbidden {
+            // No network is allowed.
             rules(row, &[], out)?;
         }
         for row in &rows {

@@ -1,5 +1,8 @@
 //! The output of `ports`, as a report or as firewall rules. Each format and firewall has its own
 //! file.
+//!
+//! Start with `report`, which each format takes. The firewalls share `peers` for addresses, `script` for shell
+//! scripts, and `hcl` for Terraform.
 
 mod aws;
 mod docker_user;
@@ -75,6 +78,7 @@ impl Firewall {
             allowed.rows.extract_if(.., |it| objections.forbids(it)).collect();
 
         match self {
+            // Published ports bypass these two firewalls, so they cannot close a forbidden one.
             Self::Ufw => ufw::write(matrix, peers, out),
             Self::Firewalld => firewalld::write(matrix, peers, out),
             // These let every port through that they do not name.

@@ -25,6 +25,9 @@ table inet swarm_plan {
 ";
 
 /// Writes the table. It closes the `forbidden` ports to everyone.
+///
+/// The chain `input` limits the swarm's own ports to the nodes. Docker forwards published ports, so they need the
+/// chain `forward`, which is only written if a port is forbidden or limited to the `clients`.
 pub(super) fn write(
     matrix: &Matrix,
     forbidden: &[Row],
@@ -41,16 +44,16 @@ pub(super) fn write(
         set(out, "clients6", "ipv6_addr; flags interval; auto-merge", &clients.v6)?;
     }
 
-    let (inner, outer): (Vec<&Row>, Vec<&Row>) =
+    let (between_nodes, published_rows): (Vec<&Row>, Vec<&Row>) =
         matrix.rows.iter().partition(|it| it.purpose.is_inner());
-    let limited = if limits_clients { &outer[..] } else { &[] };
-    input(&inner, limited, forbidden, out)?;
+    let limited = if limits_clients { &published_rows[..] } else { &[] };
+    write_input_chain(&between_nodes, limited, forbidden, out)?;
     if !limited.is_empty() || !forbidden.is_empty() {
-        published(matrix, limited, forbidden, out)?;
+        write_forward_chain(matrix, limited, forbidden, out)?;
     }
     writeln!(out, "}}")?;
 
-    if !limits_clients && !outer.is_empty() {
+    if !limits_clients && !published_rows.is_empty() {
         writeln!(
             out,
             "\n# Everyone can use the published ports: Docker forwards them, so `input` does not see them.\n\
@@ -61,7 +64,9 @@ pub(super) fn write(
 }
 
 /// Writes the chain that opens the `inner` ports only to nodes. Over IPv6, it also guards the published ports.
-fn input(
+///
+/// The `limited` ports are open only to the clients, and the `forbidden` ones to nobody.
+fn write_input_chain(
     inner: &[&Row],
     limited: &[&Row],
     forbidden: &[Row],
@@ -104,7 +109,7 @@ fn input(
 
 /// Writes the chain for published ports. It matches the original port from conntrack, because
 /// Docker has already rewritten the destination.
-fn published(
+fn write_forward_chain(
     matrix: &Matrix,
     rows: &[&Row],
     forbidden: &[Row],

@@ -32,10 +32,10 @@ pub(in crate::output) fn suggested_commands(report: &CheckReport) -> Vec<String>
             offer(command, "to write a stack file for Swarm");
         }
 
-        let (safe, to_review) = fixable(printed(report).map(ListedFinding::unmasked));
+        let (safe_fixes, fixes_to_review) = fixable(printed(report).map(ListedFinding::unmasked));
         let narrowed = for_fixes(again, report);
-        if safe > 0 {
-            offer(narrowed.with(&["--fix"]), &format!("to fix {}", plural::count(safe, "problem")));
+        if safe_fixes > 0 {
+            offer(narrowed.with(&["--fix"]), &format!("to fix {}", plural::count(safe_fixes, "problem")));
         }
 
         let errors = report.findings().filter(|it| it.severity == Severity::Error).count();
@@ -43,16 +43,17 @@ pub(in crate::output) fn suggested_commands(report: &CheckReport) -> Vec<String>
             offer(again.with(&["--new"]), "to see only problems added since the last commit");
         }
 
-        if to_review > 0 {
+        if fixes_to_review > 0 {
             let purpose = format!(
                 "to fix {}, then review the changes",
-                plural::count(safe + to_review, "problem")
+                plural::count(safe_fixes + fixes_to_review, "problem")
             );
             offer(narrowed.with(&["--fix", "--unsafe-fixes"]), &purpose);
         }
     }
 
     if !report.options.shows_all {
+        // The commands were added with the most helpful one first.
         commands.truncate(1);
     } else if let Some(worst) = report.ranked().iter().find(|it| rules::lookup(it.rule).is_some()) {
         offer(format!("swarm-plan rules {}", worst.rule), "for an explanation");

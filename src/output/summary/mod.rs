@@ -1,4 +1,7 @@
 //! The end of the report of `check` and the hook: one closing paragraph, and the verdict.
+//!
+//! Start with `CheckSummary::of`. `change` words the verdict of `check --new`, and each other file supplies one kind
+//! of sentence.
 
 mod change;
 mod commands;

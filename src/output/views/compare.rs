@@ -51,6 +51,8 @@ impl ComparisonOptions {
 
 /// Compares a deploy with an old state, and passes the result to `show`.
 ///
+/// The result borrows from the analysis, which only lives during this call. That is why it goes to a callback.
+///
 /// # Errors
 ///
 /// If Docker refuses the new stack files.
@@ -67,18 +69,19 @@ pub(crate) fn compare<T>(
 
         let hidden = inputs.secrets(sources, &prepared.stack);
         let mut secrets = vec![Checked { hidden: &hidden, ..Checked::new(sources, &[]) }];
+        // The report prints old values too, so the secrets of both versions are masked.
         if let Some(old) = &old.stack {
             secrets.push(Checked { hidden: &old.hidden, ..Checked::new(&old.sources, &[]) });
         }
         let secrets = (!options.show_secrets).then_some(secrets.as_slice());
 
-        let mut named = sources.clone();
+        let mut display_sources = sources.clone();
         if !inputs.in_editor {
-            make_names_relative(&mut named);
+            make_names_relative(&mut display_sources);
         }
 
         let comparison =
-            Comparison { diff, plan: outcome.plan.as_ref(), sources: &named, hidden: secrets };
+            Comparison { diff, plan: outcome.plan.as_ref(), sources: &display_sources, hidden: secrets };
         let new = NewSide { inputs, prepared, outcome, sources, hidden: &hidden };
         let mut review = review(new, old, comparison, options);
         if diff.succeeds() && !inputs.in_editor {
@@ -102,6 +105,9 @@ struct NewSide<'a, 'p, 'j> {
 }
 
 /// Collects what is reported together with a comparison, except for the order of the updates.
+///
+/// The comparison only has the changes to the specs. The review adds the weighed findings, the routes and calls, the
+/// edits as they were written, and what was not checked.
 fn review(
     new: NewSide,
     old: &OldState,
@@ -159,6 +165,7 @@ fn review(
         old_gaps: old.impact.as_ref().map(|it| it.old_gaps.clone()),
         is_untouched: old.impact.as_ref().is_some_and(|it| !it.is_touched),
         shares_files: prepared.stack.may_share_files(),
+        // Suggested commands then have a placeholder for the stack's name.
         is_name_guessed: prepared.stack.unknown.name && !diff.running.is_whole,
         asides: status_findings::asides(outcome, named),
         not_checked: gaps,
@@ -171,6 +178,7 @@ fn review(
             .flat_map(|it| it.committed_values.clone())
             .collect(),
         unshown_edits: change.unshown_edits.clone(),
+        // Replacing one rejection with another is no fix.
         fixes_rejection: (is_old_refused
             || old.fixed_rejection.is_some()
             || change.fixes_rejection)

@@ -1,4 +1,8 @@
 //! Turns the outcome of a deploy into the values that reports show, with secrets masked.
+//!
+//! Start with `compare` for `diff`, or with `planned` for `plan` and `ports`. The other files supply parts of these
+//! views, such as the findings (`status_findings`), the calls (`connections`) and a deploy in steps (`order`, `steps`
+//! and `step_hazards`).
 
 mod about;
 pub(crate) mod compare;

@@ -52,6 +52,9 @@ pub(crate) struct SafeDeployOrder {
 
 impl SafeDeployOrder {
     /// Finds a safe order for the updates, and renders the timeline and the steps if the `options` ask for them.
+    ///
+    /// Swarm updates services in parallel, even if `web` needs the new version of `api`. Each step is a set of
+    /// services that can be deployed together, after the steps before it.
     pub(super) fn of(
         comparison: &Comparison,
         review: &DiffReview,
@@ -78,6 +81,7 @@ impl SafeDeployOrder {
             order.steps = owned.collect();
         }
 
+        // With `if_needed`, the timeline and the steps appear only if the order matters.
         let shows_both = sections.if_needed && steps.len() > 1;
         if sections.updates || shows_both {
             order.timeline = timeline(comparison, review, prepared, options);

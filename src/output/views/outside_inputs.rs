@@ -19,7 +19,10 @@ pub(crate) struct ExternalObject {
     pub was_used: bool,
 }
 
-/// Returns the objects of a stack, by the kind of gap that they are if they are external, and by their keys.
+/// Returns the networks, secrets and configs of a stack, with whether a service used each before the deploy.
+///
+/// This lets a report tell an external secret that is newly needed from one that was already in use. The map is keyed
+/// by the kind of gap and the key in the stack file, and also has the objects that are not external.
 pub(super) fn external_objects(
     stack: &Stack,
     diff: &Diff,

@@ -65,11 +65,11 @@ pub(crate) struct PlannedSwarm {
 }
 
 impl PlannedSwarm {
-    /// Has the deploys judged on the nodes of `cluster`, and describes each judgment. `inspect` gets each too.
+    /// Judges the deploys on the nodes of `cluster`, and keeps what `plan` and `ports` show of each: its findings,
+    /// calls and unchecked inputs.
     ///
-    /// # Errors
-    ///
-    /// As [`SwarmDeploys::judge`].
+    /// `are_assumed` says that the nodes are not the user's real ones. A judgment only lives during its callback, so
+    /// a caller that needs more of it uses `inspect`.
     pub(crate) fn new(
         deploys: SwarmDeploys,
         cluster: Cluster,
@@ -117,6 +117,7 @@ impl PlannedSwarm {
             accepted.push(Accepted { member, label, index, status, status_findings, not_checked });
         })?;
 
+        // The names only served to count an object once if several stacks lack it.
         let missing_objects = missing.into_iter().map(|(kind, _)| kind).collect();
         Ok(Self { swarm, accepted, rejected, connections, missing_objects })
     }

@@ -78,7 +78,9 @@ pub(super) fn shown(
     weighed(&findings, sources, hidden, is_relative)
 }
 
-/// Like [`shown`], for findings that have been weighed.
+/// Converts findings with their weights to a form that can be printed without the sources.
+///
+/// The secrets in `hidden` are masked. With `is_relative`, file names become relative paths.
 pub(super) fn weighed(
     status_findings: &[(&TrackedFinding, Weight)],
     sources: &Sources,

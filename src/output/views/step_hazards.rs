@@ -60,6 +60,9 @@ fn failing_version(diff: &Diff) -> Option<String> {
 }
 
 /// Finds a migration that no step runs, although the steps rely on it.
+///
+/// An unchanged migration gets no new task. If its last run has failed or is still going, the `updated` services
+/// would start without it. Returns that as the reason to print no steps.
 fn unfinished_migration(
     updated: &BTreeSet<&str>,
     diff: &Diff,
@@ -67,10 +70,10 @@ fn unfinished_migration(
     swarm: &SwarmSelection,
 ) -> Option<String> {
     let migrations = dependencies.migrations_before(updated.iter().copied().collect());
-    let mut kept =
+    let mut unchanged_migrations =
         services(diff).filter(|it| migrations.contains(&it.name.as_str()) && !gets_new_tasks(it));
 
-    kept.find_map(|change| {
+    unchanged_migrations.find_map(|change| {
         let name = &change.name;
         let service = diff.running.services.get(name)?;
         match service.versions().current() {

@@ -45,17 +45,18 @@ pub(super) fn describe(
     stack: &Stack,
     inputs: &DeployInputs,
 ) -> Vec<CaptionedLines> {
-    let keys: FxHashMap<&str, &str> =
+    let keys_by_name: FxHashMap<&str, &str> =
         diff.specs.services.iter().map(|(key, it)| (&*it.name, &**key)).collect();
     let updates = steps
         .iter()
-        .map(|step| Step::Deploy(step.iter().filter_map(|it| keys.get(it).copied()).collect()));
+        .map(|step| Step::Deploy(step.iter().filter_map(|it| keys_by_name.get(it).copied()).collect()));
     let steps: Vec<Step> = removal(diff).into_iter().chain(updates).collect();
 
     let deploy = &inputs.deploy;
     // A deploy of the whole stack would also write to a service that is failing.
     let has_outage = diff.running.services_of(diff.name).any(|(_, it)| it.is_failing());
-    let listing = match obstacle(deploy, stack) {
+    let listing = match obstacle_to_commands(deploy, stack) {
+        // Commands can be pasted as they are only if the usual deploy supplies no values to the stack.
         None if !supplies_values(deploy, stack) => for_terminal(&steps, diff, stack, deploy),
         _ if steps.len() == 1 && !has_outage => {
             format!("{} needs only one step, so deploy it as usual.", deploy.label()).into()
@@ -120,6 +121,9 @@ fn in_words(steps: &[Step], deploy: &StackDeploy, reason: &str) -> CaptionedLine
 }
 
 /// Returns the steps as one shell command, joined by `&&`, and the sentence that introduces it.
+///
+/// A step prints the stack with `--only` its services, and pipes that to Docker. The `&&` keeps later steps from
+/// running after a failure.
 fn for_terminal(
     steps: &[Step],
     diff: &Diff,
@@ -134,18 +138,18 @@ fn for_terminal(
     let mut lines = Vec::new();
     for (index, step) in steps.iter().enumerate() {
         let is_last = index + 1 == steps.len();
-        let link = if is_last { "" } else { " &&" };
+        let separator = if is_last { "" } else { " &&" };
         match step {
             Step::Remove { names, wait } => {
                 let wait = wait.map(|it| format!(" && sleep {it}")).unwrap_or_default();
-                lines.push(format!("{}{wait}{link}", remove_part(deploy, names, guessed_name)));
+                lines.push(format!("{}{wait}{separator}", remove_part(deploy, names, guessed_name)));
             }
             Step::Deploy(keys) => {
                 lines.push(format!(
                     "{} |",
                     print_stack(deploy).option("--only", &keys.join(",")).arguments(name)
                 ));
-                lines.push(format!("  {}{link}", deploy_part(deploy, name)));
+                lines.push(format!("  {}{separator}", deploy_part(deploy, name)));
             }
         }
     }
@@ -237,7 +241,10 @@ fn supplies_values(deploy: &StackDeploy, stack: &Stack) -> bool {
 }
 
 /// Returns the reason why plain commands would not do what the real deploy does.
-fn obstacle(deploy: &StackDeploy, stack: &Stack) -> Option<String> {
+///
+/// For example, if `deploy.sh` renders the stack file first, a command that reads the file directly would deploy
+/// something else. The result is then "deploy.sh prepares its files".
+fn obstacle_to_commands(deploy: &StackDeploy, stack: &Stack) -> Option<String> {
     let method = &deploy.source.method;
     let script = deploy.script();
 

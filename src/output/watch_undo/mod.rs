@@ -1,4 +1,7 @@
 //! The way back after a failed deploy. An undo repairs its service, or is not printed.
+//!
+//! This file chooses the commands. `data` finds the data that an undo would put at risk, and `callees` the outages of
+//! other services that can make a good release crash.
 
 mod callees;
 mod data;
@@ -81,7 +84,11 @@ impl WatchEvidence {
         callees::down(service, &self.state.running).into_iter().find(|it| !is_undone(it))
     }
 
-    /// Like [`Self::undo`], if nothing but the release is wrong.
+    /// Returns the command that undoes the release of a service, or the reason why none is offered. Unlike
+    /// [`Self::undo`], it assumes that nothing but the release is wrong.
+    ///
+    /// Returns `None` if there is nothing to undo: the deploy did not touch the service, it has not failed, Swarm is
+    /// rolling it back, or it has no other version.
     fn undo_of_release(&self, progress: &Progress) -> Option<Undo> {
         let name = &progress.service;
         let details = self.details.get(name)?;
@@ -132,11 +139,15 @@ impl WatchEvidence {
     }
 
     /// Returns the safest command that restores the target, or why there is none.
+    ///
+    /// A rollback only goes back to the previous spec, which need not be the last working version. Setting the image
+    /// can go further back. The first method that puts no data at risk is used.
     fn restore(&self, target: &UndoTarget, progress: &Progress, details: &ProgressDetails) -> Undo {
         let service = target.service;
         let previous =
             service.previous.as_ref().map(|it| service.versions().state(&it.task_template));
         let cluster = &self.state.cluster;
+        // The reason to give if no method applies. A risk to data replaces it.
         let mut reason = if previous == Some(VersionState::Failed) {
             PREVIOUS_FAILED.to_owned()
         } else {

@@ -63,6 +63,10 @@ impl<'a> EditWriter<'a> {
     }
 
     /// Returns the edits that lead to a change of the specs.
+    ///
+    /// Edits are shown as the user wrote them where possible. A changed field that no edit explains is shown from the
+    /// specs instead, with its origin. For example, `image: app:${TAG}` stays the same in the file if only `TAG`
+    /// changes. `shown` has the same fields as `change`, but masked.
     pub(super) fn of_change(self, change: &Change, shown: &JsonChange) -> Vec<EditLine> {
         let (old, new) = match &change.key {
             Some(key) if change.object == Object::Service => self.pair("services", key),
@@ -80,10 +84,11 @@ impl<'a> EditWriter<'a> {
 
         let mut edits = if old.is_some() { settings::edits("", old, new) } else { Vec::new() };
         let mut fields: Vec<_> = change.fields.iter().zip(&shown.fields).collect();
+        // Values that Docker sets anyway are only worth showing if nothing else has changed.
         if !fields.iter().all(|(_, it)| is_implied(it)) {
             fields.retain(|(_, it)| !is_implied(it));
         }
-        let mut unwritten: Vec<_> = fields
+        let mut unexplained_fields: Vec<_> = fields
             .iter()
             .filter(|(field, shown)| {
                 follows_variable(shown, old, new)
@@ -91,7 +96,7 @@ impl<'a> EditWriter<'a> {
             })
             .collect();
         if old.is_some() && change.outcome == Outcome::Fails {
-            unwritten.retain(|(field, _)| !is_lost_reference(field));
+            unexplained_fields.retain(|(field, _)| !is_lost_reference(field));
         }
 
         let mut lines = written::take_moved_labels(&mut edits);
@@ -108,16 +113,16 @@ impl<'a> EditWriter<'a> {
 
         // The edit of `env_file` already stands for the variables in that file.
         let is_variable = |it: &FieldChangeJson| resolved::key_and_item(it).0 == "environment";
-        let variables = unwritten.iter().filter(|(_, it)| is_variable(it)).count();
+        let variable_count = unexplained_fields.iter().filter(|(_, it)| is_variable(it)).count();
         if let Some(line) = lines.iter_mut().rfind(|it| it.key == "env_file")
-            && variables > MAX_FROM_ENV_FILE
+            && variable_count > MAX_FROM_ENV_FILE
             && !self.shows_locations
         {
-            line.remarks.push(format!("changes {}; -v lists them", count(variables, "variable")));
-            unwritten.retain(|(_, it)| !is_variable(it));
+            line.remarks.push(format!("changes {}; -v lists them", count(variable_count, "variable")));
+            unexplained_fields.retain(|(_, it)| !is_variable(it));
         }
 
-        for (field, shown) in unwritten {
+        for (field, shown) in unexplained_fields {
             let source = self.source_of(field, shown, new.filter(|_| old.is_some()));
             let location = shown.place.as_ref().filter(|_| self.shows_locations);
             let edit = with_remark(resolved::lines(shown), source);
@@ -162,6 +167,9 @@ impl<'a> EditWriter<'a> {
     }
 
     /// Says where the new value of a field comes from. `service` is its entry, if both sides have files.
+    ///
+    /// The result is a remark such as `from prod.env`. It names another file, an `env_file`, the variables in the
+    /// value, or a top-level declaration.
     fn source_of(
         self,
         field: &diff::Field,
@@ -179,11 +187,13 @@ impl<'a> EditWriter<'a> {
         if settings::has_named_entries(key) && key != "networks" {
             setting = setting.and_then(|it| it.entries()?.get(item?));
         }
+        // A variable that `environment` lacks comes from an `env_file`. Among several, its span tells which one. A
+        // removed variable could have been in any.
         if key == "environment" && setting.is_none() {
             let files = service.at("env_file").map(Setting::texts).unwrap_or_default();
             let files: Vec<_> = files.iter().map(|it| it.trim_start_matches("./")).collect();
-            let is_in_env_file = field.new.is_some() && !files.is_empty() && files.len() > 1;
-            let names = if is_in_env_file { own_file.clone() } else { listed(&files) };
+            let is_in_one_of_several = field.new.is_some() && !files.is_empty() && files.len() > 1;
+            let names = if is_in_one_of_several { own_file.clone() } else { listed(&files) };
             return (!files.is_empty()).then(|| format!("from {}", self.mask.text(&names)));
         }
 

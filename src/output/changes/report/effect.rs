@@ -129,9 +129,13 @@ impl Effect {
 
 impl ReviewedComparison<'_> {
     /// Returns what the deploy does to an object.
+    ///
+    /// The texts are templates: `{will}`, `{has}` and `{it}` are filled in later, since a row can stand for several
+    /// services, or for a deploy that is only hypothetical.
     pub(super) fn effect(&self, change: &Change) -> Effect {
         let exists = change.outcome != Outcome::Create
             && (change.outcome != Outcome::Fails || self.exists(change));
+        // The deploy may not happen, so only say that the object is new, changed or gone from the file.
         if self.might_be_rejected() && change.outcome != Outcome::None {
             return Effect::without_claim(exists, change.outcome != Outcome::Delete);
         }
@@ -148,6 +152,7 @@ impl ReviewedComparison<'_> {
             }
             Outcome::Unknown if !is_service => Effect::new(EffectKind::Changed, "might change"),
             _ if !is_service => Effect::new(EffectKind::Updated, "{will} be updated"),
+            // `words::scaling` returns the old and the new number of replicas.
             _ if matches!(words::scaling(change), Some((1.., 0))) => {
                 Effect::new(EffectKind::Stops, "{will} stop")
             }
@@ -223,10 +228,11 @@ impl ReviewedComparison<'_> {
         }
     }
 
+    /// Returns the effect on a service whose tasks are replaced, such as "will restart with downtime".
     fn restart_effect(&self, change: &Change) -> Effect {
-        let restarts =
+        let restart_with =
             |text: &str| Effect::new(EffectKind::Restarts, format!("{{will}} restart{text}"));
-        let Some(spec) = self.spec(change) else { return restarts("") };
+        let Some(spec) = self.spec(change) else { return restart_with("") };
         if change.remarks.contains(&Remark::RunsAgain) {
             return Effect::new(
                 EffectKind::RunsAgain,
@@ -235,6 +241,7 @@ impl ReviewedComparison<'_> {
         }
 
         let impact = self.restart(change);
+        // Doubt about the update replaces the forecast, but must not hide a known failure, stall or removal.
         if !matches!(
             impact,
             RestartImpact::Fails | RestartImpact::Stuck | RestartImpact::RemovedFirst
@@ -252,14 +259,14 @@ impl ReviewedComparison<'_> {
                     "{will} restart with downtime, because the deploy removes the stack first";
                 return Effect::new(EffectKind::Downtime, text);
             }
-            RestartImpact::AlreadyDown => restarts(", and {is} not running now"),
-            RestartImpact::Unknown => restarts(&pace(spec, change)),
+            RestartImpact::AlreadyDown => restart_with(", and {is} not running now"),
+            RestartImpact::Unknown => restart_with(&pace(spec, change)),
             RestartImpact::Proceeds(forecast) => match &forecast.effect {
                 UpdateEffect::Reruns(_) => Effect::new(EffectKind::RunsAgain, "{will} run again"),
-                UpdateEffect::Loses(downtime) => lost_requests(downtime),
-                UpdateEffect::Seamless => restarts(" without downtime"),
-                UpdateEffect::Rolling if forecast.starts_first => restarts(self.readiness(spec)),
-                UpdateEffect::Rolling => restarts(&pace(spec, change)),
+                UpdateEffect::Loses(downtime) => effect_of_downtime(downtime),
+                UpdateEffect::Seamless => restart_with(" without downtime"),
+                UpdateEffect::Rolling if forecast.starts_first => restart_with(self.readiness(spec)),
+                UpdateEffect::Rolling => restart_with(&pace(spec, change)),
             },
         };
         self.with_failure(change, effect)
@@ -277,7 +284,7 @@ impl ReviewedComparison<'_> {
             // Its callers notice the restart even if the new tasks work.
             let forecast = self.forecast(change);
             let downtime = forecast.as_ref().and_then(UpdateForecast::downtime);
-            let kind = downtime.map_or(EffectKind::Restarts, |it| lost_requests(it).kind);
+            let kind = downtime.map_or(EffectKind::Restarts, |it| effect_of_downtime(it).kind);
             return Some(Effect::new(kind, "{will} restart, and might fail"));
         }
         self.plan.is_none().then(|| stalled_update(finding.breaks))
@@ -294,7 +301,8 @@ impl ReviewedComparison<'_> {
     }
 }
 
-fn lost_requests(downtime: &Downtime) -> Effect {
+/// Returns the effect of a restart that loses requests: either the whole service is down, or only some requests fail.
+fn effect_of_downtime(downtime: &Downtime) -> Effect {
     let cause = match *downtime {
         Downtime::Whole(None) => {
             return Effect::new(EffectKind::Downtime, "{will} restart with downtime");

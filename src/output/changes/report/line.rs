@@ -148,6 +148,9 @@ impl Slot<'_> {
     }
 
     /// Describes a value that is replaced by another. Both are masked, so they can look the same.
+    ///
+    /// The layout depends on the size. Short values share a line, as in `postgres:16 → 17`, and longer ones get a `-`
+    /// and a `+` line. Scripts are compared line by line, and very long values word by word.
     fn replaced(self, old: &str, new: &str) -> Vec<EditLine> {
         let [old, new] = [old, new].map(|it| with_short_masks(&with_short_digests(it)));
         if old == new {

@@ -1,4 +1,8 @@
 //! The report of `diff` as one value. The terminal, Markdown and HTML only print it.
+//!
+//! Start with `stack`, which describes one stack by its `rows` and `problems`. A row has an `effect` and `edits`,
+//! which come from the stack files (`written`) or else from the specs (`resolved`). [`DiffReport`] then joins the
+//! stacks into `sections`, and adds the `closing` sentences and the `verdict`.
 
 mod closing;
 mod edits;
@@ -137,6 +141,9 @@ impl ComparedChange {
 }
 
 impl<'a> DiffReport<'a> {
+    /// Arranges the compared stacks into a report, and words the `verdict`, which is already decided.
+    ///
+    /// A problem that is shown becomes either a finding block or one of the closing sentences.
     pub(crate) fn new(
         change: &'a ComparedChange,
         verdict: &'a Verdict,
@@ -145,6 +152,7 @@ impl<'a> DiffReport<'a> {
         let ReportOptions { view, policy, .. } = options;
         let stacks = &change.stacks[..];
 
+        // A problem with an unknown effect gets no block, unless it fails the command.
         let (doubts, others): (Vec<_>, Vec<_>) = change.problems().partition(|(_, it)| {
             it.weight.effect() == Effect::Unknown && !policy.rejects(it.weight)
         });
@@ -163,6 +171,7 @@ impl<'a> DiffReport<'a> {
         };
 
         let notes = stacks.iter().flat_map(|it| &it.notes).chain(&change.notes).cloned();
+        // Several stacks can have the same note, which is printed once.
         let mut closing: IndexSet<_> = notes.collect();
         // Only rules make findings. If the rule is turned off, a sentence says what the simulation shows.
         let (simulated, shown): (Vec<_>, Vec<_>) = shown

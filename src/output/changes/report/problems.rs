@@ -53,6 +53,9 @@ impl Problem {
 pub(super) const SEE_CHECK: &str = "run `swarm-plan check` to find the line";
 
 /// Returns the problems of a deploy. The comparison adds what it knows to the findings.
+///
+/// Each change that Docker rejects is matched with the finding that reports it, which gains the advice. A failure
+/// without a finding, as when its rule is turned off, becomes a problem of its own.
 pub(super) fn of_comparison(
     reviewed: &ReviewedComparison,
     document: &DiffJson,
@@ -60,6 +63,7 @@ pub(super) fn of_comparison(
 ) -> Vec<Problem> {
     let findings = reviewed.review.status_findings.iter();
     let mut problems: Vec<_> = findings.map(|it| Problem::of(mask.reported(it))).collect();
+    // The steps are printed, so the help need not say how to see them.
     if reviewed.review.order.shows_steps {
         for problem in &mut problems {
             problem.block.help.retain(|it| it.text != SEE_STEPS);

@@ -22,30 +22,32 @@ pub(super) fn key_and_item<'a>(field: &'a FieldChangeJson) -> (&'a str, Option<&
     }
 }
 
-/// Returns the lines of a field.
+/// Returns the edit lines for a changed field of a spec, in the syntax of a stack file.
+///
+/// A field has a `key` such as `environment`, and may have an `item` below it, such as `DEBUG`.
 pub(super) fn lines(field: &FieldChangeJson) -> Vec<EditLine> {
     let (key, item) = key_and_item(field);
     let [old, new] = [&field.old, &field.new].map(|it| it.as_ref().map(|it| text(field, it)));
-    let bare = Slot { key, prefix: "" };
+    let without_prefix = Slot { key, prefix: "" };
 
     if field.unit == Unit::Content {
         return vec![content(field)];
     }
     if field.order {
-        return vec![bare.line(Mark::Changed, "only the order has changed")];
+        return vec![without_prefix.line(Mark::Changed, "only the order has changed")];
     }
     if let Some((_, rest)) = new.as_ref().and_then(|it| it.split_once(RENEWED)) {
         let variable = rest.split('}').next().unwrap_or_default();
         let subject = item.map(|it| format!("{it} has ")).unwrap_or_default();
         let text = format!("{subject}new content, under a new value of {variable}");
-        return vec![bare.line(Mark::Changed, &text)];
+        return vec![without_prefix.line(Mark::Changed, &text)];
     }
 
     // Swarm adds a digest to each image. It is only news if the tag stays the same.
     if let ("image", Some(old), Some(new)) = (key, &old, &new)
         && without_digest(old) != without_digest(new)
     {
-        return bare.edit(Some(without_digest(old)), Some(without_digest(new)));
+        return without_prefix.edit(Some(without_digest(old)), Some(without_digest(new)));
     }
 
     let is_assignment = has_named_entries(key) && key != "networks" || key.ends_with(".options");
@@ -64,10 +66,12 @@ pub(super) fn lines(field: &FieldChangeJson) -> Vec<EditLine> {
                 [&old, &new].map(|it| it.iter().map(String::as_str).collect::<Vec<_>>());
             slot.command(&old, &new)
         }
+        // A whole item, such as a port or a mount, is added or removed.
         (Some(only), None, Some(item)) | (None, Some(only), Some(item)) if !is_assignment => {
             let mark = Mark::of(old.is_some(), new.is_some());
-            vec![bare.line(mark, &whole_item(item, only, &text(field, only)))]
+            vec![without_prefix.line(mark, &whole_item(item, only, &text(field, only)))]
         }
+        // The short forms look the same, so show the members that differ.
         (Some(Value::Object(before)), Some(Value::Object(after)), _) if old == new => {
             let changed = after.iter().filter(|(name, it)| before.get(*name) != Some(it));
             let lines = changed.flat_map(|(name, it)| {
@@ -77,6 +81,7 @@ pub(super) fn lines(field: &FieldChangeJson) -> Vec<EditLine> {
             let lines: Vec<_> = lines.collect();
             if lines.is_empty() { slot.edit(None, None) } else { lines }
         }
+        // Formatting has hidden the difference, so show the JSON.
         (Some(before), Some(after), _) if old == new && before != after && !field.hidden => {
             slot.edit(Some(&before.to_string()), Some(&after.to_string()))
         }

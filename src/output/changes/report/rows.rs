@@ -84,6 +84,9 @@ impl Row {
 }
 
 /// Returns the rows of a stack that Docker can load. `document` has its masked values.
+///
+/// Rows normally come from comparing the specs. Where those are missing or unreliable, as when Docker rejects the old
+/// version, the files are compared as they are written.
 pub(super) fn of_comparison(
     reviewed: &ReviewedComparison,
     document: &DiffJson,
@@ -112,6 +115,7 @@ pub(super) fn of_comparison(
         rows.clear();
     }
 
+    // With guessed old specs, the rows of networks and other declarations come from the files.
     if review.is_old_guessed {
         let declarations = as_written(writer).into_iter().filter(|it| it.noun != SERVICE);
         rows.retain(|it| it.noun == SERVICE);
@@ -192,6 +196,7 @@ fn add_text_edit(rows: &mut Vec<Row>, edit: &WrittenEdit, effect: Effect, mask: 
             (SERVICE, mask.text(service), keys)
         }
         [section, key, keys @ ..] if !keys.is_empty() && SECTIONS.contains(&section.as_str()) => {
+            // Take the name from the constant, because a row's noun must outlive the edit.
             let known = SECTIONS.into_iter().find(|it| it == section).unwrap_or_default();
             (known.trim_end_matches('s'), mask.text(key), keys)
         }
@@ -222,6 +227,9 @@ struct RowBuilder<'a> {
 
 impl RowBuilder<'_> {
     /// Returns the row of an object, unless the reader needs none.
+    ///
+    /// A row has the effect of the deploy, the edits that cause it, and for a service, who is affected. `shown` is
+    /// the masked form of `change`.
     fn row(&self, change: &Change, shown: &JsonChange) -> Option<Row> {
         if !self.is_listed(change, shown) {
             return None;
@@ -251,6 +259,7 @@ impl RowBuilder<'_> {
             if change.outcome == Outcome::Create && self.writer.versions.old.is_none() {
                 edits::fill_in_variables(&mut row.edits, spec, self.writer.mask);
             }
+            // If the new tasks fail while the old ones keep running, callers notice nothing.
             let fails_unnoticed =
                 row.effect.kind == EffectKind::Fails && self.reviewed.keeps_old_tasks(change);
             if row.effect.kind.is_noticed() && !fails_unnoticed {
@@ -270,6 +279,8 @@ impl RowBuilder<'_> {
         Some(row)
     }
 
+    /// Whether an object gets a row. It gets none if it is unchanged and has no notes, or if a finding or another row
+    /// already covers it.
     fn is_listed(&self, change: &Change, shown: &JsonChange) -> bool {
         let review = self.reviewed.review;
         let is_service = change.object == Object::Service;

@@ -53,31 +53,33 @@ pub(crate) struct ShownRow {
     pub notes: Vec<String>,
 }
 
-/// Returns a section for each stack that has rows.
+/// Returns the sections of a report. Stacks with the same rows share one, as when a file is deployed for both staging
+/// and production. Without `-v`, long reports and long sections are shortened.
 pub(super) fn of(all: &[ComparedStack], view: View) -> Vec<Section> {
-    let mut alike: IndexMap<_, Vec<&ComparedStack>> = IndexMap::new();
+    let mut stacks_by_rows: IndexMap<_, Vec<&ComparedStack>> = IndexMap::new();
     for stack in all.iter().filter(|it| !it.rows.is_empty()) {
-        alike.entry((merged(&stack.rows), stack.is_hypothetical)).or_default().push(stack);
+        stacks_by_rows.entry((merged(&stack.rows), stack.is_hypothetical)).or_default().push(stack);
     }
 
     // A stack with a problem is always shown.
-    let mut others = Vec::new();
-    if !view.shows_all() && alike.len() > MAX_SECTIONS {
+    let mut hidden_stacks = Vec::new();
+    if !view.shows_all() && stacks_by_rows.len() > MAX_SECTIONS {
         let mut room = SECTIONS_OF_LONG_REPORT;
-        alike.retain(|_, stacks| {
+        stacks_by_rows.retain(|_, stacks| {
             let is_kept = room > 0
                 || stacks.iter().flat_map(|it| &it.problems).any(|it| it.weight.is_notable());
             room = room.saturating_sub(1);
-            others.extend(stacks.iter().copied().filter(|_| !is_kept));
+            hidden_stacks.extend(stacks.iter().copied().filter(|_| !is_kept));
             is_kept
         });
     }
 
     let mut folder = RowFolder { shows_all: view.shows_all(), ..RowFolder::default() };
-    let sections = alike.iter().map(|((rows, is_hypothetical), stacks)| {
-        let shown =
+    let sections = stacks_by_rows.iter().map(|((rows, is_hypothetical), stacks)| {
+        // Omitting a single row would only replace it with the line that counts it.
+        let shown_count =
             if folder.shows_all || rows.len() <= MAX_ROWS + 1 { rows.len() } else { MAX_ROWS };
-        let (rows, omitted) = rows.split_at(shown);
+        let (rows, omitted) = rows.split_at(shown_count);
         let omitted: usize = omitted.iter().map(|it| it.names.len()).sum();
         Section {
             heading: heading(stacks, all, folder.shows_all),
@@ -89,7 +91,7 @@ pub(super) fn of(all: &[ComparedStack], view: View) -> Vec<Section> {
                 .then(|| format!("and {} (-v lists them)", count(omitted, "more change"))),
         }
     });
-    sections.chain(omitted_stacks(&others)).collect()
+    sections.chain(omitted_stacks(&hidden_stacks)).collect()
 }
 
 /// Returns a section that only counts some stacks, and says what was edited in them.
@@ -126,12 +128,15 @@ fn merged(rows: &[Row]) -> Vec<Row> {
 }
 
 /// Names the stacks that share their rows, and their files. `all` has the other stacks too.
+///
+/// The usual form is `shop (stack.yml)`. Many variants of one stack are only counted, as in
+/// `shop (12 deploys of stack.yml)`.
 fn heading(stacks: &[&ComparedStack], all: &[ComparedStack], shows_all: bool) -> String {
     let first = &stacks[0].about;
     let are_variants = stacks.iter().all(|it| it.about.name == first.name && !it.is_hypothetical);
-    let common =
+    let common_file =
         first.files.iter().find(|file| stacks.iter().all(|it| it.about.files.contains(file)));
-    if let Some(file) = common.filter(|_| are_variants && stacks.len() > MAX_HEADINGS && !shows_all)
+    if let Some(file) = common_file.filter(|_| are_variants && stacks.len() > MAX_HEADINGS && !shows_all)
     {
         return format!("{} ({} deploys of {file})", first.name, stacks.len());
     }
@@ -234,6 +239,9 @@ impl<'a> RowFolder<'a> {
     }
 
     /// Returns the edits to print, and a line that stands for the others.
+    ///
+    /// Without `-v`, edits that an earlier row has shown are replaced by a reference to it, and a long list is cut.
+    /// Rows must therefore be passed in the order in which they are printed.
     fn edits(&mut self, row: &'a Row, stack: &'a str) -> (Vec<EditLine>, Option<String>) {
         if self.shows_all {
             return (row.edits.iter().map(EditLine::in_full).collect(), None);
@@ -254,6 +262,7 @@ impl<'a> RowFolder<'a> {
         }
         self.by_service.insert(&row.names, (row.edits.iter().collect(), stack));
 
+        // A reference would be no shorter than a single edit.
         if row.edits.len() > 1 {
             self.printed.insert(&row.edits, (&row.names[0], stack));
         }
@@ -261,6 +270,7 @@ impl<'a> RowFolder<'a> {
             return (row.edits.clone(), None);
         }
 
+        // Keep the most important edits, in their original order.
         let mut kept: Vec<_> = row.edits.iter().enumerate().collect();
         kept.sort_by_key(|(_, it)| importance(it));
         let omitted = kept.split_off(MAX_EDITS);

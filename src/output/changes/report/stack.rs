@@ -41,6 +41,12 @@ const HIDING: [GapKind; 6] = [
 ];
 
 /// One compared stack. Its secrets are masked.
+///
+/// For example, a change from `postgres:16` to `postgres:17` gives a row that says that `db` will restart, and a
+/// problem about the major upgrade.
+///
+/// It is usually built from a [`ReviewedComparison`], which borrows the analysis and has unmasked specs. This type
+/// owns its texts, so that the results of many stacks can be joined into one report.
 #[derive(Clone, Default)]
 pub(crate) struct ComparedStack {
     pub about: About,
@@ -297,14 +303,16 @@ impl ComparedStack {
         self.all_gaps.add(GapKind::UnreadParts, unread);
     }
 
+    /// Adds the sentences about the deploy as a whole, such as what Docker has already changed when it stops at an
+    /// error.
     fn add_notes(&mut self, reviewed: &ReviewedComparison, mask: &Mask, view: View) {
         let diff = reviewed.diff;
         // Docker does not undo the part of a deploy that it has applied.
-        let halt = diff.halt.map(|it| words::changed_before(diff, it)).unwrap_or_default();
+        let applied_before_error = diff.halt.map(|it| words::changed_before(diff, it)).unwrap_or_default();
         let is_partial = diff.reach(Stage::Services) == Reach::Part
             || diff.changes().any(|it| it.outcome == Outcome::Delete);
-        if is_partial && !halt.is_empty() && !diff.running.services.is_empty() {
-            self.notes.push(mask.text(&halt.join(" ")));
+        if is_partial && !applied_before_error.is_empty() && !diff.running.services.is_empty() {
+            self.notes.push(mask.text(&applied_before_error.join(" ")));
         }
 
         if diff.succeeds() && reviewed.might_be_rejected() {
@@ -321,7 +329,8 @@ impl ComparedStack {
         self.notes.extend(unedited::image_caveat(&self.rows, reviewed).map(|it| mask.text(&it)));
         self.notes.extend(unedited::placement_caveat(reviewed).map(str::to_owned));
 
-        // The reviewer of a commit would read this each time.
+        // This note doesn't depend on the edit, so it would repeat for every commit. A diff of revisions only has
+        // it with `-v`.
         if reviewed.review.old_gaps.is_none() && !reviewed.review.is_untouched || view.shows_all() {
             self.notes.extend(restarts_without_change(reviewed).map(str::to_owned));
         }

@@ -37,7 +37,7 @@ pub(super) struct Counts<'a> {
 ///
 /// If the text would take more than two lines, it keeps the worst outcome, and the second value has the counts.
 pub(super) fn text(verdict: &Verdict, counts: &Counts) -> (String, Option<String>) {
-    let mut parts = problems(verdict, counts);
+    let mut parts = problem_clauses(verdict, counts);
 
     // A repair is no news if the same stack fails for another reason.
     let fixed = counts.stacks.iter().filter(|it| it.is_fixed && it.state != StackState::Fails);
@@ -79,6 +79,7 @@ pub(super) fn text(verdict: &Verdict, counts: &Counts) -> (String, Option<String
         return (whole, None);
     }
     let all_effects = parts.remove(effects_at);
+    // No problem comes before the effects, so the worst of them stays to lead the verdict.
     if effects_at == 0 {
         let deployed: Vec<_> = stacks.into_iter().filter(|it| !it.is_hypothetical).collect();
         let Some(worst) = effect_clauses(&deployed, "will").into_iter().next() else {
@@ -90,7 +91,10 @@ pub(super) fn text(verdict: &Verdict, counts: &Counts) -> (String, Option<String
 }
 
 /// Returns the parts about the reason to fail and the findings.
-fn problems(verdict: &Verdict, counts: &Counts) -> Vec<String> {
+///
+/// The order is: why the deploy or the command fails, the new findings, and the existing ones. Each finding is
+/// counted at most once.
+fn problem_clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
     let mut findings = counts.findings.to_vec();
     let mut parts = Vec::new();
 
@@ -110,6 +114,7 @@ fn problems(verdict: &Verdict, counts: &Counts) -> Vec<String> {
             parts.push("some inputs could not be read".to_owned());
             None
         }
+        // A failing deploy is mentioned even if it doesn't fail the command.
         _ => verdict.tolerated(),
     };
 
@@ -130,6 +135,7 @@ fn problems(verdict: &Verdict, counts: &Counts) -> Vec<String> {
         || finding_counts(new.iter().map(|it| it.severity()).filter(|it| *it < Severity::Error));
     match errors {
         _ if new.is_empty() => {}
+        // These errors don't fail the command, which needs an explanation.
         1.. if !verdict.fails() || matches!(verdict.reason(), Some(Reason::Objection(_))) => {
             let them = if errors == 1 { "it" } else { "them" };
             parts.push(format!(
@@ -140,6 +146,7 @@ fn problems(verdict: &Verdict, counts: &Counts) -> Vec<String> {
         }
         _ => {
             let counted = finding_counts(new.iter().map(|it| it.severity()));
+            // The errors that cause the failure belong to the clause before, so these are the "other" ones.
             let follows_errors = failure.is_some_and(|it| it.blame >= Blame::Past);
             parts.push(if follows_errors {
                 counted.replacen(" error", " other error", 1)
@@ -201,6 +208,8 @@ impl Counts<'_> {
 }
 
 /// Counts the services of some stacks by their effect, or says that nothing changes.
+///
+/// Files that no known command deploys are counted apart, as in "1 service would restart if you deploy extra.yml".
 pub(super) fn effects(stacks: &[&ComparedStack]) -> String {
     let (hypothetical, real): (Vec<&ComparedStack>, Vec<_>) =
         stacks.iter().partition(|it| it.is_hypothetical);
@@ -215,6 +224,7 @@ pub(super) fn effects(stacks: &[&ComparedStack]) -> String {
         } else {
             count(edited.len(), "such file")
         };
+        // A clause such as "1 service has changed" predicts nothing, so it takes no condition.
         let link = if counts.contains("would") || counts.contains("might") {
             "if you deploy"
         } else {
@@ -255,8 +265,12 @@ fn service_counts(stacks: &[&ComparedStack], will: &str) -> Option<String> {
 }
 
 /// Returns a clause for each effect that some services have, the worst first.
+///
+/// For example: "3 services will restart (1 with downtime)" and "1 will be removed". Only the first clause has the
+/// noun. `will` is "would" for a hypothetical deploy.
 fn effect_clauses(stacks: &[&ComparedStack], will: &str) -> Vec<String> {
     use EffectKind as Kind;
+    // Count variants of the same deploy once.
     let distinct = stacks.iter().enumerate().filter(|(at, stack)| {
         stack.qualifier.is_none() || !stacks[..*at].iter().any(|it| it.is_same_deploy_as(stack))
     });
@@ -264,19 +278,19 @@ fn effect_clauses(stacks: &[&ComparedStack], will: &str) -> Vec<String> {
     let number = |kinds: &[Kind]| effects.iter().filter(|it| kinds.contains(it)).count();
 
     let restarts = number(&[Kind::Fails, Kind::Downtime, Kind::FailedRequests, Kind::Restarts]);
-    let losses =
+    let disruptions =
         [(Kind::Downtime, "with downtime"), (Kind::FailedRequests, "with failed requests")];
-    let losses: Vec<_> = losses
+    let disruptions: Vec<_> = disruptions
         .iter()
         .map(|(kind, text)| (number(&[*kind]), text))
         .filter(|(it, _)| *it > 0)
         .collect();
-    let noticed = match losses[..] {
+    let disruption_suffix = match disruptions[..] {
         [] => String::new(),
         [(all, text)] if all == restarts => format!(" {text}"),
         _ => format!(
             " ({})",
-            losses.iter().map(|(it, text)| format!("{it} {text}")).collect::<Vec<_>>().join(", ")
+            disruptions.iter().map(|(it, text)| format!("{it} {text}")).collect::<Vec<_>>().join(", ")
         ),
     };
 
@@ -288,7 +302,7 @@ fn effect_clauses(stacks: &[&ComparedStack], will: &str) -> Vec<String> {
     let clauses = [
         future(Kind::Stalls, "not finish updating"),
         counted(Kind::MightStall, "might not finish updating", "might not finish updating"),
-        (restarts, format!("{will} restart{noticed}")),
+        (restarts, format!("{will} restart{disruption_suffix}")),
         future(Kind::Removed, "be removed"),
         future(Kind::Stops, "stop"),
         counted(Kind::MightRestart, "might restart", "might restart"),

@@ -35,6 +35,9 @@ const KEYS_OF_NEW_SERVICE: [&str; 5] =
 const LABEL_KEYS: [&str; 2] = ["labels", "deploy.labels"];
 
 /// Returns the lines of one edit.
+///
+/// `edit.name` is set for a named entry, such as `DEBUG` under `environment`. The values then follow a prefix such as
+/// `DEBUG=`.
 pub(super) fn lines(edit: &SettingEdit, mask: &Mask) -> Vec<EditLine> {
     let key = mask.text(&edit.key);
     if !settings::is_harmless(&edit.key) && engine_path(&edit.key).is_none() {
@@ -133,6 +136,9 @@ fn engine_path(key: &str) -> Option<&'static str> {
 }
 
 /// Returns the setting at `key` with its secrets masked. `name` is that of its variable, label or option.
+///
+/// Masks know fields by their paths in the Engine API, so the key is translated first. A reference such as
+/// `${DB_PASSWORD}` is no secret, and is restored afterwards.
 fn masked(setting: &Setting, key: &str, name: &str, mask: &Mask) -> Value {
     let path = engine_path(key).unwrap_or_default();
     match &setting.value {
@@ -151,6 +157,7 @@ fn masked(setting: &Setting, key: &str, name: &str, mask: &Mask) -> Value {
             with_variables(text, starred.as_str().unwrap_or_default(), name, mask).into()
         }
         SettingValue::List(items) if settings::is_command(key) => {
+            // Mask the words together, because `--password` makes the next word a secret.
             let words: Vec<_> = items.iter().map(|it| it.texts().concat()).collect();
             let words: Vec<_> = words.iter().map(String::as_str).collect();
             let starred = masked_words(&words, path, mask);
@@ -206,25 +213,28 @@ fn masked_words(words: &[&str], path: &str, mask: &Mask) -> Vec<String> {
 /// Shows the variables of a `text` again in its `starred` form, since `${DB_PASSWORD}` is no secret. A default can be one,
 /// judging by the name of the variable or by the `name` of the setting.
 fn with_variables(text: &str, starred: &str, name: &str, mask: &Mask) -> String {
-    let is_of_name = |it: char| it.is_ascii_alphanumeric() || it == '_';
+    let is_name_char = |it: char| it.is_ascii_alphanumeric() || it == '_';
     let is_bare_variable = text.strip_prefix('$').is_some_and(|it| {
         it.starts_with(|it: char| it.is_ascii_uppercase())
-            && it.chars().all(|it| is_of_name(it) && !it.is_ascii_lowercase())
+            && it.chars().all(|it| is_name_char(it) && !it.is_ascii_lowercase())
     });
     if is_bare_variable {
         return text.to_owned();
     }
 
     let mut shown: Vec<char> = starred.chars().collect();
+    // Characters are restored by position, which only works if masking has kept the length.
     if shown.len() != text.chars().count() {
         return starred.to_owned();
     }
 
-    let mut counted = (0, 0);
+    // The byte and character offsets of the previous variable, so that the text is only counted once.
+    let mut previous_offsets = (0, 0);
+    // `$${` is an escaped dollar sign, and starts no variable.
     for (start, _) in text.match_indices("${").filter(|(at, _)| !text[..*at].ends_with('$')) {
         let Some((inside, _)) = text[start + 2..].split_once('}') else { break };
         let (variable, rest) =
-            inside.split_at(inside.find(|it| !is_of_name(it)).unwrap_or(inside.len()));
+            inside.split_at(inside.find(|it| !is_name_char(it)).unwrap_or(inside.len()));
         let default = rest.trim_start_matches(':').trim_start_matches(['-', '?', '+']);
         let operator = &rest[..rest.len() - default.len()];
 
@@ -238,13 +248,14 @@ fn with_variables(text: &str, starred: &str, name: &str, mask: &Mask) -> String 
         };
         let default = default.as_str().unwrap_or_default();
 
-        let (bytes, characters) = counted;
+        let (bytes, characters) = previous_offsets;
         let at = characters + text[bytes..start].chars().count();
-        counted = (start, at);
+        previous_offsets = (start, at);
         let opening = format!("${{{variable}{operator}");
         let default_at = at + opening.len();
         shown.iter_mut().skip(at).zip(opening.chars()).for_each(|(old, new)| *old = new);
         for (old, new) in shown.iter_mut().skip(default_at).zip(default.chars().chain(['}'])) {
+            // A default can only gain stars here. What the first masking hid stays hidden.
             if is_message || matches!(new, '*' | '}') {
                 *old = new;
             }

@@ -1,4 +1,6 @@
 //! The rolling update chart that `plan` and `diff` print for `--show updates`.
+//!
+//! Start with [`UpdateChart`], which has the content. `draw` lays it out, and `bar` draws the row of one task.
 
 mod bar;
 mod draw;

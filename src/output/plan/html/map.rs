@@ -198,17 +198,18 @@ fn mark(planned: &SwarmPlan, row: &ServiceRow) -> Option<Mark> {
     let plan = planned.plan;
     let service = row.service;
     let mark = |kind, text: &str| Some(Mark { kind, text: text.to_owned() });
-    let failed = |kind, text: &str| mark(kind, &format!("{} {text}", planned.fault().sign()));
+    // The symbol comes from the plan, because a failure is not always certain.
+    let failure_mark = |kind, text: &str| mark(kind, &format!("{} {text}", planned.fault().sign()));
 
     if service.is_refused() {
-        return failed("fails", "rejected");
+        return failure_mark("fails", "rejected");
     }
     if row.tasks.status.is_some() {
         let runs = service.running() > 0 && !service.is_rejected();
         return if runs {
-            failed("fails", "tasks are pending")
+            failure_mark("fails", "tasks are pending")
         } else {
-            failed("down", "cannot run")
+            failure_mark("down", "cannot run")
         };
     }
     if planned.broken.contains_key(service.name) {
@@ -217,7 +218,7 @@ fn mark(planned: &SwarmPlan, row: &ServiceRow) -> Option<Mark> {
     }
 
     match (plan.update_of(row.index).filter(|it| it.is_deploy), &service.change) {
-        (Some(update), _) if update.never_ends() => failed("fails", "update cannot finish"),
+        (Some(update), _) if update.never_ends() => failure_mark("fails", "update cannot finish"),
         (Some(_), _) => {
             let is_down = row.downtime.as_ref().is_some_and(Downtime::is_whole);
             mark(

@@ -1,5 +1,7 @@
 //! The plan as a self-contained HTML page, with a map, interactive node failures and update
 //! timelines.
+//!
+//! `write` embeds the plan as JSON, from which the page's script draws it. `map` supplies the boxes and arrows.
 
 mod map;
 

@@ -61,23 +61,24 @@ pub(super) fn write_asked(
     if let Some(text) = words::chance(plan) {
         page.line(0, &text)?;
     }
-    rebalance(plan, swarm, &[failure], page)
+    write_rebalance_advice(plan, swarm, &[failure], page)
 }
 
 /// Suggests a command that spreads the replaced tasks again after the node returns.
-fn rebalance(
+fn write_rebalance_advice(
     plan: &Plan,
     swarm: &SwarmSelection,
     failures: &[&Failure],
     page: &mut TerminalPage,
 ) -> io::Result<()> {
-    let steps = failures.iter().flat_map(|it| &it.moves);
-    let elsewhere = steps.filter(|it| matches!(it.outcome, Outcome::To(_)));
+    let task_moves = failures.iter().flat_map(|it| &it.moves);
+    let relocated = task_moves.filter(|it| matches!(it.outcome, Outcome::To(_)));
+    // Spreading restarts the service. Don't suggest that if it has a cost, such as leaving data behind on a node.
     let can_spread = |task: &Move| {
         SuggestedAction::Spread(&plan.services[task.service], slice::from_ref(task))
             .offer(task.service)
     };
-    let services: BTreeSet<usize> = elsewhere.filter_map(can_spread).collect();
+    let services: BTreeSet<usize> = relocated.filter_map(can_spread).collect();
     if services.is_empty() {
         return Ok(());
     }
@@ -111,18 +112,18 @@ pub(super) fn write(
     let rows = rows(plan, &listed_failures, &matrix.lines);
     write_parts(plan, &rows, &matrix.services[..matrix.services.len().min(MOST)], page)?;
 
-    let rest = matrix.services.len().saturating_sub(MOST);
-    if rest > 0 {
-        page.line(0, &format!("and {} (use --format json)", count(rest, "more service")))?;
+    let omitted_services = matrix.services.len().saturating_sub(MOST);
+    if omitted_services > 0 {
+        page.line(0, &format!("and {} (use --format json)", count(omitted_services, "more service")))?;
     }
-    let more = rows.len().saturating_sub(MOST) + plan.failures_left_out;
-    if more > 0 {
-        page.line(0, &format!("and {} (use --format json)", count(more, "more failure")))?;
+    let omitted_failures = rows.len().saturating_sub(MOST) + plan.failures_left_out;
+    if omitted_failures > 0 {
+        page.line(0, &format!("and {} (use --format json)", count(omitted_failures, "more failure")))?;
     }
 
     explain(&listed_failures, page)?;
     write_reasons(plan, &listed_failures, page)?;
-    rebalance(plan, swarm, &listed_failures, page)?;
+    write_rebalance_advice(plan, swarm, &listed_failures, page)?;
     zone_hint(plan).map_or(Ok(()), |hint| page.line(0, &hint))
 }
 
@@ -153,19 +154,20 @@ fn write_parts(
     page: &mut TerminalPage,
 ) -> io::Result<()> {
     let has_managers = !plan.quorum.managers.is_empty();
-    let mut done = 0;
+    let mut written_columns = 0;
     loop {
         let table = |count: usize| {
             let is_last = count == services.len();
-            part(plan, rows, done, &services[..count], is_last && has_managers)
+            part(plan, rows, written_columns, &services[..count], is_last && has_managers)
         };
         let fits = |count: &usize| table(*count).width() <= page.width;
+        // Take one service even if it is too wide, so that the loop ends.
         let count = (1..=services.len()).rev().find(fits).unwrap_or(services.len().min(1));
         page.blank()?;
         page.table(&table(count))?;
 
         services = &services[count..];
-        done += count;
+        written_columns += count;
         if services.is_empty() {
             return Ok(());
         }

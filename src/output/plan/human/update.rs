@@ -39,6 +39,7 @@ pub(super) fn write(planned: &SwarmPlan, page: &mut TerminalPage) -> io::Result<
         .map(|it| format!("{}: {}", plan.services[it.service].name, words::job(it)));
     write_list("Jobs:", jobs, page)?;
 
+    // Only the dead ends that are a risk are listed here, not those that block the update.
     for update in &plan.updates {
         for (_, risk) in words::dead_ends(plan, update).into_iter().filter(|(blocks, _)| !blocks) {
             page.blank()?;

@@ -1,4 +1,6 @@
 //! The JSON output of `plan`. These types and their comments generate `schemas/plan.schema.json`.
+//!
+//! Start with `plan_fields`, which assembles the document from the parts in the other files.
 
 mod failure;
 mod limits;

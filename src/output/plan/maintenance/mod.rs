@@ -1,5 +1,8 @@
 //! The output of `plan --maintenance`. The types and their comments generate
 //! `schemas/maintenance.schema.json`.
+//!
+//! This file builds the report, and `step` describes the drain and reboot of one node. `human` and `markdown` print
+//! it.
 
 mod human;
 mod markdown;
@@ -122,7 +125,9 @@ pub(crate) struct ManagerFacts {
 const SPREAD: &str = "Swarm does not move tasks back. To spread them again:";
 
 impl<'a> SwarmMaintenance<'a> {
-    /// Describes a maintenance.
+    /// Describes a maintenance, in which the nodes are drained and rebooted one after another.
+    ///
+    /// Its status combines that of the plan before any maintenance with those of the steps.
     pub(crate) fn new(
         planned: &SwarmPlan<'a>,
         maintenance: &Maintenance,
@@ -137,15 +142,15 @@ impl<'a> SwarmMaintenance<'a> {
 
         // The tasks that wait for a drained node are no fault if the steps bring them back.
         let is_resumed = maintenance.steps.iter().any(|it| !it.awaited_by.is_empty());
-        let start = planned.status.unless(is_resumed && !maintenance.has_pending);
-        let start = start.with_rejections(!planned.rejected.is_empty());
-        let deploy_fails = start == DeployStatus::Fails;
+        let initial_status = planned.status.unless(is_resumed && !maintenance.has_pending);
+        let initial_status = initial_status.with_rejections(!planned.rejected.is_empty());
+        let deploy_fails = initial_status == DeployStatus::Fails;
 
         // With an inventory that was only half understood, no step fails for certain.
         let statuses = steps
             .iter()
             .map(|it| it.status().with_certainty(planned.half_read_inventory.is_none()));
-        let status = start.with_maintenance(!planned.unknown_names().is_empty(), statuses);
+        let status = initial_status.with_maintenance(!planned.unknown_names().is_empty(), statuses);
 
         Self {
             schema: SCHEMA,

@@ -343,6 +343,9 @@ impl<'a> Effect<'a> {
     }
 
     /// Says what moves, and how many tasks run for how long.
+    ///
+    /// There are up to two parts: the dip while tasks move to other nodes, and the shortfall that remains if some
+    /// cannot move, as in "2 of 3 running until w1 returns".
     fn course(&self, node: &str, moves: &[Move]) -> String {
         let running = |tasks: usize| match tasks {
             0 => "down".to_owned(),

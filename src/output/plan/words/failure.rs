@@ -42,25 +42,26 @@ pub(in crate::output::plan) fn lost(plan: &Plan, lost: &Lost) -> String {
 /// Describes the effect of a failure on a service, such as
 /// `2 of 4 tasks will run for about 30s, until Swarm replaces the rest`, followed by the reasons for lasting damage.
 pub(in crate::output::plan) fn hit(plan: &Plan, failure: &Failure, hit: &Hit) -> String {
+    // The running tasks before the failure, right after it, and once Swarm has replaced what it can.
     let Hit { before, at_once, after, .. } = *hit;
     let running = |tasks: usize| format!("{tasks} of {} will run", count(before, "task"));
-    let lasts = hit.back_after.map(|it| format!(" for about {}", time(it))).unwrap_or_default();
+    let duration_suffix = hit.back_after.map(|it| format!(" for about {}", time(it))).unwrap_or_default();
     let moves = failure.moves_of(hit.service);
-    let is_empty = moves.iter().any(starts_with_empty_volume);
+    let gets_empty_volume = moves.iter().any(starts_with_empty_volume);
 
     let text = match (at_once, after) {
         (0, 0) => "will stay down".to_owned(),
-        (0, _) if after < before => format!("will be down{lasts}, then {}", running(after)),
-        (0, _) if is_empty => format!("will be down{lasts}, then start"),
-        (0, _) => format!("will be down{lasts}, then run again"),
+        (0, _) if after < before => format!("will be down{duration_suffix}, then {}", running(after)),
+        (0, _) if gets_empty_volume => format!("will be down{duration_suffix}, then start"),
+        (0, _) => format!("will be down{duration_suffix}, then run again"),
         _ if after == at_once => running(at_once),
         _ if after == before => {
-            format!("{}{lasts}, until Swarm replaces the rest", running(at_once))
+            format!("{}{duration_suffix}, until Swarm replaces the rest", running(at_once))
         }
-        _ => format!("{}{lasts}, then {after} of {before}", running(at_once)),
+        _ => format!("{}{duration_suffix}, then {after} of {before}", running(at_once)),
     };
 
-    let text = match (is_empty, at_once) {
+    let text = match (gets_empty_volume, at_once) {
         (false, _) => text,
         (true, 0) => format!("{text} with an empty volume"),
         (true, _) => format!("{text}; new tasks will start with an empty volume"),

@@ -118,6 +118,7 @@ pub(in crate::output::plan) fn summary(plan: &Plan, failure: &Failure) -> String
         ));
     }
 
+    // Among many simulated failures, one that is survived gets no details, unless the user asked for it.
     let is_brief = plan.failures.len() > MANY && !matches!(failure.lost, Lost::Asked { .. });
     if is_brief && failure.is_survived() && !failure.moves.is_empty() {
         parts.push("all tasks are replaced on other nodes".to_owned());

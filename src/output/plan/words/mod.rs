@@ -1,4 +1,7 @@
 //! The wording of a plan, shared by all formats.
+//!
+//! Each file words one topic, such as rolling updates (`update`) or pending tasks (`nowhere` and `lack`). Start with
+//! `verdict`, which has the headline.
 
 mod address;
 mod failure;

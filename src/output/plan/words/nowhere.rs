@@ -8,27 +8,30 @@ use swarm_plan_core::value::constraint::{Key, Operator, read};
 use crate::models::constraints::with_spaces;
 use crate::output::plan::words::{lacks, nodes};
 
-/// Returns the reason that all nodes have in common. For a global service, describes its first
-/// group of nodes.
+/// Says briefly why no node takes a pending task, such as `no node has disk=ssd`.
+///
+/// Each of `pending.reasons` is a group of nodes with what they lack. The text names a lack that all groups share, or
+/// else one that all nodes which match the constraints share.
 pub(in crate::output) fn nowhere(plan: &Plan, pending: &Pending) -> String {
     let spec = plan.services.get(pending.service).map(|it| it.spec);
     let Some(first) = pending.reasons.first() else { return "no node is suitable".to_owned() };
+    // A global service has a task for each node, so name the first group of nodes where it is pending.
     if spec.is_some_and(|it| it.mode.is_per_node()) && first.nodes.len() < plan.cluster.nodes.len()
     {
         return format!("{} {}", nodes(plan, &first.nodes), lacks(plan, first));
     }
-    let of = |it: &Reason, lack: &Lack| all(it).any(|other| is_alike(other, lack));
-    let common = all(first).filter(|lack| pending.reasons.iter().all(|it| of(it, lack)));
-    if let Some(common) = common.min_by_key(|it| blame_order(it)) {
-        return none_has(common);
+    let has_lack = |it: &Reason, lack: &Lack| all(it).any(|other| is_alike(other, lack));
+    let shared_lack = all(first).filter(|lack| pending.reasons.iter().all(|it| has_lack(it, lack)));
+    if let Some(shared_lack) = shared_lack.min_by_key(|it| blame_order(it)) {
+        return none_has(shared_lack);
     }
 
     // The nodes that the constraints exclude were never meant to run the task.
     let is_excluded = |it: &Reason| all(it).any(|lack| matches!(lack, Lack::Constraint { .. }));
     let eligible: Vec<_> = pending.reasons.iter().filter(|it| !is_excluded(it)).collect();
     let Some(first) = eligible.first() else { return "no node matches all constraints".to_owned() };
-    let common = all(first).filter(|lack| eligible.iter().all(|it| of(it, lack)));
-    let Some(common) = common.min_by_key(|it| blame_order(it)) else {
+    let shared_lack = all(first).filter(|lack| eligible.iter().all(|it| has_lack(it, lack)));
+    let Some(shared_lack) = shared_lack.min_by_key(|it| blame_order(it)) else {
         return "no matching node has room".to_owned();
     };
 
@@ -36,7 +39,7 @@ pub(in crate::output) fn nowhere(plan: &Plan, pending: &Pending) -> String {
         (1, [_]) => (nodes(plan, &first.nodes), "is", "has"),
         _ => ("all matching nodes".to_owned(), "are", "have"),
     };
-    match common {
+    match shared_lack {
         Lack::Active { availability: "pause" } => format!("{subject} {is} paused"),
         Lack::Active { .. } => format!("{subject} {is} drained"),
         Lack::Ready { .. } => format!("{subject} {is} down"),

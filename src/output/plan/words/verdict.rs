@@ -111,17 +111,20 @@ pub(in crate::output::plan) fn simulated_causes(planned: &SwarmPlan) -> Vec<(Cau
 }
 
 /// Returns the start of the headline: the first of the `causes`, or what works despite it.
+///
+/// `causes` must have the fatal ones first. Two fatal causes are both named if they fit, and otherwise the rest are
+/// counted. A mere risk usually follows what works, after "but".
 fn headline(planned: &SwarmPlan, causes: &[(Cause, String)]) -> String {
     let SwarmPlan { plan, selection, .. } = *planned;
     let status = planned.status_with_rejected();
     let fatal_count = causes.iter().filter(|(cause, _)| cause.is_fatal()).count();
     let runs_nowhere = tasks(plan) == 0 && plan.without_node().next().is_some();
     let what_works = success(&[planned]);
-    let stops = || format!("the deploy will stop; `{}` shows where", diff_command(selection));
+    let deploy_stops_text = || format!("the deploy will stop; `{}` shows where", diff_command(selection));
 
     let Some((cause, text)) = causes.first() else {
         return match status {
-            DeployStatus::Fails => stops(),
+            DeployStatus::Fails => deploy_stops_text(),
             DeployStatus::Works => what_works,
             DeployStatus::Unknown if planned.has_gap(GapKind::NodeSizes) => {
                 format!("{what_works}, provided that the nodes are large enough")
@@ -143,7 +146,8 @@ fn headline(planned: &SwarmPlan, causes: &[(Cause, String)]) -> String {
             None => text.clone(),
         }
     } else if status == DeployStatus::Fails {
-        stops()
+        // None of the causes explains the failure, so point to `diff`.
+        deploy_stops_text()
     } else if runs_nowhere
         || (plan.what_if.is_none() && planned.other_findings().into_iter().any(might_stop_tasks))
     {
