@@ -53,7 +53,7 @@ impl Problem {
 
     /// Returns the part of Docker's message that describes this problem.
     pub(super) fn line(&self, refusal: &Refusal) -> String {
-        let text = self.words(refusal);
+        let text = self.docker_message(refusal);
         match &self.service {
             Some(service) if refusal.step == Step::Services && !self.is_crash() => {
                 format!("service {service}: {text}")
@@ -66,8 +66,10 @@ impl Problem {
         matches!(self.fact, Fact::Undecodable { fault: Undecodable::Crash(_), .. })
     }
 
+    /// Returns Docker's exact message for this problem, without the `service web:` that `line` may put before
+    /// it. It is empty for facts that have no error of the client, such as an ignored key.
     #[expect(clippy::too_many_lines, reason = "one table of messages")]
-    fn words(&self, refusal: &Refusal) -> String {
+    fn docker_message(&self, refusal: &Refusal) -> String {
         let Refusal { field, release, .. } = refusal;
         match &self.fact {
             Fact::Syntax { docker, .. } => docker.to_string(),
@@ -205,20 +207,20 @@ fn decoding(field: &str, reason: impl std::fmt::Display, release: Release) -> St
 
 /// Returns Docker's error for a `field` whose value, of the Go type `found`, cannot be decoded.
 fn undecodable(field: &str, found: &str, fault: &Undecodable, release: Release) -> String {
-    let is_old = release == Release::V28;
+    let is_v28 = release == Release::V28;
     match fault {
         Undecodable::Text { value } => {
-            let value = if is_old { format!(", value: '{value}'") } else { String::new() };
+            let value = if is_v28 { format!(", value: '{value}'") } else { String::new() };
             format!("'{field}' expected type 'string', got unconvertible type '{found}'{value}")
         }
         // Docker's decoder has a formatting bug for this type, which is reproduced here.
         Undecodable::Flag { value } => {
-            let more = if is_old { format!(", value: '{value}'") } else { String::new() };
+            let value_suffix = if is_v28 { format!(", value: '{value}'") } else { String::new() };
             format!(
-                "'{field}' expected type '%!s(bool=false)', got unconvertible type '{value}'{more}"
+                "'{field}' expected type '%!s(bool=false)', got unconvertible type '{value}'{value_suffix}"
             )
         }
-        Undecodable::Mapping if is_old => format!("'{field}' expected a map, got '{found}'"),
+        Undecodable::Mapping if is_v28 => format!("'{field}' expected a map, got '{found}'"),
         Undecodable::Mapping => format!("'{field}' expected a map or struct, got \"{found}\""),
         Undecodable::Port => decoding(field, format!("invalid type {found} for port"), release),
         Undecodable::Ulimit => {

@@ -302,7 +302,7 @@ impl AssumedNodes {
         self.nodes.len()
     }
 
-    /// Returns the nodes as the text of an inventory.
+    /// Returns the assumed nodes in the format of `nodes.yml`, one line for each.
     pub fn inventory(&self) -> String {
         let mut text = "nodes:\n".to_owned();
         let mut last_manager = 0;
@@ -311,6 +311,8 @@ impl AssumedNodes {
         for node in &self.nodes {
             let role = node.value(&Key::Role).unwrap_or_default();
             let last_number = if node.is_manager { &mut last_manager } else { &mut last_worker };
+            // A node keeps the hostname that a constraint asks for. The others are numbered within their
+            // role.
             let name = match node.value(&Key::Hostname) {
                 Some(hostname) => quoted(hostname),
                 None => self.next_free_name(role, last_number),

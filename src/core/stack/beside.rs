@@ -43,7 +43,13 @@ pub struct Beside {
     pub tracked: IndexSet<String>,
 }
 
-/// More facts for the rules that are not in the stack file.
+/// What the rules need to know about a stack's deploy, swarm and repository.
+///
+/// For example, `stack.yml` doesn't say that it is deployed as `shop`, that the swarm has three nodes, or
+/// what the mounted `nginx.conf` contains. [`Self::read`] fills in only the name and a few facts about files.
+/// The analysis in the main crate sets the rest.
+///
+/// [`Beside`] has a similar purpose, but is part of the released API, whereas this type is internal.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default)]
 pub struct StackContext {

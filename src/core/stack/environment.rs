@@ -28,6 +28,10 @@ pub struct Environment {
 
 /// Variables that are set only at deploy time, by a script, a pipeline or an uncommitted file.
 /// Their values are unknown, but they are not reported as unset.
+///
+/// For example, `export TAG=$(git rev-parse HEAD)` puts `TAG` in `names`. Loading an env file that exists
+/// only on the server sets `others`, because even the names in it are unknown. The two differ for defaults:
+/// `${TAG:-latest}` is unknown if `TAG` is in `names`, but is taken as `latest` with `others` alone.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Given {
     pub names: BTreeSet<String>,

@@ -60,16 +60,20 @@ impl Interpolation<'_> {
     }
 
     /// Returns an interpolated copy of `node`. `path` holds the keys that lead to it, with `[]` for a list item.
+    ///
+    /// The path decides the type of the result: `${COUNT}` becomes a number under `replicas`, and stays a
+    /// string under `environment`. A *mark* is text that a script replaces before the deploy, such as
+    /// `__TAG__`.
     fn node<'n>(&mut self, node: &'n Node, path: &mut Vec<&'n str>) -> Node {
         let value = match &node.value {
             Value::Text(text) if text.contains('$') || self.has_mark(node.span()) => {
-                return self.text(text, node.place, path);
+                return self.interpolate_string(text, node.place, path);
             }
             // A script replaces this value before the deploy, as with the mark `replicas: 1`.
             Value::Int(_) | Value::Float(_) | Value::Bool(_)
                 if self.has_mark(node.span()) && Cast::for_path(&path.join(".")).is_some() =>
             {
-                return self.text(&decode::go_value(&node.value), node.place, path);
+                return self.interpolate_string(&decode::go_value(&node.value), node.place, path);
             }
             Value::List(items) => {
                 path.push("[]");
@@ -94,31 +98,37 @@ impl Interpolation<'_> {
         Node::new(value, node.place)
     }
 
-    /// Interpolates one string.
-    fn text(&mut self, text: &str, place: Place, path: &[&str]) -> Node {
+    /// Substitutes the variables in one string, records their uses, and converts the result to the type of
+    /// the key at `path`.
+    ///
+    /// A variable whose value only the deploy knows stays in the text as `${NAME}`. So does a *mark*, which
+    /// is text that a script replaces, such as `__TAG__`.
+    fn interpolate_string(&mut self, text: &str, place: Place, path: &[&str]) -> Node {
         // A script replaces the marks before Docker runs, so a `$` in one is not a variable.
         let marks: Vec<_> = self.marks_in(place.span).collect();
-        let mut plain = text.to_owned();
+        let mut masked_text = text.to_owned();
         for mark in marks.iter().map(|it| &self.source[it.range()]) {
-            plain = plain.replace(mark, &marks::masked(mark));
+            masked_text = masked_text.replace(mark, &marks::masked(mark));
         }
-        let text = plain.as_str();
+        let text = masked_text.as_str();
 
-        let (substitution, unknown) = self.substitute(text);
-        self.record_uses(&substitution, &unknown, text, place, path);
+        let (substitution, unknown_names) = self.substitute(text);
+        self.record_uses(&substitution, &unknown_names, text, place, path);
         let value = match substitution.result {
             Ok(value) => value,
             Err(error) => {
+                // Docker stops here, as for an unset `${TAG:?}`. Go on with an unknown value, to check the
+                // rest of the file.
                 self.refuse(&error, text, place, path);
                 let written = Written::Interpolated { unset: true };
                 return Node::new(Value::Text(self.known_part(text)), Place { written, ..place });
             }
         };
 
-        if !unknown.is_empty() || !marks.is_empty() {
+        if !unknown_names.is_empty() || !marks.is_empty() {
             let value = self.replace_marks(value, &marks, path);
-            self.values.names.extend(&unknown);
-            self.unknown.extend(unknown);
+            self.values.names.extend(&unknown_names);
+            self.unknown.extend(unknown_names);
             return self.unknown_value(value, place, path);
         }
         // Docker converts only the strings that interpolation changed.
@@ -126,6 +136,7 @@ impl Interpolation<'_> {
             return Node::new(Value::Text(value), place);
         }
 
+        // The text can change without any variable, because `$$` becomes `$`.
         let written = if substitution.uses.is_empty() {
             Written::Encoded
         } else {
@@ -160,6 +171,8 @@ impl Interpolation<'_> {
                 name: used.name.clone(),
                 place,
                 span,
+                // Substitution sees every unknown variable as set, because it gets a placeholder. Count it as
+                // set only if there is evidence that the deploy sets it.
                 is_set: used.set && (!is_unknown || self.is_declared(&used.name)),
                 is_required: matches!(
                     used.operator,
@@ -179,6 +192,9 @@ impl Interpolation<'_> {
     }
 
     /// Converts an interpolated string to the type of its key. If that fails, reports it and returns null.
+    ///
+    /// Substitution always yields a string, but the schema wants a number for `replicas: ${COUNT}`. Docker
+    /// converts the values at a fixed list of paths, and leaves all others as strings.
     fn cast(
         &mut self,
         value: String,
@@ -193,6 +209,7 @@ impl Interpolation<'_> {
         match cast.read(&value) {
             Ok(value) => Node::new(value.into(), place),
             Err(reason) => {
+                // Blame an unset variable first, since it is the likeliest reason.
                 let cause = uses.iter().find(|it| !it.set).or(uses.first());
                 let fact = Fact::Cast {
                     wanted: word(cast),

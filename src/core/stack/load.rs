@@ -52,6 +52,8 @@ pub type CombineFiles<'a> = &'a mut dyn FnMut(&[File], &Sources) -> Node;
 
 /// Like [`load`], with `documents` instead of the files of `input`. With `combine`, they are merged by
 /// it instead of by the rules of Docker.
+///
+/// This is the entry point for deploy tools that rewrite or merge the files before Docker reads them.
 #[doc(hidden)]
 pub fn load_documents(
     sources: &mut Sources,
@@ -67,12 +69,15 @@ pub fn load_documents(
         None => decode_files(&mut files, sources, input, &mut stack),
     };
     stack.files = files;
+    // `Stack::is_unknown` does a binary search in these spans.
     stack.given.sort_unstable();
     merge_sections(sections, &mut stack);
 
     image::read(&mut stack);
     stack.images = StackImages::new(&stack, input);
 
+    // The deploy may have more than this checkout: further files, and the values of unknown variables. Record
+    // what it may supply, and drop the problems that an unknown value may resolve.
     find_files_elsewhere(&mut stack, input.disk);
     find_supplier(&mut stack, input.disk);
     let problems = std::mem::take(&mut stack.problems);
@@ -141,19 +146,20 @@ fn decode_files(
     stack.version = versions.first().map(|it| it.text.clone()).unwrap_or_default();
 
     let mut sections = Vec::new();
-    for (at, file) in files.iter_mut().enumerate() {
-        let version = &versions[at];
+    for (file_index, file) in files.iter_mut().enumerate() {
+        let version = &versions[file_index];
         if version.text != versions[0].text {
-            stack.problems.push(version.mismatch(&versions[0], at, release));
+            stack.problems.push(version.mismatch(&versions[0], file_index, release));
         }
-        support::forbidden(&file.document.root, at, release, &mut stack.problems);
+        // Docker rejects forbidden keys before it substitutes variables, so this reads the tree as written.
+        support::forbidden(&file.document.root, file_index, release, &mut stack.problems);
 
         let has_variables = !stack.unknown.marks.is_empty() || has_dollar(&file.document.root);
         if input.interpolate && has_variables {
-            file.interpolated = Some(interpolate(file, at, sources, input, stack));
+            file.interpolated = Some(interpolate(file, file_index, sources, input, stack));
         }
 
-        sections.push(decode(file, at, version, sources, input, stack));
+        sections.push(decode(file, file_index, version, sources, input, stack));
     }
 
     for file in files {
@@ -221,17 +227,18 @@ fn read_problems(document: &Document, release: Release, problems: &mut Vec<Probl
     let mut answer = document.duplicates_sentence().cloned();
     for duplicate in &document.duplicates {
         let answer = answer.take();
-        let is_answered = answer.is_some();
+        let has_docker_error = answer.is_some();
         let fact =
             Fact::DuplicateKey { key: duplicate.key.clone(), first: duplicate.first, answer };
         let problem = Problem::at(fact, duplicate.again);
-        problems.push(if is_answered { problem.refused(release, Step::Read) } else { problem });
+        problems.push(if has_docker_error { problem.refused(release, Step::Read) } else { problem });
     }
 
     if let Some(span) = document.second_document {
         problems.push(Problem::at(Fact::SecondDocument, span));
     }
 
+    // Docker looks at the type of the root only if the YAML has no errors.
     let is_valid_yaml = document.errors.is_empty() && document.duplicates.is_empty();
     if is_valid_yaml && let Some(found) = describe_invalid_root(&document.root) {
         let problem = Problem::new(Fact::NotMapping { found }, document.root.place);
@@ -296,6 +303,7 @@ fn decode(
     let release = input.environment.release();
     let problems = &mut stack.problems;
     problems.extend(version.unsupported(at, release));
+    // With an unsupported `version`, go on with the newest schema to find the other problems.
     let minor = version.minor.unwrap_or(crate::stack::keys::NEWEST);
     let reported = validate(file, at, minor, release, problems);
 
@@ -317,8 +325,10 @@ fn decode(
     decoder.sections(file.tree())
 }
 
-/// Checks a file against the schema of version `3.minor`. Returns the start and end offsets of all
-/// its errors so far.
+/// Checks the file with index `at` against the schema of version `3.minor`.
+///
+/// Returns the start and end offsets of all its errors so far, so that the decoder doesn't report the same
+/// values again.
 fn validate(
     file: &File,
     at: usize,
@@ -326,6 +336,7 @@ fn validate(
     release: Release,
     problems: &mut Vec<Problem>,
 ) -> FxHashSet<(usize, usize)> {
+    // Docker first converts the file to JSON, which fails for values such as `.inf`.
     for (span, fact) in check::unprintable(file.tree()) {
         problems.push(Problem::at(fact, span).refused(release, Step::File(at, FileStep::Encode)));
     }
@@ -334,6 +345,8 @@ fn validate(
     let mut reported: FxHashSet<_> = refused.map(|it| (it.span.start(), it.span.end())).collect();
 
     let violations = check::check(file.tree(), minor, &formats(release));
+    // All violations are reported, but Docker prints only one. A higher weight makes that one the predicted
+    // error.
     let printed_by_docker = check::dockers_choice(&violations);
     for (index, violation) in violations.into_iter().enumerate() {
         reported.insert((violation.span.start(), violation.span.end()));

@@ -93,8 +93,11 @@ fn name_objects(objects: &mut Map, text: &str, marks: &[String]) {
     }
 }
 
-/// Parses `text` with each mark replaced by harmless text of the same length. Lines whose content is lost that
-/// way are listed as guessed.
+/// Parses a file with *marks*: text that a script replaces before the deploy, and that need not be valid
+/// YAML, as in `image: {{ registry }}/web`.
+///
+/// Each mark is replaced by harmless text of the same length, so that spans still fit the original. Lines
+/// whose content is lost that way are listed in [`Document::guessed`].
 fn parse_masked(source: SourceId, text: &str, marks: &[String]) -> Document {
     let mut ranges = find(text, marks);
     // A mark such as `replicas: 1` is YAML as it stands.
@@ -106,28 +109,30 @@ fn parse_masked(source: SourceId, text: &str, marks: &[String]) -> Document {
         return yaml::parse(source, text);
     }
 
-    let mut plain = text.to_owned();
+    let mut masked_text = text.to_owned();
     let mut guessed = Vec::new();
     for range in &ranges {
         let line = line_around(text, range);
-        let is_merged = text[line.clone()].trim_start().starts_with("<<");
+        let follows_merge_key = text[line.clone()].trim_start().starts_with("<<");
         let mark = &text[range.clone()];
         let is_alone = text[line.clone()].trim_start_matches('\u{feff}').trim() == mark;
+        // A Jinja comment, or a line such as `{% if debug %}`, renders as nothing. Unlike the comment, the
+        // statement can change which lines Docker gets.
         if is_statement(mark) && (is_alone || mark.starts_with("{#")) {
-            plain.replace_range(range.clone(), &" ".repeat(range.len()));
+            masked_text.replace_range(range.clone(), &" ".repeat(range.len()));
             if mark.contains("{%") {
                 guessed.push(Span::new(source, line.start, line.end));
             }
-        } else if is_merged && range.len() > 1 {
+        } else if follows_merge_key && range.len() > 1 {
             // An empty mapping of the same length merges nothing, and keeps all offsets.
-            plain.replace_range(range.clone(), &format!("{:1$}", "{}", range.len()));
+            masked_text.replace_range(range.clone(), &format!("{:1$}", "{}", range.len()));
             guessed.push(Span::new(source, line.start, line.end));
         } else {
-            plain.replace_range(range.clone(), &masked(mark));
+            masked_text.replace_range(range.clone(), &masked(mark));
         }
     }
 
-    let mut document = yaml::parse(source, &plain);
+    let mut document = yaml::parse(source, &masked_text);
     if document.errors.is_empty() {
         return Document { guessed, ..document };
     }
@@ -138,14 +143,14 @@ fn parse_masked(source: SourceId, text: &str, marks: &[String]) -> Document {
     for range in &ranges {
         let line = line_around(text, range);
         if text[line.clone()].trim() == &text[range.clone()] {
-            plain.replace_range(line.clone(), &" ".repeat(line.len()));
+            masked_text.replace_range(line.clone(), &" ".repeat(line.len()));
             guessed.push(Span::new(source, line.start, line.end));
         }
     }
     guessed.sort_unstable();
     guessed.dedup();
 
-    let without_lines = yaml::parse(source, &plain);
+    let without_lines = yaml::parse(source, &masked_text);
     if without_lines.errors.is_empty() { Document { guessed, ..without_lines } } else { document }
 }
 

@@ -1,5 +1,17 @@
 //! Loads stack files into a typed model, and collects every problem instead of stopping at the
 //! first.
+//!
+//! Start with `load.rs`. It takes each file through `interpolate`, `check` (against the table in `keys`) and
+//! `decode`, and then `merge` combines the files. The result is a [`Stack`], with the types of `model`. The
+//! other files fall into these groups:
+//!
+//! - Errors: a `problem` locates a `fact`, `answer` puts it into Docker's words, and `verdict` picks the one
+//!   that Docker prints.
+//! - Inputs: `environment` has the variables. `unknown`, `marks` and `placeholder` describe what only the
+//!   deploy knows, and `field` lets rules tell such values from known ones.
+//! - Context for the rules: secrets in plain text (`exposure`), related files (`beside`), other stacks
+//!   (`neighbors`, `neighborhood`) and nodes (`nodes`, `assumed_nodes`).
+//! - Output: `show` prints a stack as `docker stack config` does.
 
 mod answer;
 #[doc(hidden)]
@@ -73,6 +85,15 @@ use crate::value::release::Release;
 use crate::yaml::{Document, Node};
 
 /// A loaded stack, with its files merged.
+///
+/// For `docker stack deploy -c base.yml -c prod.yml shop`, `files` has the YAML trees of both files, and
+/// `services` has each service once, with its variables substituted and the overrides of `prod.yml` applied.
+/// Unlike in the specs that are built from it, values keep their source locations, and a service is called
+/// `web`, not `shop_web`.
+///
+/// Loading fills in what follows from the files and the environment. The analysis in the main crate then sets
+/// `neighbors`, `exposures`, `beside` and `surroundings`, and adds the `problems` of the later steps of a
+/// deploy, such as the manager's refusals.
 #[derive(Clone, Debug, Default)]
 pub struct Stack {
     pub files: Vec<File>,

@@ -112,6 +112,10 @@ impl StackDirectory {
 }
 
 /// The stacks that share a swarm with one stack. The default value is empty.
+///
+/// It answers questions such as "which services of other stacks use the secret `db_password`?" from indexes
+/// that all stacks of a run share. [`Neighbors`] is a plain list of such stacks. Searching that list for each
+/// stack would take quadratic time in a repository with many stacks.
 #[derive(Clone, Default)]
 pub struct Neighborhood {
     directory: Option<Arc<StackDirectory>>,

@@ -44,7 +44,12 @@ impl Default for SwarmNodes {
     }
 }
 
-/// Whether something holds on the nodes.
+/// Whether a condition about the nodes holds, such as "this service can move to another node".
+///
+/// A boolean is not enough, because the nodes are only assumed if there is no inventory. If `nodes.yml` lists
+/// one node, a database can't move away from its volume, which is `No`. If the repository merely shows no
+/// sign of a second node, the answer is `WithMoreNodes("one node")`. A rule can then still report the risk,
+/// at the level `info` and with a note about the assumption.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum HoldsOnNodes {
     No,

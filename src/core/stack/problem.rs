@@ -9,6 +9,12 @@ use crate::stack::fact::Fact;
 use crate::value::release::Release;
 
 /// A part of a stack that Docker refuses, drops or changes.
+///
+/// For example, `ports: ["127.0.0.1:80:80"]` gives [`Fact::PortAddressIgnored`] without a `refusal`, because
+/// Docker only drops the address. A service without an image gives [`Fact::ImageMissing`] with one.
+///
+/// A problem records what Docker does, and has no severity. The rule that is responsible for its [`Fact`]
+/// turns it into a finding, which is what users see and can ignore.
 #[derive(Clone, Debug)]
 pub struct Problem {
     /// The kind of problem and its details.

@@ -50,6 +50,9 @@ impl NamingVariables {
 }
 
 /// Returns the name of the stack and those of its objects, except for names into which a secret has slipped.
+///
+/// Reports don't mask these names, because Docker lists them to everyone. An explicit `name`, unlike a key,
+/// can contain variables, and so the value of a credential.
 pub fn public_names(
     stack: &Stack,
     stack_name: &str,

@@ -16,6 +16,16 @@ use crate::yaml::{self, Node};
 
 /// Which inputs of a deploy are unknown. With the default, all are known: a variable that is not set
 /// is unset, and a file that is not there is missing.
+///
+/// Most fields follow from the script that deploys the stack:
+///
+/// - `sed "s/__TAG__/$TAG/" stack.yml`, with a `TAG` that only CI knows, puts `__TAG__` in `marks`.
+/// - `envsubst < stack.yml` sets `is_substituted`.
+/// - Piping the file through a program whose effect is not modeled adds that program to `steps`.
+/// - A second `-c` with a file that is not in the repository sets `partial`.
+///
+/// This is an input of loading. [`UnknownValues`] is a result: the strings that turned out to have unknown
+/// parts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Unknown {
     /// Whether the deploy may export variables that are not set here.
@@ -146,6 +156,12 @@ impl UnknownValues {
 }
 
 /// Evidence that we do not see all of a stack. Paths are relative to the root of the repository.
+///
+/// For example, a script deploys `-c stack.yml -c generated.yml`, and only `stack.yml` is committed. A
+/// network that it doesn't declare may be declared in the other file. Findings that the unseen part could
+/// resolve are therefore lowered or hidden, and those that are lowered quote [`Self::reason`] in a note.
+///
+/// A [`Doubt`] is weaker: it doesn't show that any part is missing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PartialStack {
     /// The deploy also reads this file, which is downloaded, generated or absent.

@@ -12,18 +12,22 @@ pub(super) const TOP_LEVEL: &str = "top-level object must be a mapping";
 /// only the first.
 pub fn unprintable(root: &Node) -> Vec<(Span, Fact)> {
     // Sorting is only needed for two or more problems, which is rare.
-    let found = search(root, false);
-    if found.len() < 2 { found } else { search(root, true) }
+    let found = find_unconvertible(root, false);
+    if found.len() < 2 { found } else { find_unconvertible(root, true) }
 }
 
-/// Collects the unconvertible nodes. If `is_sorted` is set, visits mapping entries in key order.
-fn search(root: &Node, is_sorted: bool) -> Vec<(Span, Fact)> {
+/// Collects the nodes that are valid YAML, but that Go can't write as JSON: `.inf` and `.nan`, timestamps
+/// with an offset of 24 hours, and keys that are not strings, as in `80: web`.
+///
+/// With `is_sorted`, mapping entries are visited in key order, as Docker does. That is slower, and only
+/// matters for deciding which of several errors comes first.
+fn find_unconvertible(root: &Node, is_sorted: bool) -> Vec<(Span, Fact)> {
     const AFTER_SECONDS: usize = "2001-02-03T04:05:06.".len();
 
     let mut found = Vec::new();
-    let mut waiting = vec![root];
+    let mut pending = vec![root];
 
-    while let Some(node) = waiting.pop() {
+    while let Some(node) = pending.pop() {
         match &node.value {
             Value::Float(it) if !it.is_finite() => {
                 found.push((node.span(), Fact::NotFinite { number: go(*it) }));
@@ -31,20 +35,20 @@ fn search(root: &Node, is_sorted: bool) -> Vec<(Span, Fact)> {
             Value::Timestamp(time)
                 if time.rfc3339.get(AFTER_SECONDS..).is_some_and(has_hour_24) =>
             {
-                let found_is = "time.Time".to_owned();
+                let go_type = "time.Time".to_owned();
                 let fault = Undecodable::TimeZone;
-                found.push((node.span(), Fact::Undecodable { found: found_is, fault }));
+                found.push((node.span(), Fact::Undecodable { found: go_type, fault }));
             }
-            Value::List(items) => waiting.extend(items.iter().rev()),
+            Value::List(items) => pending.extend(items.iter().rev()),
             Value::Map(map) => {
-                let odd = map.entries.iter().filter(|it| !it.key.is_text);
+                let non_string_keys = map.entries.iter().filter(|it| !it.key.is_text);
                 let is_top = std::ptr::eq(node, root);
-                found.extend(odd.map(|it| (it.key.span, Fact::KeyNotText { is_top })));
+                found.extend(non_string_keys.map(|it| (it.key.span, Fact::KeyNotText { is_top })));
 
                 if is_sorted {
-                    waiting.extend(sorted(&map.entries).into_iter().rev().map(|it| &it.node));
+                    pending.extend(sorted(&map.entries).into_iter().rev().map(|it| &it.node));
                 } else {
-                    waiting.extend(map.entries.iter().map(|it| &it.node));
+                    pending.extend(map.entries.iter().map(|it| &it.node));
                 }
             }
             _ => {}

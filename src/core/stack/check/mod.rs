@@ -1,4 +1,7 @@
 //! Validates a tree against Docker's schema, and reports every violation with Docker's own message.
+//!
+//! Start with `check`, which runs `walk` over the tree. Docker validates the file as JSON, so `json` and
+//! `number` model that conversion.
 
 mod json;
 mod number;

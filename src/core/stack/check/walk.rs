@@ -37,9 +37,13 @@ enum Step<'a> {
 }
 
 impl<'a> Walk<'a> {
-    /// Validates `node` against `shape` and returns its score.
+    /// Validates `node` against `shape`, records its violations, and returns its score.
+    ///
+    /// The score imitates Docker's validator: values of the right type earn points, and each violation adds
+    /// the negative `MISTAKE`. `one_of` needs it to predict which alternative Docker complains about.
     fn shape(&mut self, node: &'a Node, shape: &'static Shape) -> i64 {
         match shape {
+            // What the key accepts depends on the file's `version`, which is `3.minor`.
             Shape::Changed { before, since, after } => {
                 return self.shape(node, if self.minor < *since { before } else { after });
             }
@@ -67,32 +71,37 @@ impl<'a> Walk<'a> {
     }
 
     /// Validates `node` against the alternative that takes its type, and returns its score.
+    ///
+    /// For example, `environment` can be a mapping or a list. Docker tries every alternative and prints the
+    /// errors of the one with the best score, so a mapping with many errors can get `must be a list`. The
+    /// violations that are recorded here stay those of the mapping. Only the message that they predict for
+    /// Docker changes.
     fn one_of(&mut self, node: &'a Node, alternatives: &'static [Shape]) -> i64 {
         let found = type_of(node);
         let fits = |shape: &Shape| shape.types().iter().any(|it| it.takes(found));
-        let Some(meant) = alternatives.iter().position(fits) else {
+        let Some(matching) = alternatives.iter().position(fits) else {
             let expected = alternatives.iter().flat_map(Shape::types).copied().collect();
             self.wrong_type(node, expected, alternatives[0].types(), found);
             // Both the alternative and the choice as a whole count as a mistake.
             return own_points(node) + 2 * MISTAKE;
         };
 
-        let before = self.found.len();
-        let score = self.shape(node, &alternatives[meant]);
-        if self.found.len() == before {
+        let earlier_violations = self.found.len();
+        let score = self.shape(node, &alternatives[matching]);
+        if self.found.len() == earlier_violations {
             return own_points(node);
         }
 
         // Docker reports the first alternative with the highest score. Each of the other
         // alternatives scores exactly one type error.
-        let is_first = meant == 0;
+        let is_first = matching == 0;
         if is_first
             && score < MISTAKE
             && let Some(second) = alternatives.get(1)
         {
-            self.reword_as_type_error(before, second);
+            self.reword_as_type_error(earlier_violations, second);
         } else if !is_first && score <= MISTAKE {
-            self.reword_as_type_error(before, &alternatives[0]);
+            self.reword_as_type_error(earlier_violations, &alternatives[0]);
         }
 
         own_points(node) + MISTAKE + score.max(MISTAKE)
@@ -211,20 +220,21 @@ impl<'a> Walk<'a> {
         };
 
         match shape {
+            // The schemas before version `3.since` accept any string here.
             Shape::Duration { since } if self.minor >= *since => {
                 if text.is_none_or(self.formats.duration) {
                     return 0;
                 }
-                let docker = "Does not match format 'duration'";
-                self.note(node.place, docker, ViolationKind::InvalidDuration)
+                let docker_message = "Does not match format 'duration'";
+                self.note(node.place, docker_message, ViolationKind::InvalidDuration)
             }
             Shape::Port(_) => {
                 let number = as_port(node);
                 if text.or(number.as_deref()).is_some_and(self.formats.port) {
                     return 0;
                 }
-                let docker = "Does not match format 'ports'";
-                self.note(node.place, docker, ViolationKind::InvalidPort)
+                let docker_message = "Does not match format 'ports'";
+                self.note(node.place, docker_message, ViolationKind::InvalidPort)
             }
             Shape::Enum(allowed) => {
                 if text.is_none_or(|it| allowed.contains(&it)) {
@@ -233,12 +243,12 @@ impl<'a> Walk<'a> {
                 let words: Vec<_> = allowed.iter().map(|it| format!("\"{it}\"")).collect();
                 let path = self.field();
                 let words = words.join(", ");
-                let docker = format!("{path} must be one of the following: {words}");
-                self.note(node.place, &docker, ViolationKind::NotInEnum { allowed })
+                let docker_message = format!("{path} must be one of the following: {words}");
+                self.note(node.place, &docker_message, ViolationKind::NotInEnum { allowed })
             }
             Shape::Size if is_negative(node) => {
-                let docker = "Must be greater than or equal to 0";
-                self.note(node.place, docker, ViolationKind::BelowMinimum)
+                let docker_message = "Must be greater than or equal to 0";
+                self.note(node.place, docker_message, ViolationKind::BelowMinimum)
             }
             _ => 0,
         }

@@ -140,6 +140,8 @@ impl StackDecoder<'_> {
 
         Placement {
             place: node.place,
+            // The parsed form of each constraint. An invalid one is `None`, so that the two lists stay
+            // aligned.
             conditions: constraints.iter().map(|it| constraint::read(it).ok()).collect(),
             constraints,
             preferences: preferences.iter().map(spread).collect(),

@@ -120,6 +120,8 @@ impl StackDecoder<'_> {
         let Some(source) = source else { return Vec::new() };
         let lines = lines.into_iter().filter_map(|it| self.env_line(it, source, file.place.span));
         let mut variables: Vec<_> = lines.collect();
+        // The deploy may decrypt or fill in the file first, as with SOPS, so such values are not the real
+        // ones.
         if self.environment.unknown().variables {
             self.mark_filled_by_tool(&mut variables);
         }

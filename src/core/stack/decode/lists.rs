@@ -12,6 +12,9 @@ use crate::yaml::{Node, Value};
 
 impl StackDecoder<'_> {
     /// Decodes a service's `secrets` or `configs`.
+    ///
+    /// An item is either a name, such as `db_password`, or a mapping with `source` and `target`. `key` is the
+    /// key in the file, and `field` is its name in Docker's errors, such as `Secrets`.
     pub(super) fn file_references(
         &mut self,
         of: &FieldsToDecode,
@@ -19,11 +22,11 @@ impl StackDecoder<'_> {
         field: &str,
     ) -> Vec<FileReference> {
         let items = of.get(key).and_then(Node::as_list).unwrap_or_default();
-        let mut found = Vec::with_capacity(items.len());
+        let mut references = Vec::with_capacity(items.len());
 
-        for (at, item) in items.iter().enumerate() {
+        for (index, item) in items.iter().enumerate() {
             let mut reference = FileReference { place: item.place, ..FileReference::default() };
-            if let Some(of) = &FieldsToDecode::open(item, format!("{field}[{at}]")) {
+            if let Some(of) = &FieldsToDecode::open(item, format!("{field}[{index}]")) {
                 reference.source = self.text(of, "source", "Source");
                 reference.target = self.text(of, "target", "Target");
                 reference.uid = self.text(of, "uid", "UID");
@@ -34,14 +37,14 @@ impl StackDecoder<'_> {
             } else {
                 // A timestamp passes the schema as a string, so it has not been reported yet.
                 if let Value::Timestamp(_) = item.value {
-                    self.node_text(item, || format!("{field}[{at}]"));
+                    self.node_text(item, || format!("{field}[{index}]"));
                 }
                 continue;
             }
-            found.push(reference);
+            references.push(reference);
         }
 
-        found
+        references
     }
 
     /// Decodes a service's `networks`. Entries in list form have no options.

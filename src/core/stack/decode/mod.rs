@@ -1,6 +1,11 @@
 //! Decodes one file's tree into typed sections. Reports the errors of the Docker CLI's decoder, in
 //! its order and wording. Values that violate the schema are skipped, because they have already
 //! been reported.
+//!
+//! Start with `StackDecoder::sections`. It calls `service` for services and `objects` for the other sections.
+//! `deploy`, `environment`, `lists`, `mount` and `port` decode parts of a service, with the helpers in
+//! `fields` and `number`. Many helpers take two names, such as `"cap_add"` and `"CapAdd"`: the key in the
+//! file, and the name of the field in Docker's errors.
 
 mod deploy;
 mod environment;

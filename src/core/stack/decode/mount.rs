@@ -42,12 +42,15 @@ impl StackDecoder<'_> {
             self.note(Fact::IgnoredOption { option: option.text.clone() }, place);
         }
 
-        let part =
+        // Each part gets its own place, so that the target in `${DIR}:/data` is known even if `DIR` is not.
+        let locate_part =
             |it: &Part| Spanned::new(it.text.clone(), self.piece(item.place, &it.text, &it.range));
-        let source = short.source.as_ref().map(part);
+        let source = short.source.as_ref().map(locate_part);
         let kind = self.short_kind(short.kind.as_str(), source.as_ref(), item.place);
 
-        // An unknown option may be `ro`. Otherwise the flag is known, even if the paths are not.
+        // In `data:/data:${MODE}`, an unknown `MODE` may be `ro`, so the flag keeps the item's place, which
+        // marks it as unknown. Otherwise the flag is known even if the paths are not: the empty piece has no
+        // unknown part, and so yields a known place.
         let may_be_read_only =
             short.ignored_options.iter().any(|it| self.unknown.names.are_in(&it.text));
         let flag_place = if may_be_read_only {
@@ -60,10 +63,10 @@ impl StackDecoder<'_> {
             place: item.place,
             kind: Some(kind),
             source,
-            target: Some(part(&short.target)),
+            target: Some(locate_part(&short.target)),
             read_only: (short.read_only || may_be_read_only)
                 .then(|| Spanned::new(short.read_only, flag_place)),
-            bind: short.propagation.as_ref().map(|it| Some(part(it))),
+            bind: short.propagation.as_ref().map(|it| Some(locate_part(it))),
             volume: short.nocopy.then_some(VolumeOptions { nocopy: true, subpath: None }),
             short: true,
             ..Mount::default()

@@ -73,6 +73,7 @@ impl StackDecoder<'_> {
         volume.extras = extras(node);
         volume.extras.retain(|it| it.name.value != "x-cluster-spec");
 
+        // With an unknown `external: ${SHARED}`, the flag is only a stand-in, and proves no conflict.
         let is_external =
             external_flag(of).is_some_and(|flag| flag.value && !flag.place.is_unset());
         if is_external && let Some(key) = key_in_conflict_with_external(&volume) {
@@ -111,12 +112,12 @@ impl StackDecoder<'_> {
         let name = decoded.name.take();
         (decoded.external, decoded.name) = self.external(of, entry, name, object);
 
-        let written = |text: &Option<Text>| text.as_ref().is_some_and(|it| !it.value.is_empty());
+        let is_set = |text: &Option<Text>| text.as_ref().is_some_and(|it| !it.value.is_empty());
         if is_true(&decoded.external) {
             return decoded;
         }
-        if written(&decoded.driver) {
-            if written(&decoded.file) {
+        if is_set(&decoded.driver) {
+            if is_set(&decoded.file) {
                 let place = decoded.file.as_ref().map_or(node.place, |it| it.place);
                 self.refuse(Fact::DriverAndFile, place, &entry.key.text);
             }
@@ -130,7 +131,11 @@ impl StackDecoder<'_> {
         decoded
     }
 
-    /// Returns the `external` flag of an object, and its name in the swarm.
+    /// Returns the `external` flag of a top-level object, and the value to use for its `name`.
+    ///
+    /// An external object is looked up under `external.name`, else under `name`, else under its key. Docker
+    /// refuses an object that has both of the first two. For an object that is not external, `name` is
+    /// returned unchanged.
     fn external(
         &mut self,
         of: &FieldsToDecode,
@@ -144,32 +149,32 @@ impl StackDecoder<'_> {
         }
 
         // The old syntax is `external: {name: …}`.
-        let nested = of.get("external").and_then(|it| it.get("name"));
-        let nested = nested.and_then(|it| self.node_text(it, || "External.Name".to_owned()));
-        let nested = nested.filter(|it| !it.value.is_empty());
+        let legacy_name = of.get("external").and_then(|it| it.get("name"));
+        let legacy_name = legacy_name.and_then(|it| self.node_text(it, || "External.Name".to_owned()));
+        let legacy_name = legacy_name.filter(|it| !it.value.is_empty());
 
         // If the name depends on an unset variable, keep it marked as unknown even if it is empty.
-        let unknown = name.as_ref().map(|it| it.place).filter(|it| it.is_unset());
+        let unknown_place = name.as_ref().map(|it| it.place).filter(|it| it.is_unset());
         let name = name.filter(|it| !it.value.is_empty());
 
-        let name = match (nested, name) {
-            (Some(nested), Some(_)) => {
+        let name = match (legacy_name, name) {
+            (Some(legacy_name), Some(_)) => {
                 let fact = Fact::ExternalConflict { object, key: "name" };
-                self.refuse(fact, nested.place, &entry.key.text);
-                nested
+                self.refuse(fact, legacy_name.place, &entry.key.text);
+                legacy_name
             }
-            (Some(nested), None) => {
+            (Some(legacy_name), None) => {
                 // It is deprecated since format 3.4 for volumes, and since 3.5 for the others.
                 let since = if object == Object::Volume { 4 } else { 5 };
                 if self.minor >= since {
-                    self.note(Fact::ExternalNameDeprecated { object }, nested.place);
+                    self.note(Fact::ExternalNameDeprecated { object }, legacy_name.place);
                 }
-                nested
+                legacy_name
             }
             (None, Some(name)) => name,
             (None, None) => {
                 let key = key_text(entry);
-                Text { place: unknown.unwrap_or(key.place), ..key }
+                Text { place: unknown_place.unwrap_or(key.place), ..key }
             }
         };
         (external, Some(name))

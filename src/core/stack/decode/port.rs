@@ -42,33 +42,37 @@ impl StackDecoder<'_> {
         })
     }
 
-    /// Decodes a short port with an unknown part. Its other parts are known.
+    /// Decodes a short port with a part that only the deploy knows, such as `${PORT}:80`. The usual parser
+    /// would reject that text, but rules can still use the other parts: here, the target 80 and the protocol
+    /// TCP.
     fn unknown_port(&self, text: &str, place: Place) -> Port {
-        let names = &self.unknown.names;
+        let placeholders = &self.unknown.names;
         // A variable by itself can supply all parts.
-        let is_whole = names.is_whole(text);
+        let is_one_variable = placeholders.is_whole(text);
 
         let (numbers, protocol) = text.split_once('/').unwrap_or((text, "tcp"));
+        // Read from the right, because the address and the published port are optional. A published port of 0
+        // means that Swarm picks one.
         let mut numbers = numbers.rsplit(':');
         let target = numbers.next().unwrap_or_default();
         let published = match numbers.next() {
             Some(published) if !published.is_empty() => published,
-            _ if is_whole => text,
+            _ if is_one_variable => text,
             _ => "0",
         };
 
         // A part is marked as unknown by keeping `place`. The stand-ins are the number 1 and `tcp`.
-        let known = Place { written: Written::Interpolated { unset: false }, ..place };
+        let known_place = Place { written: Written::Interpolated { unset: false }, ..place };
         let number = |part: &str| match part.parse() {
-            Ok(number) => Spanned::new(number, known),
+            Ok(number) => Spanned::new(number, known_place),
             Err(_) => Spanned::new(1, place),
         };
-        let protocol_place = if is_whole || names.are_in(protocol) { place } else { known };
+        let protocol_place = if is_one_variable || placeholders.are_in(protocol) { place } else { known_place };
         let protocol = placeholder::replace(protocol, "tcp").to_ascii_lowercase();
 
         Port {
             place,
-            mode: Some(Spanned::new("ingress".to_owned(), known)),
+            mode: Some(Spanned::new("ingress".to_owned(), known_place)),
             target: Some(number(target)),
             published: Some(number(published)),
             protocol: Some(Spanned::new(protocol, protocol_place)),

@@ -12,6 +12,10 @@ use crate::value::shlex;
 use crate::yaml::{Node, Value};
 
 impl StackDecoder<'_> {
+    /// Decodes one entry of `services`, in the order in which Docker's decoder reports errors.
+    ///
+    /// Where a call has two names, the first is the key in the file, and the second is the field in Docker's
+    /// errors.
     pub(super) fn service(&mut self, node: &Node) -> Service {
         let Some(of) = &FieldsToDecode::of(node, "") else {
             return Service { place: node.place, ..Service::default() };

@@ -14,6 +14,9 @@ const SAMPLES: [&str; 7] = ["dist", "example", "md", "sample", "template", "tmpl
 
 /// Returns the secrets in the env file at the absolute `path`, if Git tracks it, and a service gets them as variables.
 /// A file with such a secret is added to `sources`.
+///
+/// For example, the deploy script runs `. ./prod.env`, and a service has `DB_PASSWORD: ${DB_PASSWORD}`. The
+/// stack file has no secret, but the committed `prod.env` does.
 pub fn in_loaded_file(
     path: &Path,
     stack: &Stack,
@@ -39,6 +42,7 @@ pub fn in_loaded_file(
 
     let Ok(Ok(text)) = disk.read(path).map(decode) else { return Vec::new() };
     let mut found = in_file(SourceId::default(), &text, Section::EnvFile);
+    // Keep only the secrets that the deploy is known to pass on.
     found.retain(|exposure| {
         let variable = variable_at(&text, exposure.span.start());
         let secret = &text[exposure.span.range()];
@@ -53,6 +57,7 @@ pub fn in_loaded_file(
         return Vec::new();
     }
 
+    // The search used a dummy source ID, because only a file with a secret gets one.
     let source = sources.add(name, text);
     for exposure in &mut found {
         exposure.span.source = source;

@@ -1,5 +1,9 @@
 //! Searches a stack's files for secrets in plain text. Values shared through an alias or a merge
 //! key are reported once, at their anchor.
+//!
+//! Start with [`find`], which passes each text to the detectors in `crate::secret`. `replaced` and
+//! `references` then remove false alarms. `deploy_env_files` and `secret_file` are called separately, for the
+//! env files of the deploy script and for the files of Docker secrets.
 
 mod deploy_env_files;
 mod references;
@@ -111,7 +115,10 @@ pub fn find(stack: &Stack, sources: &mut Sources, disk: &dyn Files) -> Vec<Expos
     found
 }
 
-/// Adds the secrets in the files of configs to `found`. Returns the contents of those that run `sed`.
+/// Adds the secrets in the files of configs to `found`.
+///
+/// Returns the contents of the configs that run `sed`. Such a startup script may replace what looks like a
+/// password in another config, which `replaced::remove` checks.
 fn search_configs(
     stack: &Stack,
     sources: &mut Sources,
@@ -122,7 +129,7 @@ fn search_configs(
     let files: IndexSet<_> =
         created.filter_map(|it| it.file.as_ref()).map(|it| &it.value).collect();
 
-    let mut scripts = Vec::new();
+    let mut sed_scripts = Vec::new();
     for file in files {
         let path = Path::new(file);
         if !disk.size(path).is_ok_and(|it| it <= LARGEST_CONFIG) {
@@ -130,9 +137,10 @@ fn search_configs(
         }
         let Ok(Ok(text)) = disk.read(path).map(String::from_utf8) else { continue };
         if text.contains("sed ") {
-            scripts.push(text.clone());
+            sed_scripts.push(text.clone());
         }
 
+        // Search with a dummy source ID, because only a file with a secret is added to `sources`.
         let mut leaks = in_file(SourceId::default(), &text, Section::Config);
         if !leaks.is_empty() {
             let source = sources.add(file, text);
@@ -142,7 +150,7 @@ fn search_configs(
             found.append(&mut leaks);
         }
     }
-    scripts
+    sed_scripts
 }
 
 /// Returns the exposed secrets of one stack file, whose text is `source`.
@@ -241,8 +249,8 @@ impl<'a> Walk<'a> {
             (_, "labels") => self.pairs(node, Section::Label),
             ("build", "args") => self.pairs(node, Section::BuildArg),
             (_, "driver_opts") | ("logging", "options") => self.pairs(node, Section::DriverOption),
-            (_, "command" | "entrypoint") => self.words(node, Section::Command),
-            ("healthcheck", "test") => self.words(node, Section::Healthcheck),
+            (_, "command" | "entrypoint") => self.search_command(node, Section::Command),
+            ("healthcheck", "test") => self.search_command(node, Section::Healthcheck),
             (_, "content") if section == Section::Other => {
                 self.scalar(None, node, Section::Config);
             }
@@ -292,27 +300,35 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// Searches a command, given as a string or a list of arguments.
-    fn words(&mut self, node: &Node, section: Section) {
+    /// Searches a `command`, `entrypoint` or healthcheck `test` for secrets. It can be a string or a list.
+    ///
+    /// The items of a list are searched together, because one can give the next its meaning, as in
+    /// `[redis-server, --requirepass, hunter2]`.
+    fn search_command(&mut self, node: &Node, section: Section) {
         if let (Section::Command, Value::Text(command)) = (section, &node.value) {
             return self.command_line(command, Origin::whole(node.place));
         }
         let Some(items) = node.as_list() else { return self.scalar(None, node, section) };
-        let kind = items.first().and_then(Node::as_text).unwrap_or_default();
-        let is_unread = section == Section::Healthcheck && !kind.starts_with("CMD");
+        let first_word = items.first().and_then(Node::as_text).unwrap_or_default();
+        // A healthcheck's list needs `CMD` or `CMD-SHELL` first. Without that, any item may be meant as the
+        // command.
+        let lacks_cmd_prefix = section == Section::Healthcheck && !first_word.starts_with("CMD");
         // A program name with spaces was meant as a command line, so parse it as one.
-        let is_line = |item: &Node| {
-            (items.len() == 1 || is_unread) && item.as_text().is_some_and(|it| it.contains(' '))
+        let is_command_line = |item: &Node| {
+            (items.len() == 1 || lacks_cmd_prefix) && item.as_text().is_some_and(|it| it.contains(' '))
         };
-        items.iter().filter(|it| is_line(it)).for_each(|it| self.scalar(None, it, section));
+        items.iter().filter(|it| is_command_line(it)).for_each(|it| self.scalar(None, it, section));
 
-        let read = items.iter().map(|item| if is_line(item) { None } else { item.as_text() });
+        // Items that were searched above become empty words, which keeps the indexes. The image's own program
+        // goes first, if it is known, because it decides what an option such as `-p` means.
+        let arguments = items.iter().map(|item| if is_command_line(item) { None } else { item.as_text() });
         let words: Vec<&str> =
-            self.entrypoint.into_iter().chain(read.map(Option::unwrap_or_default)).collect();
+            self.entrypoint.into_iter().chain(arguments.map(Option::unwrap_or_default)).collect();
         let first_item = words.len() - items.len();
         let mut search = Search::default();
         let mut item = 0;
         for (at, leak) in find_in_words(&words) {
+            // `search` locates the leaks of one item in the source, so it starts afresh for the next item.
             if at != item {
                 item = at;
                 search = Search::default();

@@ -53,7 +53,7 @@ pub(super) fn remove(
     };
     found.retain_mut(|exposure| {
         let source = &sources.get(exposure.span.source).text;
-        !references.explain(exposure, source)
+        !references.is_only_reference(exposure, source)
     });
 }
 
@@ -68,7 +68,10 @@ struct References<'a> {
 impl References<'_> {
     /// Whether `exposure`, in the file with the text `source`, is only a reference. If it may be both the name of a
     /// secret and a password, this lowers its confidence instead.
-    fn explain(&self, exposure: &mut Exposure, source: &str) -> bool {
+    ///
+    /// For example, `DB_PASSWORD: db_password` may only name a Docker secret that the stack declares.
+    fn is_only_reference(&self, exposure: &mut Exposure, source: &str) -> bool {
+        // A token, hash or private key stays a secret even if a `$name` in it matches a variable.
         let has_secret_format = has_shape(&exposure.leak);
         if !has_secret_format && self.has_variable(exposure, source) {
             return true;
@@ -92,6 +95,8 @@ impl References<'_> {
             return false;
         }
 
+        // The name of a secret still becomes the password itself in a URL, or in a variable that the image is
+        // known to take literally.
         exposure.leak.confidence = Confidence::Low;
         is_like_name && !is_used_as_password(exposure, self.stack)
     }

@@ -24,18 +24,20 @@ pub(super) fn remove(
     let commands = words.flatten().map(|it| it.value.as_str());
     let scripts: Vec<&str> = commands.chain(scripts.iter().map(String::as_str)).collect();
 
-    let mut marked: FxHashMap<SourceId, Vec<Range<usize>>> = FxHashMap::default();
+    let mut marks_by_source: FxHashMap<SourceId, Vec<Range<usize>>> = FxHashMap::default();
     found.retain(|exposure| {
         let source = exposure.span.source;
         let range = exposure.span.range();
         let text = &sources.get(source).text;
-        let marks = marked.entry(source).or_insert_with(|| marks::find(text, &stack.unknown.marks));
+        let marks = marks_by_source.entry(source).or_insert_with(|| marks::find(text, &stack.unknown.marks));
         let is_marked = is_filled_in(text, &range, marks);
 
         let value = text.get(range).unwrap_or_default();
-        let is_edited =
+        let is_replaced_by_sed =
             exposure.section == Section::Config && scripts.iter().any(|it| substitutes(it, value));
-        has_shape(&exposure.leak) || !(is_marked || is_edited)
+        // A value with the format of a token, hash or private key is no placeholder, even if it gets
+        // replaced.
+        has_shape(&exposure.leak) || !(is_marked || is_replaced_by_sed)
     });
 }
 

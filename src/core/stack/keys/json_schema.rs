@@ -25,9 +25,12 @@ pub fn json_schema(minor: u8) -> Value {
     Value::Object(schema)
 }
 
-/// Returns the schema of `source` in the format `3.minor`. `cast` says that Docker converts interpolated strings there.
+/// Converts an entry of the table of keys to JSON Schema, for stack files of version `3.minor`.
+///
+/// Editors validate a file before its variables are substituted. `cast` says that Docker converts strings at
+/// this key, so that the schema must also accept `replicas: ${COUNT}`.
 fn shape(source: &'static Shape, minor: u8, cast: bool) -> Map<String, Value> {
-    let found = match source {
+    let schema = match source {
         Shape::Any => json!({}),
         Shape::Plain(types) => plain(types, cast),
         Shape::Duration { since } if minor < *since => plain(&[Type::Text], cast),
@@ -38,24 +41,24 @@ fn shape(source: &'static Shape, minor: u8, cast: bool) -> Map<String, Value> {
         }
         Shape::Size => json!({ "type": "integer", "minimum": 0 }),
         Shape::List { item, unique } => {
-            let mut found = json!({ "type": "array", "items": shape(item, minor, cast) });
+            let mut schema = json!({ "type": "array", "items": shape(item, minor, cast) });
             if *unique {
-                found["uniqueItems"] = json!(true);
+                schema["uniqueItems"] = json!(true);
             }
-            found
+            schema
         }
         Shape::Map(source) => map(source, minor, cast),
         Shape::Record(source) => record(source, minor, cast),
-        Shape::OneOf(them) => {
-            let them: Vec<_> = them.iter().map(|it| shape(it, minor, cast)).collect();
-            json!({ "oneOf": them })
+        Shape::OneOf(alternatives) => {
+            let alternatives: Vec<_> = alternatives.iter().map(|it| shape(it, minor, cast)).collect();
+            json!({ "oneOf": alternatives })
         }
         Shape::Changed { before, since, after } => {
             return shape(if minor < *since { before } else { after }, minor, cast);
         }
     };
 
-    if let Value::Object(found) = found { found } else { Map::new() }
+    if let Value::Object(schema) = schema { schema } else { Map::new() }
 }
 
 fn port(types: &[Type]) -> Value {

@@ -1,5 +1,8 @@
 //! The table of all stack file keys: the version that introduced each one, the values that it
 //! accepts, and its effect in Swarm.
+//!
+//! Read `shape` first, which defines the types of the table. The table starts in `root`, and has a file for
+//! each section. This file looks keys up in it, and `json_schema` exports it for editors.
 
 mod build;
 mod deploy;
@@ -80,32 +83,35 @@ fn alternatives(shape: &'static Shape, minor: u8) -> Vec<&'static Shape> {
 /// to suggest where a misplaced key belongs.
 pub fn places(key: &str, minor: u8) -> Vec<String> {
     let mut found = Vec::new();
-    search(&TOP, key, minor, &mut Vec::new(), &mut found);
+    collect_paths_of_key(&TOP, key, minor, &mut Vec::new(), &mut found);
     found
 }
 
-fn search(
+/// Adds to `found` each path below `shape` at which version `3.minor` allows `key`, such as
+/// `services.*.deploy.replicas` for `replicas`. `path` leads to `shape`, and `*` stands for a name or a list
+/// item.
+fn collect_paths_of_key(
     shape: &'static Shape,
     key: &str,
     minor: u8,
     path: &mut Vec<&'static str>,
     found: &mut Vec<String>,
 ) {
-    let mut enter = |name: &'static str, is_key: bool, shape| {
+    let mut enter = |name: &'static str, is_match: bool, shape| {
         path.push(name);
-        if is_key {
+        if is_match {
             found.push(path.join("."));
         }
-        search(shape, key, minor, path, found);
+        collect_paths_of_key(shape, key, minor, path, found);
         path.pop();
     };
 
     match shape {
         Shape::List { item, .. } => enter("*", false, item),
         Shape::Map(map) => enter("*", false, map.value),
-        Shape::OneOf(them) => them.iter().for_each(|it| search(it, key, minor, path, found)),
+        Shape::OneOf(choices) => choices.iter().for_each(|it| collect_paths_of_key(it, key, minor, path, found)),
         Shape::Changed { before, since, after } => {
-            search(if minor < *since { before } else { after }, key, minor, path, found);
+            collect_paths_of_key(if minor < *since { before } else { after }, key, minor, path, found);
         }
         Shape::Record(record) => {
             record.known(minor).for_each(|it| enter(it.name, it.name == key, it.shape));

@@ -1,5 +1,7 @@
 //! Merges stack files by Docker's rules, including its quirks (docker/cli
 //! `cli/compose/loader/merge.go`).
+//!
+//! `field` has the ways to merge a value, such as replacing or appending. `service` picks one for each key.
 
 mod field;
 mod service;

@@ -1,4 +1,6 @@
 //! The reasons for which the Engine or the Swarm manager refuses a spec.
+//!
+//! This file has the reasons as data, and `words` has Docker's message for each.
 
 mod words;
 

@@ -7,6 +7,8 @@ use crate::stack::show::ShownFields;
 use crate::value::duration;
 use crate::yaml::emit::Item;
 
+/// Returns `deploy` as `docker stack config` prints it. `always` keeps an empty value, such as `replicas: 0`,
+/// whereas `some` leaves it out.
 pub(super) fn item(deploy: &Deploy) -> Item {
     let mut out = ShownFields::default();
     out.word("mode", deploy.mode.as_ref());

@@ -50,7 +50,7 @@ fn deployable(written: &Named<Service>) -> Item {
     let mut out = service::fields(&plain);
     out.entries.retain(|(key, _)| !LEFT_OUT.contains(&key.as_str()));
     for (key, item) in &mut out.entries {
-        correct(key, item, written);
+        make_field_deployable(key, item, written);
     }
 
     // An empty list gives Docker 28 another spec than no list.
@@ -89,10 +89,11 @@ fn correct_values(service: &mut Service) {
     }
 }
 
-/// Rewrites a field in a form that Docker's schema accepts.
-fn correct(key: &str, item: &mut Item, written: &Service) {
+/// Rewrites the field `key` of a service if Docker's schema might refuse the form in which
+/// `docker stack config` prints it. `item` is that form, and `written` is the service that it came from.
+fn make_field_deployable(key: &str, item: &mut Item, written: &Service) {
     match (key, &mut *item) {
-        // Only the lists allow any name.
+        // The schema restricts the keys of these two mappings, but not the items of the equivalent lists.
         ("environment", _) if written.environment.iter().any(|it| it.name.is_empty()) => {
             let lines = written.environment.iter().map(|variable| match &variable.value {
                 Some(value) => Item::Text(format!("{}={}", variable.name.value, value.value)),
@@ -106,6 +107,7 @@ fn correct(key: &str, item: &mut Item, written: &Service) {
             *item = Item::List(networks.iter().map(|(name, _)| Item::text(name)).collect());
         }
         ("ports", Item::List(items)) => shorten_repeated_ports(items, written),
+        // Printing leaves out zeros and empty strings, but the schema requires the keys below.
         ("ulimits", Item::Map(limits)) => {
             for (_, limit) in limits {
                 require(limit, "soft", Item::Int(0));

@@ -1,5 +1,8 @@
 //! The merged stack as `docker stack config` prints it: the fields of Docker's types in their
 //! order, empty ones left out, mappings sorted.
+//!
+//! Start with `show`. The top-level objects are in this file, and the services in `service` and `deploy`.
+//! `deployable` adjusts the same output so that Docker can deploy it.
 
 mod deploy;
 pub(super) mod deployable;
@@ -134,6 +137,8 @@ fn node(it: &Node) -> Item {
     }
 }
 
+/// Returns a top-level network as `docker stack config` prints it, which includes `x-` keys only if it is
+/// external.
 fn network(network: &Network) -> Item {
     let mut out = ShownFields::default();
     out.word("name", network.name.as_ref());

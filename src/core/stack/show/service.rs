@@ -8,6 +8,8 @@ use crate::stack::model::{
 use crate::stack::show::{ShownFields, deploy, name, sorted};
 use crate::yaml::emit::Item;
 
+/// Returns the fields of a service in the order in which `docker stack config` prints them. Empty values are
+/// left out, except those added with `always`, such as `init: false`.
 pub(super) fn fields(service: &Named<Service>) -> ShownFields {
     let mut out = ShownFields::default();
     if let Some(section) = &service.build {
@@ -167,6 +169,8 @@ fn ulimit(it: &Named<Ulimit>) -> Item {
     out.item()
 }
 
+/// Returns a mount as `docker stack config` prints it: in long syntax, even if it was written as
+/// `data:/data`.
 fn mount(mount: &Mount) -> Item {
     let mut out = ShownFields::default();
     out.word("type", mount.kind.as_ref());
