@@ -1,4 +1,9 @@
 //! Source files, spans, and values with their source location.
+//!
+//! Start in this file: [`Sources`] owns the texts, a [`Span`] points into one of them, and a [`Place`] adds
+//! how a value came from there. `lines` turns offsets into line numbers, and `files` has [`Files`], through
+//! which the core reads all files. `conflict` finds the markers of unfinished merges, and `json` reads JSON
+//! inputs.
 
 #[doc(hidden)]
 pub mod conflict;
@@ -98,7 +103,18 @@ impl Written {
     }
 }
 
-/// The source location of a value.
+/// Where a value is written, and how the loaded value relates to that text.
+///
+/// A [`Span`] alone is not enough, because aliases and variables separate a value from its text:
+///
+/// - For `image: *image`, `span` is the value at the anchor `&image`, and `via` is the span of `*image`. An
+///   edit at `span` changes every service that uses the anchor.
+/// - For `replicas: ${COUNT}`, `written` is [`Written::Interpolated`]. If only the deploy sets `COUNT`, the
+///   model holds the stand-in `1`, and [`Self::is_unset`] tells it from a real `1`. Rules should read such
+///   values through `FieldValue`, which makes that check.
+///
+/// To point at a part of a value, such as an image's tag, use [`Self::part`]. It falls back to the whole span
+/// if escapes or variables make the offsets differ from the source.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Place {
     /// The span of the value, including its quotes.
