@@ -29,8 +29,10 @@ pub(super) fn find(
     }
 }
 
-/// Checks `--password=…`, `--password …` and `-Dname=…`. Returns `false` if `word` is not an option
-/// with a value.
+/// Adds a hit if `word` is an option that passes a credential: `--password=…`, `-Dname=…`, or `--password`
+/// with its value in `next`.
+///
+/// Returns whether the word was recognized as an option with a value, even if that value is harmless.
 fn by_option(
     program: &str,
     word: &UnquotedWord,
@@ -53,6 +55,7 @@ fn by_option(
         return true;
     }
 
+    // Only the part after the colon is secret in `--basic-auth ann:hunter2`.
     let is_long = dashes == 2;
     if is_long
         && let Some(next) = next
@@ -73,6 +76,7 @@ fn by_option(
         return false;
     }
 
+    // If another option follows, this one is a switch. `--secret id=npm` only refers to a secret.
     let value = next.filter(|it| !it.text.starts_with('-') && !it.text.contains("id="));
     if let Some(value) = value
         && !names_secret(program, name, &value.text)
@@ -138,6 +142,7 @@ fn by_name(word: &UnquotedWord, hits: &mut Vec<LeakInItem>) {
         report(name, word, text.len() - value.len()..text.len(), level(name), hits);
         return;
     }
+    // Some words have a password at a fixed position, such as `pass:hunter2` and `ann:hunter2:1001`.
     if let Some(part) = place_of_password(text) {
         report("-u", word, part, NameSensitivity::Password, hits);
         return;

@@ -31,6 +31,9 @@ pub fn stray_variables(text: &str, range: Range<usize>) -> impl Iterator<Item = 
 
 /// Whether the `$name` at the offset `at` is more likely a part of a password than a variable, provided
 /// that a password belongs there.
+///
+/// Docker takes the `$Tq27` in `Kx9$Tq27` for a variable, although the user meant it literally. In contrast,
+/// `$DB_PASSWORD` is meant as one. This guesses from the name, and from the word before it.
 pub(super) fn is_stray(text: &str, at: usize) -> bool {
     let name = &text[at + 1..][..name_length(&text.as_bytes()[at + 1..])];
     let has_lower = name.bytes().any(|it| it.is_ascii_lowercase());
@@ -41,8 +44,9 @@ pub(super) fn is_stray(text: &str, at: usize) -> bool {
     }
 
     let before = word_before(text, at);
-    let with_sign = &text[at - before.len()..=at];
-    if HASH_PREFIXES.iter().any(|it| text[at..].starts_with(it) || with_sign.contains(it)) {
+    let word_through_dollar = &text[at - before.len()..=at];
+    // The `$` starts a hash such as `$apr1$salt$digest`, or separates its fields.
+    if HASH_PREFIXES.iter().any(|it| text[at..].starts_with(it) || word_through_dollar.contains(it)) {
         return true;
     }
 
@@ -56,8 +60,8 @@ pub(super) fn is_stray(text: &str, at: usize) -> bool {
     let is_joined = before.ends_with(['-', '_', '.', '@']);
     let follows_variable =
         before.strip_prefix('$').is_some_and(|it| !is_random(&it[..name_length(it.as_bytes())]));
-    let is_plain = !has_lower && before.bytes().all(|it| it.is_ascii_lowercase());
-    let is_composed_name = is_joined || follows_variable || is_plain;
+    let is_upper_after_lower = !has_lower && before.bytes().all(|it| it.is_ascii_lowercase());
+    let is_composed_name = is_joined || follows_variable || is_upper_after_lower;
     follows_text && !is_composed_name && level(name) == NameSensitivity::None
 }
 

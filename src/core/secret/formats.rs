@@ -8,10 +8,11 @@ use crate::secret::value::judge_password;
 use crate::secret::written::InterpolatedText;
 use std::ops::Range;
 
-/// Finds the passwords in one line.
+/// Finds the passwords in a line of a format that identifies them by position, such as
+/// `host:5432:db:user:password` in `.pgpass`. The format of the file is not known, so each one is tried.
 pub(super) fn find(line: Range<usize>, written: &InterpolatedText, found: &mut LeakCollector) {
     let text = &written.text[line.clone()];
-    let places = [
+    let candidates = [
         pgpass(text),
         netrc(text),
         sql(text),
@@ -24,7 +25,7 @@ pub(super) fn find(line: Range<usize>, written: &InterpolatedText, found: &mut L
         turn(text),
     ];
 
-    for (format, place) in places.into_iter().flatten() {
+    for (format, place) in candidates.into_iter().flatten() {
         let range = line.start + place.start..line.start + place.end;
         if let Some(gravity) = judge_password(&written.text[range.clone()]) {
             let kind = LeakKind::Named;

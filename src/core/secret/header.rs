@@ -52,6 +52,9 @@ fn is_between(letter: char) -> bool {
 }
 
 /// Finds the credential of a value such as `Basic dXNlcjp3b3Jk`.
+///
+/// `range` is the value in `written`, and `name` is the header, variable or label that has it. The first word
+/// is an HTTP authentication scheme, and only the word after it is reported.
 pub(super) fn find_scheme(
     name: &str,
     range: Range<usize>,

@@ -21,6 +21,9 @@ fn is_list_of_tokens(key: &str) -> bool {
 }
 
 /// Finds credentials in JSON text. Returns `false` if the text does not look like JSON.
+///
+/// Each string value is judged by its key, as in `{"password": "…"}`. This scans for quotes instead of
+/// parsing, so it keeps the offsets and also works on text that is not quite JSON.
 pub(super) fn find(
     range: &Range<usize>,
     written: &InterpolatedText,
@@ -49,6 +52,7 @@ pub(super) fn find(
             has_keys = true;
         } else if let Some(name) = position.take_name(string) {
             let range = range.start + open + 1..range.start + close;
+            // Under any key, the value can be a connection string with a password in it.
             pairs::find(&range, false, written, found);
             credential(name, range, LeakKind::Named, written, found);
         }

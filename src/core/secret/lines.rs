@@ -32,7 +32,8 @@ pub(super) fn find(context: Context, written: &InterpolatedText, found: &mut Lea
     find_by_line(context, written, found);
 }
 
-/// Searches each line that is neither a comment nor too long.
+/// Searches a config or env file of any format for credentials, line by line. Skips comments and overlong
+/// lines.
 fn find_by_line(context: Context, written: &InterpolatedText, found: &mut LeakCollector) {
     const USUAL_LINE_LENGTH: usize = 32;
 
@@ -41,12 +42,13 @@ fn find_by_line(context: Context, written: &InterpolatedText, found: &mut LeakCo
     let mut start = 0;
     let mut end_of_comment = 0;
     // Lines already known to have no credential. Services in one file often repeat lines.
-    let mut quiet: FxHashSet<&str> = FxHashSet::default();
-    quiet.reserve(text.len().min(LONGEST) / USUAL_LINE_LENGTH);
+    let mut harmless_lines: FxHashSet<&str> = FxHashSet::default();
+    harmless_lines.reserve(text.len().min(LONGEST) / USUAL_LINE_LENGTH);
 
     for line in text.split('\n') {
         let range = start..start + line.len();
         start += line.len() + 1;
+        // A block comment that started on an earlier line is still open.
         if range.start < end_of_comment {
             continue;
         }
@@ -54,22 +56,24 @@ fn find_by_line(context: Context, written: &InterpolatedText, found: &mut LeakCo
 
         // After `name: DB_PASSWORD`, a line can have a credential although it had none elsewhere.
         let follows_name = reader.named.is_some();
-        let is_quiet = || !follows_name && quiet.contains(line);
-        if line.len() > LONGEST || is_quiet() {
+        let is_known_harmless = || !follows_name && harmless_lines.contains(line);
+        if line.len() > LONGEST || is_known_harmless() {
             continue;
         }
 
         // A line of a crontab can start with `*`, as a comment does.
-        let job = if context == Context::Config { scheduled(line) } else { None };
-        match job {
-            Some(job) => command::find(&(range.end - job.len()..range.end), written, found),
+        let cron_command = if context == Context::Config { scheduled(line) } else { None };
+        match cron_command {
+            Some(cron_command) => command::find(&(range.end - cron_command.len()..range.end), written, found),
             None if is_comment(line) => continue,
             None => {}
         }
         reader.line(range.clone(), found);
 
+        // A line can be skipped next time only if it neither depends on the line before nor affects the one
+        // after.
         if !follows_name && reader.named.is_none() && found.is_free(written, &range) {
-            quiet.insert(line);
+            harmless_lines.insert(line);
         }
     }
 }

@@ -1,5 +1,16 @@
 //! Detects credentials in strings by token format, position in a URL, or name. Results are byte
 //! ranges in the given string and never contain the value.
+//!
+//! Start with [`find`]. It replaces variables with their defaults (`written`), runs the detectors that suit
+//! the text's [`Context`], and gathers their results in a `collector`, where the first of two overlapping
+//! leaks wins.
+//!
+//! - `token`, `url`, `header` and `sql` recognize credentials in any text.
+//! - `named` checks a variable or label, `command` a command line, and `lines` a whole file.
+//! - The detectors ask `name` whether a name suggests a credential, and `value` whether the value really is
+//!   one, and not a `placeholder`, `path` or `reference`.
+//! - `caution`, `login` and `repeated` find further text that output must mask, although it causes no
+//!   finding.
 
 mod arguments;
 mod caution;

@@ -167,6 +167,10 @@ fn patterns() -> &'static FxHashMap<&'static str, Vec<NamePattern>> {
 }
 
 /// Returns how strongly `name` suggests a credential.
+///
+/// The last keyword in the name decides, as `PASSWORD` does in `DB_PASSWORD`. The words around it can weaken
+/// that: `TOKEN_TTL` is a duration, and `ALLOW_EMPTY_PASSWORD` is a switch, whose value must look random to
+/// count.
 pub(super) fn level(name: &str) -> NameSensitivity {
     // Most names contain no keyword, so avoid splitting them into words.
     if name.is_ascii() && !keywords().is_any_in(name) {
@@ -186,12 +190,12 @@ pub(super) fn level(name: &str) -> NameSensitivity {
         return NameSensitivity::None;
     }
 
-    let Some((end, level)) = last_keyword(&words) else { return NameSensitivity::None };
-    if words[end..].iter().any(|it| LIFETIMES.contains(it)) {
+    let Some((keyword_end, level)) = last_keyword(&words) else { return NameSensitivity::None };
+    if words[keyword_end..].iter().any(|it| LIFETIMES.contains(it)) {
         return NameSensitivity::None;
     }
 
-    let before = &words[..end - 1];
+    let before = &words[..keyword_end - 1];
     // `PATH_SECRET` is more often the path of a secret than the secret of a path.
     let is_location = matches!(before, ["path" | "dir" | "directory", ..]);
     if is_location || is_switch(before) { level.min(NameSensitivity::Evidence) } else { level }

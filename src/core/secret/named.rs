@@ -18,7 +18,10 @@ use crate::secret::words::words;
 use crate::secret::written::InterpolatedText;
 use std::ops::Range;
 
-/// Finds the credentials in the value at `range`, which belongs to `name`.
+/// Finds the credentials in the value at `range` of the variable, label or option `name`.
+///
+/// The order matters, because `found` keeps the first of two overlapping leaks. Checks that locate a part of
+/// the value, such as the password in `Server=db;Password=…`, come before those that report all of it.
 pub(super) fn find(
     name: &str,
     range: Range<usize>,
@@ -34,6 +37,7 @@ pub(super) fn find(
 
     token::find_named(name, &range, written, found);
     let is_label = context == Context::Label;
+    // Labels such as Traefik's `basicauth.users` list users with their password hashes.
     if is_label && is_label_of_users(name) {
         return users(name, range, written, found);
     }
@@ -50,6 +54,7 @@ pub(super) fn find(
     let name_level = level(name);
     logins(name, name_level, &range, written, found);
 
+    // In `caddy.tls.dns: cloudflare TOKEN`, the token follows the name of the provider.
     if is_label && name.starts_with("caddy") && name.ends_with("dns") {
         return dns_token(name, &range, written, found);
     }
@@ -94,7 +99,9 @@ pub(super) fn credential(
     credential_at_level(name, level(name), range, kind, written, found);
 }
 
-/// Like [`credential`], but takes the name's level from the caller.
+/// Reports the whole value at `range` if it is a credential. `level` says how strongly `name` suggests one,
+/// and sets the confidence: high for `DB_PASSWORD`, medium for `API_TOKEN`, and low for `KEY`. `judge`
+/// returns no gravity for a harmless value, such as a path.
 fn credential_at_level(
     name: &str,
     level: NameSensitivity,
@@ -114,6 +121,7 @@ fn credential_at_level(
             (judge(value, NameSensitivity::Password), Confidence::Low)
         }
         NameSensitivity::None => return,
+        // The value is the name of a Docker secret, or a quantity as in `TOKEN_BUDGET=4000`.
         NameSensitivity::Secret if names_secret(name, value) => return,
         NameSensitivity::Secret if is_number(value.trim()) && is_amount(name) => return,
         NameSensitivity::Password if is_small_number(value.trim()) && is_amount(name) => return,

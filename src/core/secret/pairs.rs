@@ -21,17 +21,19 @@ pub(super) fn find(
         return with_colons(range, written, found);
     }
 
-    // Each way to split the text needs some number of pairs. The first that finds any wins.
-    let least = if always { 1 } else { 2 };
-    let query = text.find('?').map_or(text.len(), |it| it + 1);
-    let ways = [
+    // The separator is not known, so try `;` (`Server=db;Password=…`), `,` (mount options), `&` (the query of
+    // a URL) and spaces. The first that yields credible pairs wins. With fewer than its minimum number of
+    // pairs, the `=` may be other syntax, so `credible_pairs` is stricter.
+    let min_pairs = if always { 1 } else { 2 };
+    let query_start = text.find('?').map_or(text.len(), |it| it + 1);
+    let splittings = [
         (settings(text), 2),
-        (pieces(text, 0, |it| it == ','), least),
-        (pieces(text, query, |it| it == '&'), 1),
-        (words(text), least),
+        (pieces(text, 0, |it| it == ','), min_pairs),
+        (pieces(text, query_start, |it| it == '&'), 1),
+        (words(text), min_pairs),
     ];
 
-    let mut attempts = ways.into_iter().map(|(pieces, least)| credible_pairs(text, pieces, least));
+    let mut attempts = splittings.into_iter().map(|(pieces, min_pairs)| credible_pairs(text, pieces, min_pairs));
     let Some(pairs) = attempts.find(|it| !it.is_empty()) else { return };
 
     for (name, value) in pairs {

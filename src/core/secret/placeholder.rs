@@ -25,16 +25,18 @@ fn is_constant(value: &str) -> bool {
 }
 
 /// Whether the value has template delimiters: `<…>`, `[…]`, `__X__`, `%X%`, `@X@` or `#{…}#`.
+///
+/// Such a value, like `<your-password>`, is meant to be replaced, so it is no leak.
 fn is_wrapped(value: &str) -> bool {
     let inside = |open: &str, close: &str| {
         value.strip_prefix(open).and_then(|it| it.strip_suffix(close)).filter(|it| !it.is_empty())
     };
-    let constant = |it: &str| {
+    let is_upper_snake_case = |it: &str| {
         it.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit() || byte == b'_')
     };
-    let free = |it: &str, close: char| !it.contains(close);
+    let lacks = |it: &str, close: char| !it.contains(close);
 
-    let tag = value.find('<').is_some_and(|open| {
+    let has_angle_tag = value.find('<').is_some_and(|open| {
         let close = value[open..].find('>');
         close.is_some_and(|close| close > 2 && value.as_bytes()[open + 1].is_ascii_alphabetic())
     });
@@ -42,14 +44,14 @@ fn is_wrapped(value: &str) -> bool {
     // A generated password such as `Kx9<Tq27>Lm4` can contain both brackets.
     let is_generated = is_odd(value) && !value.starts_with('<') && !value.ends_with('>');
 
-    tag && !is_generated
-        || inside("[", "]").is_some_and(|it| free(it, ']'))
+    has_angle_tag && !is_generated
+        || inside("[", "]").is_some_and(|it| lacks(it, ']'))
         || inside("#{", "}").is_some()
         || inside("#{", "}#").is_some()
         || inside("((", "))").is_some()
         || [("__", "__"), ("%", "%"), ("@", "@")]
             .iter()
-            .any(|(open, close)| inside(open, close).is_some_and(constant))
+            .any(|(open, close)| inside(open, close).is_some_and(is_upper_snake_case))
 }
 
 /// Whether the value repeats one filler character, as in `xxxxxxxx`, `****` or `xxxx-xxxx`.

@@ -147,7 +147,12 @@ pub(super) fn classify<'a>(
 }
 
 impl Position {
-    /// Returns the meaning of the word at index `at`, if this position applies to it.
+    /// Checks whether the word at index `at` matches this way of passing a password, and returns where the
+    /// password is. It can be in the same word, as in `mysql -pSECRET`, or in a later one, as in
+    /// `docker login -p SECRET`.
+    ///
+    /// `Harmless` means that the option matches but has no password, as in `mongo -p 27017`. `None` lets the
+    /// caller try the program's next position.
     fn classify(self, command: &[UnquotedWord], at: usize) -> Option<WordMeaning<'_>> {
         let text = command[at].text.as_str();
         // Says that the whole word with the index `word` is the password of `option`.
@@ -183,6 +188,7 @@ impl Position {
                 after_user(&text[..end], command, at, value_start, sign)
             }
             Nth(word, distance) if text == word => whole(text, at + distance),
+            // As in `htpasswd -Bbn admin SECRET`, where `b` says that the password is an argument.
             Last(letter) if at + 1 == command.len() => {
                 let has_letter =
                     |it: &&UnquotedWord| it.text.starts_with('-') && it.text.contains(letter);

@@ -25,7 +25,8 @@ impl Segments {
     }
 }
 
-/// Splits a name at punctuation, case changes and digits.
+/// Splits a name into lowercase words at punctuation, case changes and digits, so that keywords match in any
+/// naming style: `dbPassword_2` becomes `db`, `password` and `2`.
 pub(super) fn segments(name: &str) -> Segments {
     let mut found = Segments::default();
     // The start and the length of the current word in the lowercase text.
@@ -35,14 +36,14 @@ pub(super) fn segments(name: &str) -> Segments {
     let mut letters = name.chars().take(LONGEST_NAME).peekable();
 
     while let Some(letter) = letters.next() {
-        let is_part = letter.is_alphanumeric();
+        let is_in_word = letter.is_alphanumeric();
         let after = letters.peek().copied();
-        if !is_part || before.is_some_and(|before| is_border(before, letter, after, length)) {
+        if !is_in_word || before.is_some_and(|before| is_border(before, letter, after, length)) {
             found.end_word(start);
             start = found.text.len();
             length = 0;
         }
-        if is_part {
+        if is_in_word {
             found.text.extend(letter.to_lowercase());
             length = found.text.len() - start;
         }

@@ -43,6 +43,7 @@ pub(super) fn commands(script: &UnquotedWord) -> Vec<Vec<UnquotedWord>> {
             }
             PieceKind::Bare(space) if space.is_whitespace() => command.extend(word.take()),
             _ => {
+                // Removing quotes shifts the text, so each byte keeps its source offset for locating a leak.
                 let offsets = script.at.get(piece.at..piece.at + piece.text.len());
                 let word = word.get_or_insert_with(|| UnquotedWord {
                     item: script.item,

@@ -291,7 +291,8 @@ pub(super) fn find_named(
     }
 }
 
-/// Reports a `token` that matches `shape`. A format without a gravity is harmless, so its range is allowed instead.
+/// Reports a `token` at `range` that matches the format `shape`. A format without a gravity is harmless, so
+/// its range is reserved instead, which keeps later detectors from reporting it.
 fn report(
     shape: &TokenFormat,
     token: &str,
@@ -301,6 +302,7 @@ fn report(
     found: &mut LeakCollector,
 ) {
     let Some(gravity) = shape.gravity else { return found.allow(written, &range) };
+    // A part of the token comes from a variable, so the file doesn't give it away.
     if token.contains(UNKNOWN) {
         return;
     }
@@ -314,6 +316,8 @@ fn report(
     let provider = shape.provider;
     let kind = shape.kind;
     let is_key = kind.starts_with("private-key-pem") || kind == "putty-key";
+    // The pattern matches only the `BEGIN` line. Extend the range to the body, and drop headers that are only
+    // search patterns or templates.
     let (range, gravity) = if kind == "private-key-pem" {
         let Some(key) = pem_key(&written.text, range) else { return };
         key

@@ -40,6 +40,9 @@ pub(super) fn find(written: &InterpolatedText, found: &mut LeakCollector) {
 }
 
 /// Returns the range of the password in a word such as `app:password@db:5432`, whose last `@` is at byte `at`.
+///
+/// Without a `://`, images with digests and email addresses look much the same. So the user, the host and the
+/// password must each be plausible.
 fn password_without_scheme(text: &str, at: usize) -> Option<Range<usize>> {
     /// The most bytes that are examined on each side of the `@`.
     const MAX_LENGTH: usize = 256;
@@ -49,8 +52,9 @@ fn password_without_scheme(text: &str, at: usize) -> Option<Range<usize>> {
     let is_boundary = |it: u8| it.is_ascii_whitespace() || b"\"'`".contains(&it);
     let before = text[..at].bytes().rev().take(MAX_LENGTH);
     let word = text.get(at - before.take_while(|it| !is_boundary(*it)).count()..at)?;
-    let (start, password) = word.split_once(':')?;
-    let user = start.rsplit(['=', '[', ',']).next()?;
+    let (before_colon, password) = word.split_once(':')?;
+    // The word can start with other syntax, as in `DSN=app:password@db`.
+    let user = before_colon.rsplit(['=', '[', ',']).next()?;
 
     let is_in_name = |it: u8| it.is_ascii_alphanumeric() || b"_.-".contains(&it);
     let after = &text[at + 1..];

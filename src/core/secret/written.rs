@@ -129,6 +129,8 @@ struct Builder {
 impl Builder {
     /// Appends `text` with each variable replaced by its default, or else marked as unknown. `base` is the offset of
     /// `text` in the source, and `depth` is the number of defaults around it.
+    ///
+    /// Defaults are kept because they can leak a credential, as in `${DB_PASSWORD:-hunter2}`.
     fn add(&mut self, text: &str, base: usize, depth: usize) {
         let mut from = 0;
         while let Some(dollar) = text[from..].find('$').map(|at| from + at) {
@@ -148,6 +150,7 @@ impl Builder {
                     }
                     dollar + end
                 }
+                // The `$` starts no variable, or looks like a part of a password.
                 Reference::Variable { .. } | Reference::None => {
                     self.literal("$", base + dollar, depth);
                     dollar + 1
@@ -174,6 +177,9 @@ impl Builder {
 
 /// Returns the byte ranges that a shell expands and [`InterpolatedText::plain`] does not, in order. The
 /// flag is `false` for a closing backtick, which is dropped instead of marked as unknown.
+///
+/// In a script, `PASSWORD=$1` is no leak, whereas `PASSWORD='$1'` sets a literal value. So quotes are
+/// tracked.
 fn shell_expansions(script: &str) -> Vec<(Range<usize>, bool)> {
     let bytes = script.as_bytes();
     let mut expansions = Vec::new();
@@ -190,6 +196,7 @@ fn shell_expansions(script: &str) -> Vec<(Range<usize>, bool)> {
                 in_backticks = false;
             }
             _ if quote == Some(byte) => quote = None,
+            // Nothing expands in single quotes.
             (_, Some(b'\'')) => {}
             (b'\'' | b'"', None) => quote = Some(byte),
             (b'\\', _) => end += 1,
@@ -198,6 +205,8 @@ fn shell_expansions(script: &str) -> Vec<(Range<usize>, bool)> {
                 expansions.push((at..end, in_backticks));
             }
             (b'$', _) => {
+                // `Builder::add` handles `${NAME}` and keeps its default. That leaves `$name`, `$1` and
+                // `${name%suffix}`.
                 if let Reference::Variable { end: length, .. } = reference(&script[at..], false) {
                     end = at + length;
                 } else if let Some(length) = parameter_length(&bytes[at..]) {
@@ -222,6 +231,9 @@ fn parameter_length(bytes: &[u8]) -> Option<usize> {
 }
 
 /// Parses the escape or variable at the start of `text`, which must begin with `$`.
+///
+/// `interpolated` says that Docker substitutes variables in this text, so that `$$` and `$NAME` count too. In
+/// other text, such as a config file, only `${NAME}` and its forms with an operator do.
 fn reference(text: &str, interpolated: bool) -> Reference<'_> {
     let bytes = text.as_bytes();
     match bytes.get(1) {
@@ -229,8 +241,8 @@ fn reference(text: &str, interpolated: bool) -> Reference<'_> {
         Some(b'{') => {
             let name_start = "${".len();
             let name_end = name_start + name_length(&bytes[name_start..]);
-            let goes_on = bytes.get(name_end).is_some_and(|it| b"}:-?+".contains(it));
-            if name_end == name_start || !goes_on {
+            let has_brace_or_operator = bytes.get(name_end).is_some_and(|it| b"}:-?+".contains(it));
+            if name_end == name_start || !has_brace_or_operator {
                 return Reference::None;
             }
 
