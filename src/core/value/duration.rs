@@ -58,7 +58,9 @@ fn terms(text: &str, mut start: usize) -> impl Iterator<Item = Term<'_>> {
 }
 
 impl Term<'_> {
-    /// Adds the term to `sum` nanoseconds. The result is at most 2^63.
+    /// Adds this term, such as the `30s` of `1m30s`, to `sum` nanoseconds. The result is at most 2^63.
+    ///
+    /// The errors are those of Go's `time.ParseDuration`, which calls an overflow an invalid duration too.
     fn add_to(self, sum: u64) -> Result<u64, Misfit<Reason>> {
         let Range { start, end } = self.number;
         let text = || self.text.to_owned();

@@ -1,5 +1,9 @@
 //! Parsers for scalars that have their own syntax, such as ports and durations. They work on plain
 //! strings, and their errors match Docker's messages.
+//!
+//! A typical module covers one syntax, with a function named `read`. `restart` is a short example
+//! to start with. A [`Misfit`] has the reason for an error and its byte range in the string, which the caller
+//! maps to the file. `number` and `quote` imitate Go's standard library for the others.
 
 use std::fmt;
 use std::ops::Range;

@@ -55,21 +55,23 @@ pub enum Reason {
     TooManyColons { text: String },
 }
 
-/// Reads one item, such as `data:/var/lib/data:ro`.
+/// Reads a mount in short syntax, `[SOURCE:]TARGET[:OPTIONS]`, such as `data:/var/lib/data:ro`. A source that
+/// looks like a path makes it a bind mount, and a target alone is an anonymous volume.
 pub fn read(text: &str) -> Result<Mount, Misfit<Reason>> {
     if text.is_empty() {
         return Err(Misfit::new(Reason::Empty, 0..0));
     }
 
     let sections = sections(text);
-    let has_colon = |section: &Range<usize>| text[section.end..].starts_with(':');
+    let ends_at_colon = |section: &Range<usize>| text[section.end..].starts_with(':');
 
     // Find the indexes of the source, the target and the first section with options.
-    let source = sections.iter().position(has_colon);
-    let (target, options) = match source {
+    let source = sections.iter().position(ends_at_colon);
+    let (target, first_option) = match source {
         None => (sections.len() - 1, sections.len()),
         Some(0) => (1, 2),
-        // Only a NUL character can end a section before the source.
+        // Docker also splits at NUL characters. Only those can end a section before the source, and the last
+        // such section is then the target.
         Some(source) => (source - 1, source + 1),
     };
 
@@ -78,7 +80,7 @@ pub fn read(text: &str) -> Result<Mount, Misfit<Reason>> {
             let reason = Reason::EmptySection { text: text.to_owned() };
             return Err(Misfit::new(reason, section.clone()));
         }
-        if index >= options && has_colon(section) {
+        if index >= first_option && ends_at_colon(section) {
             let reason = Reason::TooManyColons { text: text.to_owned() };
             return Err(Misfit::new(reason, section.end..text.len()));
         }
@@ -96,7 +98,7 @@ pub fn read(text: &str) -> Result<Mount, Misfit<Reason>> {
         propagation: None,
         ignored_options: Vec::new(),
     };
-    for section in &sections[options..] {
+    for section in &sections[first_option..] {
         mount.add_options(text, section.clone());
     }
     Ok(mount)

@@ -49,7 +49,7 @@ pub fn read(text: &str) -> Result<Policy, Misfit<Reason>> {
     read_as(text, Release::default())
 }
 
-/// Like [`read`], but with the behavior of a specific client release.
+/// Parses a service's `restart`, such as `on-failure:3`, into the policy that the client `release` sends.
 pub fn read_as(text: &str, release: Release) -> Result<Policy, Misfit<Reason>> {
     if text.starts_with(':') {
         return Err(Misfit::new(Reason::NoPolicy, 0..1));
@@ -62,8 +62,9 @@ pub fn read_as(text: &str, release: Release) -> Result<Policy, Misfit<Reason>> {
         _ => read_integer(count).map_err(|_| bad_count(Reason::Count))?,
     };
 
-    // The `max_attempts` that the client sends with each condition.
-    let (any, on_failure) = match (release, count) {
+    // Docker 28 uses the count only for `on-failure`, and lets a negative one wrap around. Docker 29 uses it
+    // for both conditions, omits 0 and refuses a negative one.
+    let (attempts_for_any, attempts_on_failure) = match (release, count) {
         (Release::V28, _) => (None, Some(count as u64)),
         (Release::V29, ..0) => return Err(bad_count(Reason::NegativeCount)),
         (Release::V29, 0) => (None, None),
@@ -72,8 +73,8 @@ pub fn read_as(text: &str, release: Release) -> Result<Policy, Misfit<Reason>> {
 
     match name {
         "" | "no" => Ok(Policy::Unsaid),
-        "always" | "unless-stopped" => Ok(Policy::Any { max_attempts: any }),
-        "on-failure" => Ok(Policy::OnFailure { max_attempts: on_failure }),
+        "always" | "unless-stopped" => Ok(Policy::Any { max_attempts: attempts_for_any }),
+        "on-failure" => Ok(Policy::OnFailure { max_attempts: attempts_on_failure }),
         _ => Err(Misfit::new(Reason::Unknown { text: text.to_owned(), release }, 0..name.len())),
     }
 }

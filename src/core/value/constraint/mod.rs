@@ -1,4 +1,6 @@
 //! Placement constraints such as `node.labels.zone == eu`, as Swarm reads and applies them.
+//!
+//! This file parses a constraint, and `matching` evaluates it against a node.
 
 mod matching;
 

@@ -1,4 +1,6 @@
 //! Image references such as `registry.example.com:5000/app:1.2@sha256:…`.
+//!
+//! This file splits a reference into its parts, and `grammar` checks their characters.
 
 mod grammar;
 

@@ -1,4 +1,6 @@
 //! Substitutes variables such as `${TAG:-latest}` in a string, including Docker's quirks.
+//!
+//! Start with [`substitute`], which evaluates the expressions that `scan` finds.
 
 mod scan;
 
@@ -121,6 +123,9 @@ impl fmt::Display for Error {
 
 /// Substitutes the variables in `text`. `lookup` returns a variable's value, or `None` if it is
 /// unset.
+///
+/// An error doesn't end the scan, because Docker forgets it if another expression follows: `${A:?} ${B}`
+/// succeeds even if `A` is unset. Such errors are returned in `lost`.
 pub fn substitute(text: &str, lookup: &dyn Fn(&str) -> Option<String>) -> Substitution {
     let mut uses = Vec::new();
     let mut lost = Vec::new();
@@ -130,7 +135,7 @@ pub fn substitute(text: &str, lookup: &dyn Fn(&str) -> Option<String>) -> Substi
     // Docker keeps only the error of the last expression. `$$` is not an expression.
     let mut error: Option<Error> = None;
     // One copy of the text, which all errors about its format share.
-    let mut whole: Option<Arc<str>> = None;
+    let mut shared_text: Option<Arc<str>> = None;
 
     for (range, found) in DollarScanner::new(text) {
         result.push_str(text.get(copied..range.start).unwrap_or_default());
@@ -146,7 +151,7 @@ pub fn substitute(text: &str, lookup: &dyn Fn(&str) -> Option<String>) -> Substi
                 outcome
             }
             DollarSyntax::Invalid => {
-                let text = whole.get_or_insert_with(|| Arc::from(text)).clone();
+                let text = shared_text.get_or_insert_with(|| Arc::from(text)).clone();
                 Err(ErrorKind::Format { text })
             }
         };
@@ -164,7 +169,8 @@ pub fn substitute(text: &str, lookup: &dyn Fn(&str) -> Option<String>) -> Substi
     Substitution { result: error.map_or(Ok(result), Err), uses, lost, changed, unset }
 }
 
-/// Evaluates one expression, whose range excludes the `$` and the braces.
+/// Evaluates one expression, such as the `TAG:-latest` of `${TAG:-latest}`. Returns a record of the use, and
+/// the text to insert or the error of a required variable. `expression` and `name_end` are offsets in `text`.
 fn evaluate(
     text: &str,
     expression: Range<usize>,
@@ -178,9 +184,9 @@ fn evaluate(
 
     let value = lookup(name);
     let set = value.is_some();
-    let minds_empty =
+    let treats_empty_as_unset =
         matches!(operator, Some(Operator::DefaultIfEmpty | Operator::RequireNonEmpty));
-    let value = value.filter(|it| !(minds_empty && it.is_empty()));
+    let value = value.filter(|it| !(treats_empty_as_unset && it.is_empty()));
 
     let variable = VariableUse {
         name: name.to_owned(),
@@ -200,6 +206,7 @@ fn evaluate(
         (None, Some(Operator::RequireNonEmpty | Operator::RequireSet)) => {
             Err(ErrorKind::Required { name: name.to_owned(), message: argument.to_owned() })
         }
+        // The argument is the default. Without an operator it is empty, which is what Docker inserts.
         (None, _) => Ok(argument.to_owned()),
     };
     (variable, outcome)

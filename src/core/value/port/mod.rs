@@ -90,7 +90,8 @@ pub fn read(text: &str) -> Result<Ports, Misfit<Reason>> {
     read_as(text, Release::default())
 }
 
-/// Like [`read`], but with the behavior of a specific client release.
+/// Parses a port in short syntax, such as `127.0.0.1:8080-8081:80-81/udp`, as the client `release` does.
+/// Ranges are expanded into single ports.
 pub fn read_as(text: &str, release: Release) -> Result<Ports, Misfit<Reason>> {
     let fields = Fields::of(text, release);
     let address = fields.address()?;
@@ -98,7 +99,7 @@ pub fn read_as(text: &str, release: Release) -> Result<Ports, Misfit<Reason>> {
     let protocol = fields.protocol()?;
 
     let mut ports = expand(protocol, targets.clone(), published.clone());
-    // The order is that of text, in which 10 comes before 9.
+    // Docker sorts the target ports as text, so 10 comes before 9.
     ports.sort_by_cached_key(|it| it.target.to_string());
 
     // Swarm ignores an address, and Docker warns about that once for each target port.
@@ -106,6 +107,7 @@ pub fn read_as(text: &str, release: Release) -> Result<Ports, Misfit<Reason>> {
         let warn = |published: &str, target| warning(address, published, target, protocol);
         match &published {
             None => ports.iter().map(|it| warn("", it.target)).collect(),
+            // `8000-8010:80` has only one target, so its one warning names the whole range.
             Some(range) if range.len() > targets.len() => {
                 vec![warn(&format!("{}-{}", range.start(), range.end()), *targets.start())]
             }

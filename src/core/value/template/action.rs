@@ -67,15 +67,18 @@ fn comment(template: &str, at: usize) -> (Vec<TemplateWord<'_>>, Option<&str>) {
     (vec![TemplateWord::invalid(flaw, at)], None)
 }
 
-/// Reads the words from `at` to the end of the action, and returns them with the text after it.
+/// Splits the inside of a `{{ … }}` into words, starting at the byte `at`. Also returns the text after the
+/// `}}`, or `None` if the template ends first.
+///
+/// Syntax errors, such as unbalanced parentheses, become `Invalid` words, and reading goes on.
 fn words(template: &str, mut at: usize) -> (Vec<TemplateWord<'_>>, Option<&str>) {
     let mut words = Vec::new();
-    let mut parentheses = 0_usize;
+    let mut open_parentheses = 0_usize;
     loop {
         let rest = &template[at..];
         if let Some(after) = after_end(rest) {
             // The last word is the `}}`, unless a parenthesis is still open.
-            words.push(match parentheses {
+            words.push(match open_parentheses {
                 0 => TemplateWord::read(template, at + rest.find('}').unwrap_or(0)),
                 _ => TemplateWord::invalid(TemplateWordError::OpenParenthesis, at),
             });
@@ -87,13 +90,13 @@ fn words(template: &str, mut at: usize) -> (Vec<TemplateWord<'_>>, Option<&str>)
         }
 
         let mut word = TemplateWord::read(template, at);
-        match (word.class, parentheses) {
-            (TemplateWordKind::Open, _) => parentheses += 1,
+        match (word.class, open_parentheses) {
+            (TemplateWordKind::Open, _) => open_parentheses += 1,
             (TemplateWordKind::Close, 0) => {
                 word.class = TemplateWordKind::Invalid(TemplateWordError::ExtraParenthesis);
             }
-            (TemplateWordKind::Close, _) => parentheses -= 1,
-            (TemplateWordKind::Invalid(_), _) => parentheses = 0,
+            (TemplateWordKind::Close, _) => open_parentheses -= 1,
+            (TemplateWordKind::Invalid(_), _) => open_parentheses = 0,
             _ => {}
         }
 

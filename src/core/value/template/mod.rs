@@ -2,6 +2,8 @@
 //!
 //! Swarm expands them only in environment values, the hostname, the sources and targets of mounts,
 //! and the labels and options of their volumes.
+//!
+//! Start with [`placeholders`]. It uses `action` to find each `{{ … }}`, and `word` to read what is inside.
 
 pub(crate) mod action;
 pub(crate) mod word;
@@ -63,7 +65,8 @@ pub enum Problem {
     UnknownFunction(Part),
 }
 
-/// Returns the placeholders in `text`, in order.
+/// Returns the placeholders in `text`, such as `{{.Node.Hostname}}`, in order. Each lists the fields that it
+/// reads, and its problems, such as an unknown function or a missing `}}`.
 pub fn placeholders(text: &str) -> Vec<Placeholder> {
     let mut found = Vec::new();
     // Whether a keyword such as `with` may have changed what `.` refers to.
