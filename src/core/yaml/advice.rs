@@ -74,6 +74,7 @@ fn correction(
         SyntaxErrorCause::Unknown => fault.failure.problem == GoYamlProblem::NoColon,
         _ => false,
     };
+    // Only a single word, such as `ports`, is clearly a key that lacks its colon.
     if lacks_colon && text.get(advice.start..advice.end).is_some_and(is_word) {
         let edits = vec![(span(advice.end, advice.end), ":".to_owned())];
         return Some(Correction { title: "add a colon".to_owned(), edits });
@@ -99,7 +100,9 @@ fn plain(text: &str, at: usize, problem: &str) -> Advice {
     Advice::new(word(text, at), problem)
 }
 
-/// Describes the mistake that recovery found.
+/// Describes a syntax error by the `cause` that a successful repair has confirmed, such as a missing space in
+/// `image:nginx`. This is more precise than go-yaml's `failure`, which can point at a later line. Returns
+/// `None` if the cause is unknown.
 fn by_cause(text: &str, failure: &GoYamlError, cause: SyntaxErrorCause) -> Option<Advice> {
     Some(match cause {
         SyntaxErrorCause::Unknown => return None,
@@ -180,6 +183,7 @@ fn move_lines(width: usize, lines: usize) -> String {
 
 /// Describes an error from go-yaml's message alone.
 fn by_problem(text: &str, failure: &GoYamlError) -> Option<Advice> {
+    // `at` is where go-yaml gave up. `context` is the start of what it was reading, such as an opening quote.
     let at = failure.at.at as usize;
     let context = failure.context.map_or(at, |it| it.at as usize);
 

@@ -11,14 +11,17 @@ use crate::yaml::{Anchor, Comment, Document, Error};
 /// The longest anchor name that a help message repeats, in bytes.
 const LONGEST_NAME: usize = 100;
 
-/// Builds the document for `graph`. `syntax` holds the syntax errors, and `known` is the number of
-/// unknown aliases that come before the first of them.
+/// Decodes `graph` into a document, and combines the errors of all stages so that the one that Docker prints
+/// is first.
+///
+/// `syntax` holds the syntax errors. go-yaml also stops at an alias without an anchor, so
+/// `aliases_before_error` says how many of those come before the first syntax error.
 pub(super) fn document(
     source: SourceId,
     text: &str,
     graph: &NodeGraph,
     syntax: Vec<Error>,
-    known: usize,
+    aliases_before_error: usize,
 ) -> Document {
     if let Some((start, end)) = graph.beyond {
         let message = "the file has more than a million keys, values or comments";
@@ -34,7 +37,7 @@ pub(super) fn document(
     let decoded = decode(graph, source);
     let mut early_aliases: Vec<Error> =
         graph.unknown.iter().map(|alias| unknown_anchor(source, alias)).collect();
-    let mut late_aliases = early_aliases.split_off(known.min(early_aliases.len()));
+    let mut late_aliases = early_aliases.split_off(aliases_before_error.min(early_aliases.len()));
     let mut type_errors = decoded.errors;
 
     // On a line with a syntax error, other errors may be only its consequences.
@@ -43,7 +46,7 @@ pub(super) fn document(
     late_aliases.retain(is_reliable);
     type_errors.retain(is_reliable);
 
-    let answer = (!decoded.refusals.is_empty())
+    let duplicates_message = (!decoded.refusals.is_empty())
         .then(|| format!("yaml: unmarshal errors:\n  {}", decoded.refusals.join("\n  ")));
     let mut duplicates = decoded.duplicates;
     duplicates.sort_by_key(|it| it.again);
@@ -54,7 +57,7 @@ pub(super) fn document(
         more_errors: unlisted_errors(source, graph, decoded.more),
         guessed: Vec::new(),
         duplicates,
-        duplicates_answer: answer,
+        duplicates_answer: duplicates_message,
         comments: comments(source, text, graph),
         anchors: anchors(source, graph),
         second_document: second_document(text, graph.end as usize)
@@ -138,6 +141,9 @@ fn broken_lines(text: &str, syntax: &[Error]) -> Vec<Range<usize>> {
 }
 
 /// Returns the start of a second document that has content: its `---`, or else its first line.
+///
+/// Docker loads only the first document, which ends at the byte `end`. Comments and a trailing `---` after it
+/// don't count, because nothing is lost by ignoring them.
 fn second_document(text: &str, end: usize) -> Option<(usize, usize)> {
     let bytes = text.as_bytes();
     let mut at = end;

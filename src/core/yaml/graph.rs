@@ -155,6 +155,8 @@ impl<'t> NodeGraph<'t> {
     }
 
     /// Maps every byte offset in the graph through `place`.
+    ///
+    /// A graph that was parsed from repaired text needs this to point into the user's file.
     pub(super) fn relocate(&mut self, place: impl Fn(u32) -> u32) {
         let moved = |at: &mut u32| *at = place(*at);
         for node in &mut self.nodes {

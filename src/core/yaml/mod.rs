@@ -4,6 +4,10 @@
 //! `outline` divides the input into pieces and marks blocks and keys on them, `compose` builds a
 //! node graph from the pieces, and `decode` builds the typed tree. After a syntax error, `recover`
 //! repairs the input and the stages run again.
+//!
+//! Start with [`parse`]. The results of the three stages are defined in `piece`, `graph` and `node`.
+//! `assemble` builds the [`Document`], and `advice` explains its syntax errors. `emit` and `format` write
+//! YAML.
 
 mod advice;
 mod assemble;
@@ -181,6 +185,10 @@ pub struct Anchor {
 }
 
 /// Parses `text`. This never fails: errors are returned in [`Document::errors`].
+///
+/// Docker stops at the first syntax error. To report the others and check the rest of the file, this repairs
+/// a copy of the text and parses it again, until it is valid or recovery gives up. All spans refer to the
+/// original.
 pub fn parse(source: SourceId, text: &str) -> Document {
     if u32::try_from(text.len()).is_err() {
         return too_large(source);
@@ -193,14 +201,15 @@ pub fn parse(source: SourceId, text: &str) -> Document {
 
     // go-yaml found these unknown aliases before the failure. Keep them, because a repair may
     // remove them.
-    let known = graph.unknown;
+    let early_unknown_aliases = graph.unknown;
     let mut repair = SyntaxRecovery::new(text);
+    // Each repair parses the text again, which would be too slow for a huge file.
     if text.len() > MAX_RECOVERED {
         repair.give_up(&end);
-        let mut nothing = NodeGraph::default();
-        nothing.end = text.len() as u32;
+        let mut empty_graph = NodeGraph::default();
+        empty_graph.end = text.len() as u32;
         let guessed = vec![Span::new(source, 0, text.len())];
-        return Document { guessed, ..repaired(source, text, &repair, &end, nothing, known) };
+        return Document { guessed, ..repaired(source, text, &repair, &end, empty_graph, early_unknown_aliases) };
     }
 
     repair.fix_failure(&end);
@@ -208,7 +217,7 @@ pub fn parse(source: SourceId, text: &str) -> Document {
         let (graph, end) = compose::compose(&repair.patch.text);
         // Build the graph in every round, so that the last round does not have to parse twice.
         if end.failure.is_none() || repair.is_over() {
-            return repaired(source, text, &repair, &end, graph, known);
+            return repaired(source, text, &repair, &end, graph, early_unknown_aliases);
         }
         repair.fix_failure(&end);
     }

@@ -37,7 +37,8 @@ fn map(map: &Map) -> String {
     format!("map[{of_keys}]interface {{}}{{{}}}", entries.join(", "))
 }
 
-/// Formats a timestamp, without fractions of a second.
+/// Formats a timestamp as the Go expression `time.Date(…)`, which is how it appears in Docker's errors.
+/// Fractions of a second and the time zone are ignored.
 fn time(timestamp: &Timestamp) -> String {
     const MONTHS: [&str; 12] = [
         "January",

@@ -24,7 +24,11 @@ impl OpenCollection {
 }
 
 impl Composer<'_> {
-    /// Reads until no collection is open.
+    /// Reads the entries of all open lists and mappings, until the outermost one is closed.
+    ///
+    /// Each round asks the table in `grammar` what the next piece means for the innermost collection. A
+    /// nested collection is pushed on `self.open` instead of being read recursively, so deep nesting can't
+    /// overflow the stack.
     pub(super) fn fill_collections(&mut self) -> ComposerResult<()> {
         // The last `-`, `?`, `:` or `,` that was passed, by which an omitted node is located.
         let mut punctuation = InputPosition::default();
@@ -43,6 +47,8 @@ impl Composer<'_> {
                     innermost.after = after;
                     self.node(NodePosition::within(form))?;
                 }
+                // An omitted node, such as the value of `key:`, is null, and gets the position that go-yaml
+                // gives it.
                 GrammarMove::Empty(after, gap) => {
                     innermost.after = after;
                     let mark = match gap {
@@ -56,6 +62,7 @@ impl Composer<'_> {
                     };
                     self.empty(mark)?;
                 }
+                // In `[a: b]`, the item is a mapping of one pair without braces.
                 GrammarMove::OpenPair => {
                     innermost.after = LastRead::Entry;
                     self.walk.advance();
@@ -65,6 +72,7 @@ impl Composer<'_> {
                     self.walk.advance();
                     self.close(form.is_flow().then_some(next.end));
                 }
+                // This collection has no end marker, so the piece is left for its parent.
                 GrammarMove::Leave => self.close(None),
                 GrammarMove::Refuse(problem) => {
                     return Err(self.walk.unexpected(problem, Some(innermost.start)));

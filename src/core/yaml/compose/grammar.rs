@@ -101,6 +101,11 @@ impl CollectionSyntax {
     }
 
     /// Looks up how a collection of this form continues. The first row that fits applies.
+    ///
+    /// A row has what was read last, the syntax of the collection, and what comes next. A `FlushList` has its
+    /// dashes in the same column as its key, and a `Pair` is the `a: b` in `[a: b]`. `KeyMark` is the start
+    /// of a key, and `LoneKey` is a key without a colon, as in `{a}`. The moves carry the next value of
+    /// `after`.
     #[inline]
     #[rustfmt::skip]
     #[expect(clippy::match_same_arms, reason = "a table with one row for each case")]

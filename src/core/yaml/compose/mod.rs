@@ -2,6 +2,9 @@
 //!
 //! Docker accepts 10,000 levels of nesting, so nothing here is recursive. A list or mapping joins
 //! its parent as soon as it starts, and the innermost open one then takes its next child.
+//!
+//! Start with `read_document`. `walk` supplies the pieces, `node` starts each node, and `collection` fills
+//! lists and mappings by the table in `grammar`.
 
 mod collection;
 mod grammar;
@@ -149,6 +152,9 @@ impl<'t> Composer<'t> {
     }
 
     /// Reads the directives of a document, and its `---`.
+    ///
+    /// Like go-yaml, this refuses a second `%TAG` for the same handle, a second `%YAML`, and an unsupported
+    /// version such as `%YAML 1.2`.
     fn preamble(&mut self) -> ComposerResult<()> {
         self.handles.clear();
         let mut has_version = false;

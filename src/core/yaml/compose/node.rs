@@ -124,6 +124,8 @@ impl<'t> Composer<'t> {
     }
 
     /// Adds the scalar or collection at the next step, if there is one. Docker reports it at `mark`.
+    ///
+    /// A collection is only opened here. `fill_collections` reads its entries.
     #[inline]
     fn content(
         &mut self,
@@ -138,6 +140,8 @@ impl<'t> Composer<'t> {
                 self.walk.advance();
                 return self.add(shape, mark, piece.start.at, piece.end).map(Some);
             }
+            // A list whose dashes are in the same column as its key opens no block. The dash is not consumed,
+            // because it also starts the first item.
             Lookahead::Piece(YamlPieceKind::Dash) if position == NodePosition::Entry => {
                 return self.begin(CollectionSyntax::FlushList, mark, &piece).map(Some);
             }

@@ -44,6 +44,7 @@ impl YamlDecoder<'_, '_> {
             }
         }
 
+        // Docker's message omits duplicates inside a mapping that has duplicates itself.
         if !route.is_muted {
             self.refuse(&groups);
         }

@@ -12,6 +12,10 @@ use crate::yaml::{resolve, syntax};
 
 impl YamlDecoder<'_, '_> {
     /// Decodes the mapping `id`, which has `size` entries of its own.
+    ///
+    /// It also inherits the entries of its *bases*, which a merge key such as `<<: [*a, *b]` names. The first
+    /// entry with a key wins: the mapping's own, then that of `a`, then that of `b`. `route` records the
+    /// aliases through which the mapping was reached.
     pub(super) fn mapping(&mut self, id: GraphNodeId, size: usize, route: AliasPath) -> Map {
         let mut entries = Vec::with_capacity(size);
         // Docker turns inherited keys into strings if all of the mapping's own keys are strings.
@@ -23,7 +27,7 @@ impl YamlDecoder<'_, '_> {
         // Toward Docker's limit on aliases, the keys of a mapping with bases count twice.
         self.graph.keys(id).for_each(|it| self.charge_key(it, route));
         let identity = |key: &Key| (key.is_text, key.text.clone());
-        let mut taken: HashSet<_> = entries.iter().map(|it| identity(&it.key)).collect();
+        let mut seen_keys: HashSet<_> = entries.iter().map(|it| identity(&it.key)).collect();
 
         // Depth first: the bases of a base lie above the next base.
         let mut pending = vec![(merge.bases.iter(), route.through(self.span(merge.key)))];
@@ -34,7 +38,7 @@ impl YamlDecoder<'_, '_> {
             };
 
             let Some((id, route)) = self.reach_base(id, base, *route) else { continue };
-            let is_new = |key: &Key| taken.insert(identity(key));
+            let is_new = |key: &Key| seen_keys.insert(identity(key));
             let route = self.layer(id, route, as_text, &mut entries, is_new);
             if let Some(nested) = self.merges.get(&id) {
                 pending.push((nested.bases.iter(), route));
@@ -68,7 +72,9 @@ impl YamlDecoder<'_, '_> {
         route
     }
 
-    /// Returns the mapping that a base stands for and the route to it, or reports why there is none.
+    /// Resolves one value of a merge key, such as the `*defaults` in `<<: *defaults`. Returns the mapping to
+    /// merge and the route to it, or `None` if the anchor is unknown, the value is no mapping, or a limit is
+    /// exceeded.
     fn reach_base(
         &mut self,
         id: GraphNodeId,
@@ -85,7 +91,9 @@ impl YamlDecoder<'_, '_> {
             return None;
         }
 
+        // Both an alias and its target count toward Docker's limit on aliases.
         self.charge_node(route);
+        // The mapping is written in place, as in `<<: {a: b}`.
         if self.graph.resolved(id) == id {
             return Some((id, route.deeper()));
         }
@@ -97,14 +105,17 @@ impl YamlDecoder<'_, '_> {
     }
 
     /// Decodes a key. Returns `None` if it is not a scalar, or if it is null and is wanted `as_text`.
+    ///
+    /// `as_text` is set if the mapping that receives the key has only string keys of its own. Docker then
+    /// converts inherited keys, such as `80`, to strings too.
     fn key(&mut self, id: GraphNodeId, as_text: bool, route: AliasPath) -> Option<Key> {
         // The key may be an alias, whose anchor may be unknown.
-        let written = self.graph.resolved(id);
-        if written == NONE {
+        let resolved_id = self.graph.resolved(id);
+        if resolved_id == NONE {
             return None;
         }
 
-        let node = self.graph.node(written);
+        let node = self.graph.node(resolved_id);
         let GraphNodeShape::Scalar { text, .. } = &node.shape else {
             let kind =
                 if matches!(node.shape, GraphNodeShape::List { .. }) { "list" } else { "mapping" };
@@ -114,19 +125,19 @@ impl YamlDecoder<'_, '_> {
 
         self.charge_key(id, route);
         self.charge_text(text, route);
-        let tag = self.tag(written);
+        let tag = self.tag(resolved_id);
         if as_text && tag == resolve::NULL {
             return None;
         }
 
         let is_text = as_text || is_text(tag);
         // An explicit tag such as `!!binary` can change the text.
-        let text = match node.tag.is_some().then(|| self.scalar(written, route)) {
+        let text = match node.tag.is_some().then(|| self.scalar(resolved_id, route)) {
             Some(Value::Text(converted)) => converted,
             _ => text.to_string(),
         };
-        let via = if written == id { route.via } else { route.through(self.span(id)).via };
-        Some(Key { text, is_text, span: self.span(written), via })
+        let via = if resolved_id == id { route.via } else { route.through(self.span(id)).via };
+        Some(Key { text, is_text, span: self.span(resolved_id), via })
     }
 
     /// Reports a key that is a collection, after the errors inside it.

@@ -1,5 +1,9 @@
 //! Converts the node graph into the typed tree. Resolves aliases and merge keys, and records the
 //! errors that go-yaml reports at this stage.
+//!
+//! Start with the method `node`. `merge` finds the *bases* of each mapping, which are the mappings that its
+//! `<<` names. `mapping` combines their entries, and `duplicate` finds repeated keys. `route` follows
+//! aliases, and limits how far they expand.
 
 mod duplicate;
 mod mapping;
@@ -80,8 +84,11 @@ impl YamlDecoder<'_, '_> {
         Span::new(self.source, node.start as usize, node.end as usize)
     }
 
-    /// Decodes a node. What cannot be reached is null.
+    /// Converts the graph node `id` into a typed node, with a copy of the anchor's value for each alias.
+    /// `route` records the aliases that lead here. A node that is too deep, or an alias that can't be
+    /// followed, becomes null.
     fn node(&mut self, id: GraphNodeId, route: AliasPath) -> Node {
+        // Nested aliases can expand exponentially, so every node counts toward a limit.
         self.charge_node(route);
         let mut place = Place { span: self.span(id), via: route.via, written: Written::Encoded };
         if self.is_too_deep(id, route) {

@@ -1,5 +1,7 @@
 //! Writes YAML in the same layout as go-yaml: two spaces per level, and plain scalars if they parse
 //! back to the same string.
+//!
+//! This file lays out lists and mappings. `scalar` chooses how to quote a string, and `order` sorts keys.
 
 mod order;
 mod scalar;

@@ -16,7 +16,8 @@ pub(super) fn is_simple_key(value: &str) -> bool {
     value.len() <= LONGEST_KEY && !value.contains(BREAKS)
 }
 
-/// Writes a string. `indent` is the indentation of its continuation lines.
+/// Writes a string in the style that go-yaml chooses, so that the output matches `docker stack config`.
+/// `indent` is the indentation of its continuation lines.
 pub(super) fn write(value: &str, indent: usize, out: &mut String) {
     let printable = value.chars().all(|c| c == '\t' || is_printable(c));
     let fits_block = value.contains('\n')
@@ -29,6 +30,7 @@ pub(super) fn write(value: &str, indent: usize, out: &mut String) {
     } else if !printable || value.contains(['\n', '\t']) || needs_quotes_for_type(value) {
         double(value, out);
     } else if value.contains(BREAKS) {
+        // Only Unicode line breaks are left here. A space next to one survives only in double quotes.
         if has_space_before_break(value) || has_space_after_break(value) {
             double(value, out);
         } else {
@@ -157,7 +159,7 @@ fn is_plain(value: &str) -> bool {
 /// Writes a string in double quotes, with escapes.
 pub(super) fn double(value: &str, out: &mut String) {
     // go-yaml escapes every character of a string that starts with a byte order mark.
-    let marked = value.starts_with('\u{feff}');
+    let starts_with_bom = value.starts_with('\u{feff}');
     out.push('"');
     for c in value.chars() {
         match c {
@@ -173,10 +175,10 @@ pub(super) fn double(value: &str, out: &mut String) {
             '\u{c}' => out.push_str("\\f"),
             '\u{1b}' => out.push_str("\\e"),
             '\u{85}' => out.push_str("\\N"),
-            '\u{a0}' if marked => out.push_str("\\_"),
+            '\u{a0}' if starts_with_bom => out.push_str("\\_"),
             '\u{2028}' => out.push_str("\\L"),
             '\u{2029}' => out.push_str("\\P"),
-            c if is_printable(c) && !marked => out.push(c),
+            c if is_printable(c) && !starts_with_bom => out.push(c),
             c if (c as u32) <= 0xff => {
                 let _ = write!(out, "\\x{:02X}", c as u32);
             }

@@ -20,7 +20,8 @@ pub(super) struct BlockCollection {
     parent: Option<usize>,
 }
 
-/// Returns all blocks in the order in which they start.
+/// Returns the lists and mappings that are written without brackets and open a level of indentation, in the
+/// order in which they start. Their `new` column equals the `old` one until the formatter moves them.
 pub(super) fn blocks(pieces: &[YamlPiece], lines: &[DocumentLine]) -> Vec<BlockCollection> {
     let mut found: Vec<BlockCollection> = Vec::new();
     // The indexes in `found` of the blocks around the current piece.
@@ -31,6 +32,7 @@ pub(super) fn blocks(pieces: &[YamlPiece], lines: &[DocumentLine]) -> Vec<BlockC
         let line = piece.start.line as usize;
         let column = piece.start.column as usize;
         if piece.opens_block {
+            // The mapping in `- a: b` starts in the middle of its line.
             let begins_line = lines.get(line).is_some_and(|it| it.indent == column);
             found.push(BlockCollection {
                 is_list: piece.kind == YamlPieceKind::Dash,
@@ -44,6 +46,7 @@ pub(super) fn blocks(pieces: &[YamlPiece], lines: &[DocumentLine]) -> Vec<BlockC
             open.push(found.len() - 1);
         }
 
+        // A `Dedent` has no text, so a block ends on the last line of the written piece before it.
         if piece.is_written() {
             last_written_line = last_line(piece, lines);
         } else if piece.kind == YamlPieceKind::Dedent

@@ -1,5 +1,8 @@
 //! A formatter that changes only insignificant whitespace. The parsed values and all comments stay
 //! the same.
+//!
+//! `line` and `block` describe the document as it is. `column` then decides the new indentation, and
+//! `whitespace` tidies the space around lines and comments.
 
 mod block;
 mod column;

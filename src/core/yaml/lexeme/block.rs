@@ -47,13 +47,15 @@ pub(in crate::yaml) fn header(cursor: &mut InputCursor) -> ParseResult<Header> {
     Ok(Header { start, end, is_folded, chomping, indentation, comment })
 }
 
-/// Reads the lines after `header`, which start at the column `margin` or later. Returns the byte
-/// offset at which the last line of text ends, and the value.
+/// Reads the lines of a `|` or `>` scalar after its `header`. They start at the column `margin` or later.
+/// Returns the byte offset at which the last line of text ends, and the value.
 pub(in crate::yaml) fn body<'t>(
     cursor: &mut InputCursor<'t>,
     header: &Header,
     margin: usize,
 ) -> ParseResult<(usize, PieceDetail<'t>)> {
+    // A digit, as in `|2`, counts from the column of the enclosing block. Without one, the first lines set
+    // the indentation.
     let column = match header.indentation {
         Some(given) => margin.saturating_sub(1) + given,
         None => leading_indentation(cursor.clone()).max(margin).max(1),
@@ -61,11 +63,11 @@ pub(in crate::yaml) fn body<'t>(
 
     let mut content = Content::default();
     // The offsets in the input at which the text starts and ends.
-    let mut first = None;
+    let mut text_start = None;
     let mut end = header.end;
 
     loop {
-        let sets_column = first.is_none() && header.indentation.is_none();
+        let sets_column = text_start.is_none() && header.indentation.is_none();
         match Line::enter(cursor, column, sets_column) {
             Line::Outside => break,
             Line::Tab => {
@@ -77,22 +79,24 @@ pub(in crate::yaml) fn body<'t>(
             }
             Line::Empty => content.value.push_str(cursor.skip_break()),
             Line::Text => {
-                let is_prose = header.is_folded && !cursor.is_blank(0);
+                // Even `>` keeps the line breaks around a line that is indented further.
+                let is_foldable = header.is_folded && !cursor.is_blank(0);
                 let start = cursor.at;
-                first.get_or_insert(start);
+                text_start.get_or_insert(start);
                 cursor.skip_line_rest();
                 end = cursor.at;
 
                 let line = cursor.since(start);
-                content.add_line(line, cursor.skip_break(), is_prose);
+                content.add_line(line, cursor.skip_break(), is_foldable);
             }
         }
     }
 
     let value = content.chomped(header.chomping);
-    let first = first.unwrap_or(cursor.at);
-    let is_verbatim = cursor.slice(first, first + value.len()) == value;
-    Ok((end, PieceDetail::Text(Cow::Owned(value), is_verbatim.then_some(first as u32))))
+    let text_start = text_start.unwrap_or(cursor.at);
+    // If the value appears unchanged in the source, findings can point at parts of it.
+    let is_verbatim = cursor.slice(text_start, text_start + value.len()) == value;
+    Ok((end, PieceDetail::Text(Cow::Owned(value), is_verbatim.then_some(text_start as u32))))
 }
 
 /// The value of a block scalar while it is being read.

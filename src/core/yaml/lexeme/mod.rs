@@ -1,5 +1,8 @@
 //! Reads the pieces that are longer than a punctuation mark. Each function starts at the first
 //! character of its piece, and knows nothing about the pieces around it.
+//!
+//! `plain`, `quoted` and `block` read the styles of scalars, and `fold` joins the lines of the first two.
+//! `name` reads anchors and tags, and `directive` reads lines such as `%YAML 1.1`.
 
 pub(super) mod block;
 pub(super) mod directive;

@@ -49,6 +49,9 @@ struct Progress {
 
 impl<'t> Outliner<'t> {
     /// Reads pieces until `extent` is covered or an error is found.
+    ///
+    /// It reads no further than Docker does, because that decides which error Docker prints. For example, a
+    /// mistake at the very start of a second document fails the deploy, but a later one doesn't.
     pub(super) fn run(mut self, mut extent: OutlineExtent) -> YamlOutline<'t> {
         let mut is_in_document = false;
         loop {
@@ -67,12 +70,15 @@ impl<'t> Outliner<'t> {
                 Err(failure) => return self.stop(before, Some(failure)),
             };
 
+            // A piece that must be a key, such as a lone `ports` among other keys, can no longer get its
+            // colon.
             if let Some(index) = self.owes_colon
                 && self.is_overdue(index, kind)
             {
                 return self.stop_at_missing_colon(index);
             }
             if kind == YamlPieceKind::End {
+                // The whole input was read, so the grammar may check every step.
                 return YamlOutline { steps: usize::MAX, ..self.outline };
             }
 
@@ -150,29 +156,33 @@ impl<'t> Outliner<'t> {
     /// Returns the index of the piece at which Docker's grammar waits for the colon of the piece
     /// `index`. If a single piece had its colon too late, the grammar keeps waiting there for as
     /// long as one possible key follows another.
+    ///
+    /// This only serves to predict which of two nearby errors Docker prints: its grammar reports nothing
+    /// beyond the piece at which it waits. The result is `index` itself, unless a colon shortly before it was
+    /// too far from its key, such as on the next line.
     fn waiting_place(&self, index: usize) -> usize {
         let pieces = &self.outline.pieces;
-        let mut phrase = index;
+        let mut key_start = index;
         // The nearest single piece on the way that has lost its chance of being a key.
-        let mut expired = None;
+        let mut expired_key = None;
 
         // Walk back from one possible key to the one before it, up to the nearest colon.
         for _ in 0..MAX_PHRASES {
             let Some(previous) =
-                pieces[..phrase].iter().rposition(|it| it.kind != YamlPieceKind::Dedent)
+                pieces[..key_start].iter().rposition(|it| it.kind != YamlPieceKind::Dedent)
             else {
                 break;
             };
             if pieces[previous].kind == YamlPieceKind::Colon {
                 let Some(missed_key) = key_of_late_colon(pieces, previous) else { break };
-                return expired.unwrap_or(missed_key);
+                return expired_key.unwrap_or(missed_key);
             }
 
             if let Some(start) = self.possible_key_ending_at(previous) {
-                phrase = start;
+                key_start = start;
             } else if let Some(scalar) = expired_key_at(pieces, previous) {
-                phrase = scalar;
-                expired.get_or_insert(scalar);
+                key_start = scalar;
+                expired_key.get_or_insert(scalar);
             } else {
                 break;
             }

@@ -29,11 +29,16 @@ impl Outliner<'_> {
     }
 
     /// Checks that `piece` may stand at the cursor, and records its effect on the layout.
+    ///
+    /// For example, a colon makes the pieces before it a key, and a dash may open a block. A *phrase* is a
+    /// run of pieces that could together be a key, such as `&a name`.
     #[inline]
     pub(super) fn place(&mut self, piece: &mut YamlPiece) -> ParseResult<()> {
         // Each arm says whether a new entry may start right after the piece.
         self.is_fresh = match piece.kind {
             YamlPieceKind::Colon => {
+                // No entry can start right after `key:`, which is why `a: b: c` is an error. A colon without
+                // a key, as on the line after `? key`, starts an entry itself.
                 let has_key = self.mark_key(piece)?;
                 !has_key && self.entry(piece, GoYamlProblem::NoValueHere)?
             }
@@ -163,6 +168,9 @@ impl Outliner<'_> {
 
     /// Returns the index at which the key starts if a colon at `colon` follows the first `count`
     /// pieces.
+    ///
+    /// A key can have several pieces, as in `&a !!str name:`, so this walks back to the one that may start a
+    /// key.
     #[inline]
     pub(super) fn key_before(&self, count: usize, colon: InputPosition) -> Option<usize> {
         let mut index = count;
@@ -170,6 +178,7 @@ impl Outliner<'_> {
             index = index.checked_sub(1)?;
             let mut piece = self.outline.pieces.get(index)?;
             match piece.kind {
+                // A whole `[a, b]` can be a key. `link` leads to its opening bracket.
                 YamlPieceKind::CloseList | YamlPieceKind::CloseMap => {
                     index = piece.link as usize;
                     piece = self.outline.pieces.get(index)?;
@@ -181,6 +190,7 @@ impl Outliner<'_> {
                 _ => return None,
             }
 
+            // A key must start on the line of its colon, at most `MAX_KEY_WIDTH` characters before it.
             if !is_within_reach(piece.start, colon) {
                 return None;
             }

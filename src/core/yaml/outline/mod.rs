@@ -1,5 +1,8 @@
 //! The first pass: divides the input into a flat list of pieces, and marks on them where blocks
 //! and keys start. It checks spelling and layout, but not whether the pieces form a tree.
+//!
+//! Start with the method `piece`, which reads one token. `gap` skips what lies between pieces, `layout`
+//! tracks indentation and keys, and `horizon` has the main loop, which stops where Docker would.
 
 mod gap;
 mod horizon;
@@ -140,6 +143,8 @@ impl<'t> Outliner<'t> {
     }
 
     /// Moves past the text of `piece`, and sets its end and its detail.
+    ///
+    /// The detail is what the range alone doesn't give, such as the value of a string with escapes.
     #[inline]
     fn spell(&mut self, piece: &mut YamlPiece) -> ParseResult<()> {
         let start = piece.start;
@@ -149,11 +154,15 @@ impl<'t> Outliner<'t> {
         let (end, detail) = match piece.kind {
             YamlPieceKind::Scalar(ScalarStyle::Plain) => {
                 let plain = plain::read(cursor, margin, !self.brackets.is_empty())?;
+                // Reading a plain scalar also skips the whitespace after it. On a new line, a new entry may
+                // start.
                 self.is_fresh = plain.ends_line;
                 (plain.end, plain.detail)
             }
             YamlPieceKind::Scalar(ScalarStyle::SingleQuoted | ScalarStyle::DoubleQuoted) => {
                 let detail = quoted::read(cursor, self.is_json)?;
+                // A string of several lines may really lack its closing quote. Recovery checks that if an
+                // error follows.
                 if cursor.line > start.line as usize {
                     self.outline.long_quote = Some((start.at as usize, cursor.at));
                 }

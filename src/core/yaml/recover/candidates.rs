@@ -33,7 +33,8 @@ pub(super) struct Candidates {
     pub(super) drastic: Vec<RepairCandidate>,
 }
 
-/// Lists the possible repairs for `failure`.
+/// Lists the edits that might get the parser past `failure`, least destructive first. `best_repair` tries
+/// them.
 pub(super) fn candidates(text: &str, failure: &GoYamlError, end: &ParseEnd) -> Candidates {
     let at = (failure.at.at as usize).min(text.len());
     if failure.problem == GoYamlProblem::ControlCharacter {
@@ -42,8 +43,10 @@ pub(super) fn candidates(text: &str, failure: &GoYamlError, end: &ParseEnd) -> C
     }
 
     let line = RecoveryLine::at(text, at).or_above();
-    let (likely, beyond) = open(text, failure, end, &line);
+    let (likely, beyond) = unclosed_delimiter_repairs(text, failure, end, &line);
 
+    // The mistake is often before the place where parsing fails, so also suspect the line on which the
+    // failing token starts, and the lines above.
     let token_start = match (failure.stage, failure.context) {
         (GoYamlStage::Scanner, Some(token)) => Some(token.at as usize),
         _ => None,
@@ -71,7 +74,10 @@ pub(super) fn candidates(text: &str, failure: &GoYamlError, end: &ParseEnd) -> C
 
 /// Returns the repairs for an unclosed quote or bracket, and the offset that parsing must then
 /// pass.
-fn open(
+///
+/// `line` is where parsing failed. That can be far below the mistake, because `image: "nginx` takes in
+/// everything up to the next quote.
+fn unclosed_delimiter_repairs(
     text: &str,
     failure: &GoYamlError,
     end: &ParseEnd,
@@ -79,26 +85,26 @@ fn open(
 ) -> (Vec<RepairCandidate>, usize) {
     let context = failure.context.map_or(0, |it| it.at as usize);
     // An unclosed quote may have been closed by the opening quote of a later scalar.
-    let long = end
+    let runaway_quote = end
         .long_quote
         .filter(|&(_, after)| RecoveryLine::at(text, after) == *line || is_junk(text, after));
     let quote = match failure.problem {
         GoYamlProblem::EndInQuotes | GoYamlProblem::DocumentInQuotes => Some(context),
-        _ => long.map(|(start, _)| start),
+        _ => runaway_quote.map(|(start, _)| start),
     };
 
     if let Some(start) = quote {
-        let first = RecoveryLine::at(text, start);
-        let mut found = close_quote(text, start);
-        found.push(RepairCandidate::blank_line(&first, SyntaxErrorCause::OpenQuote(start)));
-        return (found, first.below().next().unwrap_or(first).end);
+        let opening_line = RecoveryLine::at(text, start);
+        let mut repairs = close_quote(text, start);
+        repairs.push(RepairCandidate::blank_line(&opening_line, SyntaxErrorCause::OpenQuote(start)));
+        return (repairs, opening_line.below().next().unwrap_or(opening_line).end);
     }
 
-    let found = match failure.problem {
+    let repairs = match failure.problem {
         GoYamlProblem::OpenList | GoYamlProblem::OpenMapping => close_bracket(text, context, line),
         _ => Vec::new(),
     };
-    (found, line.end)
+    (repairs, line.end)
 }
 
 /// Whether the byte at `at` cannot follow a closing quote.

@@ -1,5 +1,8 @@
 //! Recovers from syntax errors by repairing the input near the error and parsing it again. This
 //! finds further errors and keeps the rest of the tree.
+//!
+//! Start with `best_repair`. `candidates` proposes edits from `repairs` and `indentation`, and each is tried
+//! on a `window` of lines. `patch` applies edits, and maps offsets back to the user's file.
 
 mod candidates;
 mod indentation;
@@ -206,7 +209,8 @@ fn corrections(edits: &[RepairEdit], patch: &PatchedText) -> Vec<(Range<usize>, 
     edits.iter().map(|it| (range(it), it.with.clone())).collect()
 }
 
-/// Creates a fault with offsets in the original input.
+/// Records a syntax error that was found in the repaired text. Earlier repairs have shifted that text, so all
+/// offsets are mapped back to the user's file.
 fn original_fault(
     failure: &GoYamlError,
     cause: SyntaxErrorCause,
@@ -253,6 +257,9 @@ struct Attempt {
 
 /// Returns the first repair that lets parsing get furthest. Whole blocks are dropped only if
 /// nothing else helps.
+///
+/// A repair with a known cause, such as adding quotes, is worth more than blanking a line, because it gives
+/// the user a precise message. `effort` is the number of bytes that attempts may still parse.
 fn best_repair(
     text: &str,
     failure: &GoYamlError,
@@ -296,6 +303,9 @@ fn furthest(attempts: Vec<Attempt>, beyond: usize) -> Option<RepairCandidate> {
 
 /// Returns each repair with the offset that parsing then reaches. Stops at the first that reaches
 /// the end.
+///
+/// Each attempt parses a window of lines around the failure, and subtracts its size from `effort`. That
+/// budget bounds the time spent on a file with many errors.
 fn try_candidates(
     text: &str,
     failure: &GoYamlError,
@@ -303,20 +313,21 @@ fn try_candidates(
     effort: &mut usize,
 ) -> Vec<Attempt> {
     let window = LineWindow::around(text, failure, &candidates);
-    let part = window.text(text);
+    let window_text = window.text(text);
 
     let mut results = Vec::new();
     for candidate in candidates {
         let Some(edits) = window.shift(&candidate.edits) else { continue };
-        let Some(left) = effort.checked_sub(part.len()) else { break };
-        *effort = left;
+        let Some(effort_left) = effort.checked_sub(window_text.len()) else { break };
+        *effort = effort_left;
 
-        let mut patch = PatchedText::new(part);
+        let mut patch = PatchedText::new(window_text);
         patch.apply_all(&edits);
         let Some(failure) = first_failure(&patch.text) else {
             results.push(Attempt { repair: candidate, progress: END });
             break;
         };
+        // Undo the shifts of the repair and of the window, so that the attempts can be compared.
         let progress = window.start + patch.original(failure.place());
         results.push(Attempt { repair: candidate, progress });
     }

@@ -65,21 +65,24 @@ impl PatchedText {
         }
     }
 
-    /// Applies sorted, non-overlapping edits.
+    /// Applies sorted, non-overlapping edits, whose offsets refer to the current text.
+    ///
+    /// It also rebuilds `changes`, the ranges whose length differs from the user's file. `original` needs
+    /// them to map offsets back after any number of repairs.
     pub(super) fn apply_all(&mut self, edits: &[RepairEdit]) {
         let mut text = String::with_capacity(self.text.len() + 16);
         let mut changes = Vec::with_capacity(self.changes.len() + edits.len());
-        let mut kept = self.changes.iter().peekable();
+        let mut earlier_changes = self.changes.iter().peekable();
         // The offset in the old text up to which it has been copied or replaced.
         let mut from = 0;
 
         for RepairEdit { start, end, with } in edits {
             let Some(between) = self.text.get(from..*start) else { continue };
             // Earlier changes before the edit only move. Those that it overlaps are replaced.
-            while let Some(change) = kept.next_if(|it| it.start + it.length <= *start) {
+            while let Some(change) = earlier_changes.next_if(|it| it.start + it.length <= *start) {
                 changes.push(ResizedRange { start: text.len() + change.start - from, ..*change });
             }
-            while kept.next_if(|it| it.start < *end).is_some() {}
+            while earlier_changes.next_if(|it| it.start < *end).is_some() {}
 
             text.push_str(between);
 
@@ -95,7 +98,7 @@ impl PatchedText {
             from = *end;
         }
 
-        changes.extend(kept.map(|it| ResizedRange { start: text.len() + it.start - from, ..*it }));
+        changes.extend(earlier_changes.map(|it| ResizedRange { start: text.len() + it.start - from, ..*it }));
         text.push_str(self.text.get(from..).unwrap_or_default());
         self.text = text;
         self.changes = changes;

@@ -93,33 +93,35 @@ pub(super) fn close_quote(text: &str, start: usize) -> Vec<RepairCandidate> {
     vec![RepairCandidate { edits, cause: SyntaxErrorCause::OpenQuote(start) }]
 }
 
-/// Closes a bracket at the end of its own line, or before the line `wrong`.
+/// Proposes repairs for the unclosed bracket at the byte `start`. One closes it at the end of its own line,
+/// as for `command: [a, b`. The other is for a collection of several lines, and closes it on the line above
+/// `failing_line`.
 pub(super) fn close_bracket(
     text: &str,
     start: usize,
-    wrong: &RecoveryLine,
+    failing_line: &RecoveryLine,
 ) -> Vec<RepairCandidate> {
     let line = RecoveryLine::at(text, start);
-    let missing = missing_at_end(&line);
-    let mut found = Vec::new();
+    let missing_closers = missing_at_end(&line);
+    let mut repairs = Vec::new();
     let mut close = |end: usize, with: &str| {
         let edits = vec![RepairEdit::insert(end, with)];
-        found.push(RepairCandidate { edits, cause: SyntaxErrorCause::OpenBracket { start, end } });
+        repairs.push(RepairCandidate { edits, cause: SyntaxErrorCause::OpenBracket { start, end } });
     };
 
-    if !missing.is_empty() {
-        close(line.content_end(), &missing);
+    if !missing_closers.is_empty() {
+        close(line.content_end(), &missing_closers);
     }
 
     let closer = match text.as_bytes().get(start) {
         Some(b'[') => "]",
         Some(b'{') => "}",
-        _ => return found,
+        _ => return repairs,
     };
-    if let Some(above) = wrong.above().next().filter(|it| it.start > line.start) {
+    if let Some(above) = failing_line.above().next().filter(|it| it.start > line.start) {
         close(above.content_end(), closer);
     }
-    found
+    repairs
 }
 
 /// Quotes an unparsable item inside brackets, such as `${A:-b}`.

@@ -41,6 +41,9 @@ impl LineWindow {
     }
 
     /// Returns the blocks around the failure and all edits, or `None` if they are too large or there is no edit.
+    ///
+    /// Repairs are tried on this window instead of on the whole file, so it must parse on its own. It usually
+    /// starts at the name of a service.
     fn blocks(text: &str, failure: &GoYamlError, candidates: &[RepairCandidate]) -> Option<Self> {
         let edits = || candidates.iter().flat_map(|it| &it.edits);
         let at = (failure.at.at as usize).min(text.len());
@@ -52,13 +55,15 @@ impl LineWindow {
         // Start at a line above the edits that is indented no more than any of them.
         let least = Self::least_indent(top, bottom)?.min(MAX_FIRST_INDENT);
         let first = top.above().find(|it| it.indent() <= least);
-        let (start, outer) = first.map_or((0, 0), |it| (it.start, it.indent()));
+        let (start, first_indent) = first.map_or((0, 0), |it| (it.start, it.indent()));
 
+        // End where the enclosing block does, or at a sibling that is far enough below to show whether a
+        // repair works.
         let mut end = text.len();
         for (count, line) in bottom.below().enumerate() {
             let indent = line.indent();
-            let is_distant_sibling = indent == outer && count > LINES_BELOW;
-            if indent < outer || is_distant_sibling {
+            let is_distant_sibling = indent == first_indent && count > LINES_BELOW;
+            if indent < first_indent || is_distant_sibling {
                 end = line.start;
                 break;
             }

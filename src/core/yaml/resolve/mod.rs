@@ -1,4 +1,6 @@
 //! Resolves the type of a scalar with go-yaml's rules, which are neither YAML 1.1 nor 1.2.
+//!
+//! Start with `plain`, for a scalar without quotes or a tag. `number` and `timestamp` parse those two types.
 
 mod number;
 mod timestamp;
