@@ -179,6 +179,9 @@ impl<'w> DeployArguments<'w> {
 
     /// Returns why Docker certainly refuses the command. Only words that pass `is_known` can prove that, because any
     /// other might be empty, or hold options.
+    ///
+    /// For example, `docker stack deploy -c stack.yml shop extra` has two names. With `$FLAGS` in the place
+    /// of `extra`, it may be valid.
     pub fn refusal(&self, is_known: fn(&str) -> bool) -> Option<CommandRefusal> {
         if self.value("--help").is_some() {
             return None;
@@ -187,13 +190,13 @@ impl<'w> DeployArguments<'w> {
             return Some(mistake.clone());
         }
 
-        let is_invalid = |(name, value): &&(&str, &str)| match *name {
+        let has_invalid_value = |(name, value): &&(&str, &str)| match *name {
             "--resolve-image" => !matches!(*value, "always" | "changed" | "never"),
             name => SWITCHES.iter().any(|(it, _)| *it == name) && boolean(value).is_none(),
         };
         // An empty value is usually a variable that another path through the script sets.
-        let mut known = self.options.iter().filter(|(_, it)| is_known(it) && !it.is_empty());
-        if let Some((name, _)) = known.find(is_invalid) {
+        let mut known_options = self.options.iter().filter(|(_, it)| is_known(it) && !it.is_empty());
+        if let Some((name, _)) = known_options.find(has_invalid_value) {
             return Some(CommandRefusal::InvalidValue(name));
         }
 

@@ -140,14 +140,18 @@ impl Reader {
     }
 
     /// Records a command without its wrappers, and the variables that it sets. For `sh -c`, it reads the script instead.
+    ///
+    /// For example, `MODE=prod exec nginx` records the assignment and the program `nginx`. `at` says where
+    /// the command stands, such as in a pipeline or after `||`.
     fn command(&mut self, mut words: Vec<CommandWord>, at: Position) {
         let unwrapped = without_wrappers(&words);
         let is_export = words.first().is_some_and(|it| it.text == "export");
-        let settings = if is_export { &words[..] } else { &words[..unwrapped.start] };
-        self.line.assignments.extend(settings.iter().filter(|it| is_assignment(&it.text)).cloned());
+        let possible_assignments = if is_export { &words[..] } else { &words[..unwrapped.start] };
+        self.line.assignments.extend(possible_assignments.iter().filter(|it| is_assignment(&it.text)).cloned());
         words.drain(..unwrapped.start);
 
         if unwrapped.target == WrapperTarget::Script {
+            // With `sh -c` removed, the first word is the script, and the others are its arguments.
             self.line.script.get_or_insert(words[0].item);
             self.script(&words[0].text, Position { item: words[0].item, ..at });
             return self.pass_arguments(&words);
@@ -164,12 +168,12 @@ impl Reader {
         };
 
         // An unknown program can start a shell too, as in `wait-for db -- sh -c '…'`.
-        let shell = command.words.iter().position(|it| is_shell(&it.text));
-        let shell = shell.filter(|&start| {
+        let shell_start = command.words.iter().position(|it| is_shell(&it.text));
+        let shell_start = shell_start.filter(|&start| {
             !command.takes_text()
                 && without_wrappers(&command.words[start..]).target == WrapperTarget::Script
         });
-        let inner = shell.map(|it| command.words.split_off(it));
+        let inner = shell_start.map(|it| command.words.split_off(it));
         self.line.commands.push(command);
         if let Some(inner) = inner {
             self.command(inner, at);
@@ -201,6 +205,10 @@ impl Reader {
     }
 
     /// Records all commands of a block, including those in its branches, loops and functions.
+    ///
+    /// No condition is evaluated. Instead, `at` tells each command its role: whether it shares a pipeline
+    /// with others, is the condition of a branch, or is a fallback such as the `exit 1` in
+    /// `curl -f localhost || exit 1`.
     fn block(&mut self, commands: &[ShellCommand], at: Position) {
         for command in commands {
             match command {

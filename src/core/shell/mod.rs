@@ -1,4 +1,9 @@
 //! Reads command lines and shell scripts, those of a deploy and those of a container alike.
+//!
+//! Start with the syntax tree in `command`. `parse.rs` and `compound` build it, and use `quote` to find where
+//! words end. The words keep their quotes until `pieces` removes them. Three files then interpret commands:
+//! `wrappers` finds the program behind `sudo` or `sh`, `line` lists what a container runs, and `deploy` reads
+//! the arguments of `docker stack deploy`.
 
 pub mod command;
 mod compound;

@@ -164,6 +164,7 @@ impl ShellParser<'_> {
     pub(super) fn list(&mut self, ends: &[&str]) -> Vec<ShellCommand> {
         let mut commands: Vec<ShellCommand> = Vec::new();
         self.depth += 1;
+        // Limit the nesting, so that a script can't overflow the stack.
         self.is_lost |= self.depth > DEPTH;
 
         loop {
@@ -174,13 +175,13 @@ impl ShellParser<'_> {
 
             let before = self.at;
             let Some(first) = self.pipe() else { break };
-            let count = commands.len();
+            let chain_start = commands.len();
             self.chain(first, &mut commands);
             self.expect_end_of_command();
 
             // A command in the background runs in a subshell.
             if self.rest().starts_with('&') && !self.rest().starts_with("&&") {
-                let body = commands.split_off(count);
+                let body = commands.split_off(chain_start);
                 commands.push(ShellCommand::Group { body, is_subshell: true });
             }
 
@@ -216,6 +217,9 @@ impl ShellParser<'_> {
     }
 
     /// Parses the `&&` and `||` operators after `first`, and appends the resulting commands.
+    ///
+    /// The syntax tree has no node for these operators. `[ -f .env ] && . ./.env` becomes an `if`, whereas
+    /// `cd app && make` becomes two commands in a row, as if the first always succeeded.
     fn chain(&mut self, first: ShellCommand, commands: &mut Vec<ShellCommand>) {
         let mut last = first;
         // Each condition wraps the commands before it, so a long chain is split.
@@ -399,6 +403,7 @@ impl ShellParser<'_> {
         }
 
         Some(match sign {
+            // The text of a here-document starts on the next line, so only reserve a slot for it now.
             "<<" | "<<-" => {
                 let delimiter = target.replace(['\'', '"', '\\'], "");
                 self.pending_here.push((self.here.len(), delimiter));

@@ -74,19 +74,21 @@ fn double_quoted_length(text: &str, depth: usize) -> usize {
 /// Returns the offset after the bracket `close` that matches an `open` right before `text`, or else its length.
 /// Brackets in quotes, comments and here-documents do not count.
 fn until(text: &str, open: u8, close: u8, depth: usize) -> usize {
+    // Only parentheses, as in `$(…)`, enclose commands. The `#` in `${name#prefix}` starts no comment.
     let has_commands = open == b'(';
     let bytes = text.as_bytes();
     let mut at = 0;
-    let mut open_ones = 1;
+    let mut unclosed = 1;
 
     while at < bytes.len() {
         match bytes[at] {
-            byte if byte == open => open_ones += 1,
-            byte if byte == close => open_ones -= 1,
+            byte if byte == open => unclosed += 1,
+            byte if byte == close => unclosed -= 1,
             b'#' if has_commands && bytes[..at].last().is_some_and(u8::is_ascii_whitespace) => {
                 at += text[at..].find('\n').unwrap_or(text.len());
             }
             b'<' if has_commands => at += here_document(&bytes[at..]).unwrap_or_default(),
+            // Unlike plain single quotes, `$'…'` can contain an escaped quote.
             b'$' if bytes.get(at + 1) == Some(&b'\'') => at += escaped_string(&bytes[at..]) - 1,
             byte if is_special(byte) => {
                 at += deep_step(&text[at..], depth);
@@ -96,7 +98,7 @@ fn until(text: &str, open: u8, close: u8, depth: usize) -> usize {
         }
 
         at += 1;
-        if open_ones == 0 {
+        if unclosed == 0 {
             return at;
         }
     }

@@ -104,6 +104,10 @@ const WRAPPERS: &[Syntax] = &[
 ];
 
 /// Splits the words of a command into its wrappers and what they start. Leading assignments are skipped too.
+///
+/// A wrapper is a program that only starts another one. In `TAG=1 sudo -E timeout 300 docker ps`, the
+/// wrappers are `sudo -E` and `timeout 300`, and `start` is the index of `docker`. The search also ends at a
+/// wrapper that starts something other than a program, such as the script of `sh -c`.
 pub fn without_wrappers(words: &[impl AsRef<str>]) -> UnwrappedCommand {
     let mut command =
         UnwrappedCommand { wrappers: Vec::new(), start: 0, target: WrapperTarget::Program };
