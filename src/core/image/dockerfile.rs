@@ -40,19 +40,21 @@ pub fn read(
                 let stage = Stage::from(rest, &stages, &globals);
                 stages.push(stage);
             }
+            // An `ARG` before the first `FROM` is global: `FROM` lines can use it, but a stage must declare
+            // it again.
             ("ARG", None) => {
                 declare(words(rest), arguments, &DockerfileVariables::new(), &mut globals);
             }
             ("ARG", Some(stage)) => {
                 // `ARG` does not replace a variable that `ENV` has set.
-                let is_free = |word: &String| {
+                let is_not_in_env = |word: &String| {
                     !stage
                         .config
                         .environment
                         .contains_key(word.split('=').next().unwrap_or_default())
                 };
-                let free: Vec<_> = words(rest).into_iter().filter(is_free).collect();
-                declare(free, arguments, &globals, &mut stage.variables);
+                let declarations: Vec<_> = words(rest).into_iter().filter(is_not_in_env).collect();
+                declare(declarations, arguments, &globals, &mut stage.variables);
             }
             (keyword, Some(stage)) => stage.apply(keyword, rest),
             _ => {}
@@ -285,6 +287,7 @@ fn first_word(text: &str) -> (&str, &str) {
 /// Returns the instructions, each as one line, without comments and here-documents.
 fn instructions(text: &str) -> Vec<String> {
     let text = text.trim_start_matches('\u{feff}');
+    // An `# escape=` directive at the top can make the backtick continue lines, as is usual on Windows.
     let mut directives = text.lines().map_while(|it| it.strip_prefix('#'));
     let has_backtick = directives.any(|it| it.replace(' ', "").eq_ignore_ascii_case("escape=`"));
     let escape = if has_backtick { '`' } else { '\\' };

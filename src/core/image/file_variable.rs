@@ -48,24 +48,29 @@ struct Row {
     since: Vec<u32>,
 }
 
-/// Looks up a variable of an image, which may be written with registry, tag and digest.
+/// Looks up how an image reads `variable` from a file, such as `POSTGRES_PASSWORD_FILE` for
+/// `POSTGRES_PASSWORD` in `postgres:17`. The image may be written with registry, tag and digest.
+///
+/// Returns `None` if the table has no row for the variable, or if the tag is older than the row's first
+/// version.
 pub fn file_variable(image: &str, variable: &str) -> Option<FileVariable> {
     let tag = tag(image).unwrap_or_default();
 
     // A row for the exact name wins over one with a wildcard.
     let mut rows = rows_of(image);
     let exact = rows.clone().find(|it| it.variable == variable);
-    let matches = |it: &&Row| {
+    let matches_wildcard = |it: &&Row| {
         it.variable.strip_suffix('*').is_some_and(|prefix| variable.starts_with(prefix))
     };
-    let row = exact.or_else(|| rows.find(matches))?;
+    let row = exact.or_else(|| rows.find(matches_wildcard))?;
 
     if is_before(&version(tag), &row.since) {
         return None;
     }
 
     let name = match row.file.split_once('*') {
-        // `GF_*__FILE` for `GF_*`, `FILE__*` for `*`.
+        // Insert what the wildcard matched: with `GF_*__FILE` for `GF_*`, `GF_SMTP_PASSWORD` becomes
+        // `GF_SMTP_PASSWORD__FILE`.
         Some((before, after)) => {
             let start = row.variable.trim_end_matches('*');
             let rest = variable.strip_prefix(start).unwrap_or(variable);

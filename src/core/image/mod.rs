@@ -1,5 +1,12 @@
 //! Tables of facts about well-known images, such as data directories, ports and end-of-life dates.
 //! Nothing is assumed about images that are not listed.
+//!
+//! Start with `product`, which looks an image up. The facts are in `programs.toml`: `table` reads it, and
+//! `program` describes a row. `mirror` and `version` interpret an image's name and tag, and files such as
+//! `end_of_life` and `file_variable` each answer one question.
+//!
+//! `facts`, `dockerfile` and `build` are about the images of a particular deploy instead, as a registry or
+//! the repository describes them.
 
 mod agent;
 mod base;

@@ -100,7 +100,9 @@ pub fn known(image: &str) -> Option<Known<'_>> {
 /// The number of answers of [`known`] that a thread keeps.
 const MAX_ANSWERS: usize = 1024;
 
-/// Like [`known`], but leaves out the tag.
+/// Finds an image in the table of programs, either by its public name or as a copy in a private registry,
+/// such as `registry.example.org/postgres:17`. Unlike [`known`], it leaves `tag` empty, so the result doesn't
+/// borrow from `image`.
 fn look_up(image: &str) -> Option<Known<'static>> {
     let written = upstream(image);
     let tag = tag(image);
@@ -110,7 +112,9 @@ fn look_up(image: &str) -> Option<Known<'static>> {
 
     let is_copy = public.is_none();
     if is_copy && !name.contains('/') {
-        // Applications are often named after the server that they are built on, but not after a data store.
+        // A private image with the name of an official one may be the user's own application, named after the
+        // server that it is built on. Accept it if the tag is a release of that product. If the releases are
+        // not known, accept a product with ports in the table: applications are not named after a data store.
         let is_same_product = is_release(name, tag).unwrap_or(!product.ports.is_empty());
         if !is_same_product {
             return None;
@@ -127,9 +131,9 @@ fn look_up(image: &str) -> Option<Known<'static>> {
     });
 
     // A digest alone, or a tag with a variable, does not show the variant.
-    let is_open = tag.map_or(has_digest, |it| it.contains('$'));
+    let is_variant_unknown = tag.map_or(has_digest, |it| it.contains('$'));
     let newest = newest.map(|it| it.major);
-    let open_variants = is_open.then_some(rows);
+    let open_variants = is_variant_unknown.then_some(rows);
     Some(Known { product, program, tag: None, newest, name, is_copy, open_variants })
 }
 

@@ -96,21 +96,26 @@ impl Entry {
     fn parse(&self) -> Result<ImageVariants, toml::de::Error> {
         let mut own: Table = toml::from_str(&self.text.replace("[[program.", "[["))?;
         let written: Vec<Table> = own.remove("variant").map_or(Ok(Vec::new()), Value::try_into)?;
-        let usual = completed(own, &Table::new())?;
+        let usual = with_inherited_fields(own, &Table::new())?;
         let mut variants = Vec::new();
         for mut variant in written {
             let when = variant.remove("when").map_or(Ok(When::default()), Value::try_into)?;
-            variants.push((when, row(completed(variant, &usual)?)?));
+            variants.push((when, row(with_inherited_fields(variant, &usual)?)?));
         }
         Ok(ImageVariants { usual: row(usual)?, variants })
     }
 }
 
-/// Adds the fields that `own` takes from another row, or else from the row `outer` whose variant it is.
-fn completed(mut own: Table, outer: &Table) -> Result<Table, toml::de::Error> {
+/// Returns the row `own` of `programs.toml` with the fields that it inherits.
+///
+/// They come from the row that its `like` or `runs` names, or else from `outer`, the row whose variant it is.
+/// `outer` is empty if it is no variant. `except` lists fields not to inherit, and the row's own fields
+/// always win.
+fn with_inherited_fields(mut own: Table, outer: &Table) -> Result<Table, toml::de::Error> {
     let except: Vec<String> = own.remove("except").map_or(Ok(Vec::new()), Value::try_into)?;
     let row_named_by = |key: &str| {
         let text = BY_NAME.get(own.get(key)?.as_str()?)?.text;
+        // The row is parsed on its own, so `[[program.variant]]` must become `[[variant]]`.
         Some(toml::from_str::<Table>(&text.replace("[[program.", "[[")))
     };
 
@@ -128,6 +133,7 @@ fn completed(mut own: Table, outer: &Table) -> Result<Table, toml::de::Error> {
     for key in &except {
         fields.remove(key);
     }
+    // A variant keeps these two from its own image, even if it is `like` another one.
     for key in ["names", "source"] {
         fields.extend(outer.get(key).map(|it| (key.to_owned(), it.clone())));
     }
