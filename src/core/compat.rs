@@ -299,6 +299,7 @@ impl From<&Fact> for Kind {
     }
 }
 
+/// Fills the deprecated `Problem::kind`. Typed reasons become strings, and details that `Kind` lacks are dropped.
 impl From<Fact> for Kind {
     fn from(fact: Fact) -> Self {
         match fact {
@@ -464,6 +465,7 @@ impl From<&Misread> for Grammar {
     }
 }
 
+/// Reduces the exact reason for a refusal to the released type, which only names the refused part of the spec.
 impl From<&refused::Refused> for Refused {
     fn from(it: &refused::Refused) -> Self {
         use refused::Refused as Reason;

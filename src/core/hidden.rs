@@ -180,14 +180,17 @@ impl ScannedFile {
 }
 
 impl MaskingClues {
-    /// Collects the clues. [`Stack::exposures`] must already be filled in.
+    /// Copies from a stack what [`Self::hidden`] needs to find the secrets to mask. [`Stack::exposures`] must
+    /// already be filled in.
     pub fn of(stack: &Stack, environment: &Environment) -> Self {
         let mut spans: Vec<Span> = stack.exposures.iter().map(|it| it.span).collect();
         spans.extend_from_slice(&stack.tool.hidden);
 
-        let misread =
+        // After an error, a secret may be missing from the model although a report quotes its line. These
+        // flags turn on further searches of the raw text.
+        let has_load_errors =
             !stack.incomplete.is_empty() || stack.problems.iter().any(|it| !is_harmless(&it.fact));
-        let unread = stack.problems.iter().any(|it| matches!(it.fact, Fact::Interpolation { .. }));
+        let has_bad_interpolation = stack.problems.iter().any(|it| matches!(it.fact, Fact::Interpolation { .. }));
 
         let mut files = Vec::new();
         for file in &stack.files {
@@ -195,12 +198,13 @@ impl MaskingClues {
             spans.extend(inline_secrets(&file.document.root));
             files.push(ScannedFile {
                 source: file.source,
-                is_misread: misread || has_errors,
-                is_unread: unread || has_errors,
+                is_misread: has_load_errors || has_errors,
+                is_unread: has_bad_interpolation || has_errors,
                 shown: around_only_error(&file.document),
             });
         }
 
+        // A value that only names an object stays readable, even if its variable looks like a credential.
         let naming = NamingVariables::of(stack, environment);
         let values = environment.credentials().iter().filter(|it| !naming.values.contains(*it));
         Self {
@@ -220,7 +224,8 @@ impl MaskingClues {
         (!self.files.is_empty() && !self.env_files.contains(&id)).then_some(id)
     }
 
-    /// Finds everything to mask in the stack's files.
+    /// Returns the spans and values that reports about the stack must mask. This is more than the secrets
+    /// with a finding, because an excerpt must not show text that merely might be one.
     pub fn hidden(&self, sources: &Sources) -> Hidden {
         let mut spans = self.spans.clone();
         let mut add = |source: SourceId, ranges: Vec<Range<usize>>| {
@@ -236,6 +241,8 @@ impl MaskingClues {
             add(file, SUSPECTS.of(text.as_bytes(), || secret::suspects(text)));
         }
 
+        // A variable with a harmless name can be a secret because of where it is used, as in
+        // `DB_PASSWORD: ${VALUE}`.
         let resolved = self.resolved.iter().flat_map(Resolved::secrets);
         // The stand-in for an unknown value is no secret.
         let resolved: BTreeSet<_> = resolved.filter(|it| !it.contains("${")).collect();
@@ -392,8 +399,11 @@ fn starts_in_any(span: Span, strings: &BTreeSet<Span>) -> bool {
     nearest.is_some_and(|it| it.source == span.source && span.start() < it.end())
 }
 
-/// Like [`inline_secrets`], but scans the lines and returns byte ranges. This covers entries that YAML
-/// misreads: `NAME=VALUE`, `NAME:VALUE`, list items, and lines indented with no-break spaces.
+/// Returns the byte ranges of values that are written directly under the top-level `secrets`, such as
+/// `db_password: hunter2`. Docker refuses those, and the report of that error must not show them.
+///
+/// Unlike [`inline_secrets`], this scans the lines, and so covers entries that YAML misreads: `NAME=VALUE`,
+/// `NAME:VALUE`, list items, and lines indented with no-break spaces.
 fn inline_secrets_by_line(text: &str) -> Vec<Range<usize>> {
     if !text.contains("secrets:") {
         return Vec::new();
