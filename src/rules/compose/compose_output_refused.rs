@@ -57,6 +57,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports what Docker rejects if the deploy passes the stack through Compose first. Compose rewrites valid values,
+/// such as a `depends_on` list into a mapping.
 fn check(stack: &Stack, found: &mut Findings) {
     let outputs = &stack.tool.compose_output;
     for output in outputs.iter().filter(|it| it.likelihood != Likelihood::Unknown) {
@@ -73,6 +75,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         }
     }
 
+    // All the uncertain cases have the same advice, so they share one finding.
     if let Some(output) = outputs.iter().find(|it| it.likelihood == Likelihood::Unknown) {
         found
             .draft()

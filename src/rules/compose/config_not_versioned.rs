@@ -80,7 +80,8 @@ fn check(stack: &Stack, found: &mut Findings) {
     }
 }
 
-/// Checks a config or secret that is made from a file. `hash` is that of its content.
+/// Reports a config or secret whose name won't change with its file: it has no `name`, or one with an outdated
+/// hash. Swarm rejects new content under an existing name. `hash` is that of the current content.
 fn check_name(object: &Named<FileObject>, hash: Option<&str>, stack: &Stack, found: &mut Findings) {
     if is_true(&object.external) {
         return;

@@ -58,6 +58,7 @@ const MODES: &[&str] = &[
     "740", "744", "750", "755", "770", "775", "777",
 ];
 
+/// Reports a file mode that is meant as octal but read as decimal. For example, `mode: 440` gives `0670`.
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for reference in service.secrets.iter().chain(&service.configs) {
         let Some(mode) = &reference.mode else { continue };

@@ -201,11 +201,11 @@ fn check_driver(name: &Text, options: &[Named<Text>], stack: &Stack, found: &mut
         return;
     };
 
-    let mut has_unknown = false;
+    let mut has_unknown_option = false;
     for option in options.iter().filter(|it| !it.name.value.starts_with("cache-")) {
         if !driver.all_options().any(|it| it == option.name.value) {
             report_unknown(option, driver, closed_list(stack), found);
-            has_unknown = true;
+            has_unknown_option = true;
         } else if let Some(expected) = expected_value(&option.name.value, &option.value, driver) {
             let message = format!(
                 "the `{}` driver rejects the value of {}",
@@ -220,8 +220,9 @@ fn check_driver(name: &Text, options: &[Named<Text>], stack: &Stack, found: &mut
         }
     }
 
-    if !has_unknown && options.iter().all(|it| !FieldValue::of(&it.value).is_unknown()) {
-        check_together(name, options, driver, found);
+    // A misspelled option would also be reported as missing, and an unknown value can't be compared.
+    if !has_unknown_option && options.iter().all(|it| !FieldValue::of(&it.value).is_unknown()) {
+        check_required_options(name, options, driver, found);
         check_conflicts(options, stack, found);
     }
 }
@@ -370,7 +371,7 @@ fn is_size(value: &str) -> bool {
 }
 
 /// Reports missing options that the driver or another option requires.
-fn check_together(name: &Text, options: &[Named<Text>], driver: &Driver, found: &mut Findings) {
+fn check_required_options(name: &Text, options: &[Named<Text>], driver: &Driver, found: &mut Findings) {
     let option = |name: &str| options.iter().find(|it| it.name.value == name);
     let value = |name: &str| text(option(name).map(|it| &it.value));
     let mut report = |at: &Text, what: &str, help: &str| {
@@ -395,6 +396,8 @@ fn check_together(name: &Text, options: &[Named<Text>], driver: &Driver, found: 
         );
     }
 
+    // Only rotated files are compressed, so there must be at least 2. `local` compresses by default, and
+    // `json-file` doesn't.
     let compress = option("compress");
     let is_on = matches!(value("compress"), "1" | "t" | "T" | "true" | "True" | "TRUE");
     let lacks_rotation = value("max-size").is_empty() || matches!(value("max-file"), "" | "1");

@@ -52,6 +52,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports `!override` and `!reset`, which only Compose honors when it merges files. They are fine if the deploy
+/// lets Compose do the merging (`is_merged`).
 fn check(stack: &Stack, found: &mut Findings) {
     const TAGS: [&str; 2] = ["!override", "!reset"];
     if stack.tool.is_merged

@@ -1,4 +1,7 @@
 //! Rules for parts of a stack file that Docker refuses, ignores or changes.
+//!
+//! Each module is one rule, and its header is its page in the manual. Start with `unknown_capability`, a short rule
+//! with a fix. The errors that the loader finds are reported in `rules/refusals/`.
 
 pub(super) mod command_in_one_word;
 pub(super) mod compose_output_refused;

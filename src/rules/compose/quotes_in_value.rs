@@ -64,6 +64,8 @@ const REMOVE: &str = "remove the quotes";
 const CHANGES_SECRET: &str = "Removing the quotes changes the secret, so its other users need the new one. Keep them \
      if data was already encrypted with it.";
 
+/// Reports an item such as `- MODE="fast"`. YAML only removes quotes around a whole item, so these reach the
+/// container.
 fn check(stack: &Stack, found: &mut Findings) {
     if !texts::is_any(stack, found, may_have_some) {
         return;
@@ -71,17 +73,18 @@ fn check(stack: &Stack, found: &mut Findings) {
 
     texts::each(stack, &mut |path, item| {
         let KeyOrText::Text(text, node) = item else { return };
-        let Some((name, plain)) = without_quotes(path, text) else { return };
+        let Some((name, unquoted)) = without_quotes(path, text) else { return };
         if !is_literal(path, name, stack) {
             return;
         }
 
+        // A password may already be in use with its quotes.
         let help = if is_secret_name(name) {
             Help::from(REMOVE).with_caveat(CHANGES_SECRET)
         } else {
             REMOVE.into()
         };
-        let patch = found.site(node.span()).and_then(|it| it.replace(&plain));
+        let patch = found.site(node.span()).and_then(|it| it.replace(&unquoted));
         let place = quoted(text).map_or(node.span(), |it| node.place.part(it.start, it.end));
         let message = format!("the quotes are part of the value of {}", code(name));
         found

@@ -60,6 +60,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a `restart` that disagrees with `deploy.restart_policy`, which is the one that Docker uses.
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let (Some(restart), Some(key)) = (&service.restart, service.key("restart")) else { return };
     let policy = service.deploy.as_ref().and_then(|it| it.restart_policy.as_ref());
@@ -72,12 +73,13 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         "" => "any",
         it => it,
     };
-    let meant = match restart.value.split(':').next().unwrap_or_default() {
+    // Translate it into a condition. In `on-failure:3`, the number of attempts is not compared.
+    let condition_of_restart = match restart.value.split(':').next().unwrap_or_default() {
         "always" | "unless-stopped" => "any",
         "no" => "none",
         it => it,
     };
-    if meant == condition || FieldValue::of(&policy.condition).is_unknown() {
+    if condition_of_restart == condition || FieldValue::of(&policy.condition).is_unknown() {
         return;
     }
 

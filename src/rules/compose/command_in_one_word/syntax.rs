@@ -10,6 +10,8 @@ use crate::rules::framework::rule::{Findings, Stops};
 
 const OPERATORS: &[&str] = &["&&", "||", "|", ">", ">>", "2>&1"];
 
+/// Reports shell syntax in `entrypoint` or `command`, such as `&&` or a backslash at the end of a line. Docker
+/// splits these values into words itself, and runs no shell. Each key gets at most one finding.
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let entrypoint = service.entrypoint.as_deref().unwrap_or_default();
     for words in [&service.entrypoint, &service.command].into_iter().flatten() {

@@ -17,6 +17,10 @@ use crate::rules::storage::device_as_bind;
 /// The minor version of the file format 3 that added the `size` of a `tmpfs` mount.
 const TMPFS_SIZE_SINCE: u8 = 6;
 
+/// Reports a key that Docker ignores with a warning, such as `privileged` or `container_name`.
+///
+/// It is only info if nothing is lost, for example because the value is the default, or because a mount or a port
+/// already does the job of the key.
 pub(super) fn check(problem: &Problem, found: &mut Findings) {
     let key = match &problem.fact {
         Fact::UnsupportedKey { key } if key != "restart" => key,
@@ -28,18 +32,20 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
     let is_default = value.is_some_and(is_default);
     let is_harmless = is_default || value.is_some_and(|it| is_harmless(key, it));
     let is_replaced = found.seen(problem.span).is_some_and(|it| is_replaced(key, &it));
-    let has_only = |test: fn(&str) -> bool| {
+    let has_only_security_options = |test: fn(&str) -> bool| {
         key == "security_opt" && value.is_some_and(|it| all_options(it, test))
     };
-    let is_minor = is_harmless || is_replaced || has_only(is_unconfined);
-    let is_dispensable = found.is_established() && has_only(|it| hardens(it) || is_unconfined(it));
+    let is_minor = is_harmless || is_replaced || has_only_security_options(is_unconfined);
+    // A stack that evidently runs as it is does without these options, so only the change that adds them gets the
+    // full level.
+    let is_dispensable = found.is_established() && has_only_security_options(|it| hardens(it) || is_unconfined(it));
 
     let help = match value {
         Some(links) if key == "links" && !is_harmless => as_alias(links).map(Help::from),
         Some(devices) if key == "devices" && !is_default => Some(for_devices(devices)),
         _ if is_default || is_replaced => None,
         Some(_) if key == "shm_size" => Some(for_shared_memory(problem, found).into()),
-        Some(value) => instead(key, value).map(Help::from),
+        Some(value) => replacement_help(key, value).map(Help::from),
         None => None,
     };
     let help = help.unwrap_or_else(|| format!("remove {}", code(key)).into());
@@ -139,7 +145,7 @@ fn is_harmless(key: &str, value: &Node) -> bool {
 }
 
 /// Returns the replacement for a key in a swarm.
-fn instead(key: &str, value: &Node) -> Option<&'static str> {
+fn replacement_help(key: &str, value: &Node) -> Option<&'static str> {
     Some(match key {
         "build" => "build and push the image before the deploy; the nodes pull `image`",
         "cgroup_parent" => {

@@ -13,11 +13,13 @@ use crate::rules::framework::rule::Findings;
 use crate::rules::shared::fixes::version_for;
 use crate::rules::shared::tmpfs;
 
+/// Reports a key that Docker ignores without a warning, such as `depends_on` or `tmpfs`.
 pub(super) fn check(problem: &Problem, found: &mut Findings) {
     let Fact::IgnoredKey { key } = &problem.fact else { return };
 
     let seen = found.seen(problem.span);
     let is_default = seen.as_ref().is_some_and(|it| is_default(it.node()));
+    // A service that Swarm restarts tries again until its dependencies are up.
     let needs_no_order = key == "depends_on"
         && seen
             .as_ref()
@@ -25,6 +27,7 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
             .is_some_and(|service| restarts(service.node()) || starts_later(service.node()));
     let is_harmless = is_default || needs_no_order;
     let is_minor = is_harmless || seen.as_ref().is_some_and(|it| is_replaced(key, it));
+    // A stack that evidently runs as it is does without the order.
     let is_dispensable = key == "depends_on" && found.is_established();
 
     // Removing a key that the service needs would only hide that Swarm ignores it.

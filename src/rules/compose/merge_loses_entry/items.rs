@@ -19,20 +19,21 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
             ];
             // A list that is included through an alias is reported at its anchor.
             for list in lists.into_iter().flatten().filter(|it| it.place.via.is_none()) {
-                overwritten(list.as_list().unwrap_or_default(), found);
+                report_overwritten_items(list.as_list().unwrap_or_default(), found);
             }
         }
     }
 }
 
 /// Reports each `NAME=VALUE` item to whose name a later item gives another value.
-fn overwritten(items: &[Node], found: &mut Findings) {
-    let mut last: FxHashMap<&str, (&str, &Node)> = FxHashMap::default();
+fn report_overwritten_items(items: &[Node], found: &mut Findings) {
+    // The last item wins, so going backwards meets the value that Docker uses first.
+    let mut winners: FxHashMap<&str, (&str, &Node)> = FxHashMap::default();
     for item in items.iter().rev() {
         let Some(text) = item.as_text() else { continue };
         let (name, value) = text.split_once('=').unwrap_or((text, ""));
-        let Some((kept, other)) = last.get(name) else {
-            last.insert(name, (value, item));
+        let Some((kept, winning_item)) = winners.get(name) else {
+            winners.insert(name, (value, item));
             continue;
         };
 
@@ -49,7 +50,7 @@ fn overwritten(items: &[Node], found: &mut Findings) {
 
             found
                 .report(item.place, format!("a later item replaces the value of {}", code(name)))
-                .related(other.span(), "Docker uses this value")
+                .related(winning_item.span(), "Docker uses this value")
                 .help(help);
         }
     }

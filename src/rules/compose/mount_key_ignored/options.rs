@@ -8,6 +8,7 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
 
+/// Reports an option in the short form of a mount that Docker drops, such as `z` in `./data:/data:z`.
 pub(super) fn check(problem: &Problem, found: &mut Findings) {
     let Fact::IgnoredOption { option } = &problem.fact else { return };
 
