@@ -80,7 +80,7 @@ pub fn directives(id: SourceId, source: &Source, comments: &[Comment]) -> Vec<Di
         let body = text.trim_start_matches('#');
         let Some(rest) = body.trim_start().strip_prefix("swarm-plan:") else { continue };
         let at = comment.span.start() + (text.len() - rest.len());
-        found.push(directive(id, &mut layout, *comment, rest, at));
+        found.push(parse_directive(id, &mut layout, *comment, rest, at));
     }
     found
 }
@@ -88,7 +88,7 @@ pub fn directives(id: SourceId, source: &Source, comments: &[Comment]) -> Vec<Di
 /// Parses the `text` after `swarm-plan:`, such as `ignore[rule] reason`. It starts at the offset `text_start` of its file.
 ///
 /// A malformed comment still gives a directive, so that `malformed-ignore` can report it, but it covers no lines.
-fn directive(
+fn parse_directive(
     id: SourceId,
     layout: &mut Layout,
     comment: Comment,
