@@ -48,6 +48,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports an official image without a tag or with `latest`, if the table of programs says that it has no such tag.
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };
     if image.domain != "docker.io" {

@@ -81,12 +81,14 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports an image that uses `latest`, whether that is written or implied, and that no digest pins.
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };
     if image.digest.is_some() {
         return;
     }
 
+    // In `app:${TAG:-latest}`, the tag is only a fallback.
     let deploy_can_set_tag =
         written.place.is_interpolated() && ends_with_default(found.text(written.span()), written);
     if deploy_can_set_tag || is_built(service, stack) {
@@ -95,12 +97,12 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
     let name = repository(&written.value);
     let shown = code(&written.value);
-    let with = |tag: &str| code(&format!("{name}:{tag}"));
+    let with_tag = |tag: &str| code(&format!("{name}:{tag}"));
     let finding = match &image.tag {
         None => found
-            .report(written, format!("{shown} has no tag, so Docker uses {}", with("latest")))
+            .report(written, format!("{shown} has no tag, so Docker uses {}", with_tag("latest")))
             .note("Each deploy might start a different version.")
-            .help(format!("add the version that is currently running: {}", with("VERSION"))),
+            .help(format!("add the version that is currently running: {}", with_tag("VERSION"))),
         Some(tag) if tag.text == "latest" => found
             .report(
                 written.place.part(tag.range.start, tag.range.end),
@@ -109,7 +111,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             .note("You might get a new major version without changing the file.")
             .help(format!(
                 "replace `latest` with the version that is currently running: {}",
-                with("VERSION")
+                with_tag("VERSION")
             )),
         Some(_) => return,
     };

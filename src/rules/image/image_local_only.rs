@@ -56,6 +56,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports an image that is in no registry, such as `myapp:1`. Other nodes can't pull it, and rebuilding it under
+/// the same tag doesn't update the service.
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };
     if stays_on_old_build(service, written, stack) {
@@ -66,13 +68,14 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         return;
     }
 
+    // A name with a registry or an account can be pushed. Without either, it means an official image of Docker Hub.
     if image.domain != "docker.io" || written.value.contains('/') {
         return;
     }
 
     // A service that is pinned to one node can use an image that was built on that node.
-    let moves = stack.surroundings.nodes.let_move(service);
-    if moves == HoldsOnNodes::No {
+    let can_move = stack.surroundings.nodes.let_move(service);
+    if can_move == HoldsOnNodes::No {
         return;
     }
     if service.build.is_none() && stack.images.facts(service).is_some_and(ImageFacts::exists) {
@@ -89,7 +92,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     };
 
     found
-        .given(moves)
+        .given(can_move)
         .report(written, format!("{} {problem}, so other nodes cannot pull it", code(name)))
         .help(format!(
             "push the image to a registry and use its full name: {}; a private one needs `--with-registry-auth`",

@@ -104,6 +104,8 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 }
 
 /// Reports a service whose new image cannot read the data that an old image wrote.
+///
+/// An example is `postgres:17` on the volume of `postgres:16`.
 fn check_change(change: &Change, diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let Some(service) = change.key.as_ref().and_then(|it| deployment.stack.service(it)) else {
         return;
@@ -116,6 +118,7 @@ fn check_change(change: &Change, diff: &Diff, deployment: &Deployment, found: &m
     let image_change =
         change.fields.iter().find(|it| it.path == "TaskTemplate.ContainerSpec.Image");
     let running = diff.running.services.get(&change.name);
+    // After a failed upgrade, the data still belongs to the version before the current one.
     let writer = running.map(data_writer);
     let predecessors = match writer.as_deref() {
         Some(_) if image_change.is_none() => return,

@@ -62,6 +62,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports an image that its registry doesn't have, unless the repository builds it and so may push it first.
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let is_missing = stack.images.facts(service).is_some_and(|it| it.access == Access::Missing);
     let Some((written, image)) = reference(service) else { return };

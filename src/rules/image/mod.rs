@@ -1,4 +1,7 @@
 //! Rules about image names, tags, platforms and registries.
+//!
+//! Each module is one rule. Start with `image_latest_tag`, which judges the name of an image, and then
+//! `image_not_found`, which reads the registry's answer from `stack.images`.
 
 pub(super) mod image_data_path_moved;
 pub(super) mod image_end_of_life;

@@ -63,6 +63,9 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports an image that needs credentials, unless the deploy passes them to the nodes with `--with-registry-auth`.
+///
+/// The registry's answer shows whether the image is private. Without one, a login in the deploy script suggests it.
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let deploy = &stack.images.deploy;
     if deploy.with_registry_auth == Some(true) {
@@ -71,6 +74,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };
 
     let name = || code(&image.familiar_name());
+    // With `None`, it is unknown whether the deploy has the flag, so the finding is only info.
     let lacks_flag = deploy.with_registry_auth == Some(false);
     let (message, is_likely) = match stack.images.facts(service).map(|it| it.access) {
         Some(Access::Private) => (

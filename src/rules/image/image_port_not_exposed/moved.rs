@@ -32,6 +32,8 @@ const BEFORE_PORT: &[&str] = &[
     "localhost:",
 ];
 
+/// Reports a change that makes a program listen on another port, while a Traefik label or the target of a published
+/// port still has the old one.
 pub(super) fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     for change in diff.changes().filter(|it| !it.fields.is_empty()) {
         let Some(service) = change.key.as_ref().and_then(|it| deployment.stack.service(it)) else {
@@ -39,9 +41,9 @@ pub(super) fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) 
         };
         let old = diff.running.services.get(&change.name);
         let Some((old, new)) = old.zip(deployment.spec(service)) else { continue };
-        let before = own_ports(&old.spec);
-        let after = own_ports(new);
-        let Some(next) = after.difference(&before).next() else { continue };
+        let old_ports = own_ports(&old.spec);
+        let new_ports = own_ports(new);
+        let Some(added_port) = new_ports.difference(&old_ports).next() else { continue };
 
         let routed = routed_ports(service, deployment.stack)
             .into_iter()
@@ -50,17 +52,17 @@ pub(super) fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) 
         let published =
             published.map(|it| ("the published port still leads to", it.place, it.value));
 
-        for (user, place, port) in routed.chain(published) {
-            let is_given_up = before.contains(&port) && !after.contains(&port);
+        for (usage_clause, place, port) in routed.chain(published) {
+            let is_given_up = old_ports.contains(&port) && !new_ports.contains(&port);
             if !is_given_up || may_name_port(service, port) {
                 continue;
             }
 
             let message =
-                format!("{} moves from port {port} to {next}, but {user} {port}", named(service));
+                format!("{} moves from port {port} to {added_port}, but {usage_clause} {port}", named(service));
             let finding = found.report(place, message);
             finding.service = Some(service.name.value.clone());
-            finding.help(format!("use port {next} here too")).at_least(Severity::Warning);
+            finding.help(format!("use port {added_port} here too")).at_least(Severity::Warning);
         }
     }
 }

@@ -57,7 +57,8 @@ pub(super) fn check_own(service: &Named<Service>, stack: &Stack, found: &mut Fin
     }
 }
 
-/// Checks the calls of a service to others.
+/// Reports calls to a well-known image in this stack that use a port on which it doesn't listen, or the wrong one
+/// of `http` and `https`.
 pub(super) fn check_calls(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for call in found.calls_of(service).iter().filter(|it| it.is_connection()) {
         let target = call.target().filter(|it| it.others.is_empty() && !it.is_in_other_stack);
@@ -70,12 +71,13 @@ pub(super) fn check_calls(service: &Named<Service>, stack: &Stack, found: &mut F
 
         let name = named(server);
         let program = known.program();
-        let is_default = !may_name_port(server, port);
+        // If the server's settings mention the port, it may be configured for another protocol.
+        let has_default_setup = !may_name_port(server, port);
         let (message, help) = match (call.scheme.as_str(), program.protocol(port)) {
-            ("http", Some(Protocol::Https)) if is_default => {
+            ("http", Some(Protocol::Https)) if has_default_setup => {
                 (format!("port {port} of {name} speaks only TLS"), "use `https://`".to_owned())
             }
-            ("https", Some(Protocol::Http)) if is_default && !may_use_tls(server, program) => {
+            ("https", Some(Protocol::Http)) if has_default_setup && !may_use_tls(server, program) => {
                 (format!("port {port} of {name} speaks plain HTTP"), "use `http://`".to_owned())
             }
             _ if lacks_port(server, program, port) => {
