@@ -59,25 +59,27 @@ pub(crate) const RULE: Rule = Rule {
 /// checked separately.
 const DEFAULT_POOL: &str = "10.0.0.0/8";
 
+/// Reports address pools for overlay networks that overlap each other, or that contain the address of a node.
 fn check(deployment: &Deployment, found: &mut Findings) {
     let pools = &deployment.cluster.settings.default_addr_pool;
-    let known: Vec<_> =
+    let parsed_pools: Vec<_> =
         pools.iter().filter_map(|it| Some((it, Subnet::read(&it.value)?))).collect();
-    let subnets: Vec<Subnet> = known.iter().map(|(_, subnet)| *subnet).collect();
+    let subnets: Vec<Subnet> = parsed_pools.iter().map(|(_, subnet)| *subnet).collect();
     let help = "use address pools that only the swarm uses";
 
     for (one, other) in overlaps(&subnets) {
-        let (later, _) = known[one.max(other)];
-        let (earlier, _) = known[one.min(other)];
+        let (later, _) = parsed_pools[one.max(other)];
+        let (earlier, _) = parsed_pools[one.min(other)];
         let message =
             format!("address pool {} overlaps {}", code(&later.value), code(&earlier.value));
         found.report(later, message).related(earlier.place.span, "the other pool").help(help);
     }
 
+    // The default pool is so large that a node in it is only a problem in the subnets that Swarm will use.
     if pools.iter().all(|it| it.value == DEFAULT_POOL) {
         check_default_pool(deployment, found);
     }
-    for (pool, subnet) in known.iter().filter(|(pool, _)| pool.value != DEFAULT_POOL) {
+    for (pool, subnet) in parsed_pools.iter().filter(|(pool, _)| pool.value != DEFAULT_POOL) {
         let Some(node) = node_in(*subnet, deployment.cluster) else { continue };
         let message = format!(
             "address pool {} contains the address of node {}",

@@ -42,6 +42,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a swarm in which no node accepts tasks, at the node that is easiest to bring back.
 fn check(deployment: &Deployment, found: &mut Findings) {
     let nodes = &deployment.cluster.nodes;
     if nodes.iter().any(|it| it.is_ready()) {

@@ -58,6 +58,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a zone or a physical host with so many managers that its failure costs the quorum, such as 2 of 3. It is
+/// only info if the swarm has too few zones or hosts to do better.
 fn check(deployment: &Deployment, found: &mut Findings) {
     let nodes = &deployment.cluster.nodes;
     let quorum = Quorum::of(deployment.cluster);

@@ -1,4 +1,7 @@
 //! Rules for the inventory of nodes.
+//!
+//! Each module is one rule. Start with `invalid_inventory` for mistakes in the file itself, or with
+//! `every_node_drained` for a rule about the swarm that it describes.
 
 pub(super) mod address_pools_overlap;
 pub(super) mod even_manager_count;

@@ -85,11 +85,12 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     }
 }
 
-/// Reports those of the `inner` ports that a rule for everyone allows.
-fn check_public_rule(rule: &Allow, inner: &[Ports], found: &mut Findings) {
+/// Reports the ports that a firewall `rule` opens to everyone, although they are among the `internal_ports`, which outsiders
+/// should not reach. If the rule names no source, that is only an assumption.
+fn check_public_rule(rule: &Allow, internal_ports: &[Ports], found: &mut Findings) {
     let lacks_source = lacks_source(rule);
     for ports in &rule.ports {
-        let open = inner.iter().filter(|it| ports.value.covers(it));
+        let open = internal_ports.iter().filter(|it| ports.value.covers(it));
         let open: Vec<_> = open.map(Ports::to_string).collect();
         if open.is_empty() {
             continue;

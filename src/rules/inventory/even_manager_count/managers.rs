@@ -5,6 +5,7 @@ use swarm_plan_core::cluster::quorum::{quorum, tolerated};
 use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::shared::inventory_facts::{managers, more_managers};
 
+/// Reports an even number of managers. The quorum is a majority, so 4 tolerate no more failures than 3.
 pub(super) fn check(deployment: &Deployment, found: &mut Findings) {
     let managers = managers(deployment.cluster);
     let count = managers.len();
