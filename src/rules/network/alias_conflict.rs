@@ -82,8 +82,8 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Breaks,
     check: Check::Several(&[
         Check::Stack(at_calls),
-        Check::Stack(in_stack),
-        Check::Stack(elsewhere),
+        Check::Stack(check_aliases_in_stack),
+        Check::Stack(check_names_across_stacks),
     ]),
     has_one_remedy: true,
     can_rise_to: Some(Severity::Warning),
@@ -142,7 +142,11 @@ fn at_calls(stack: &Stack, found: &mut Findings) {
     }
 }
 
-/// Reports the `calls` of a name that leads to `owners`.
+/// Reports the `calls` of an ambiguous name as one finding. `owners` are the services that Docker's DNS answers
+/// with.
+///
+/// For example, two stacks each have a `db` on a shared network. If only the other stack's `db` answers, the
+/// caller's own is in `target.passed_over`.
 fn report_calls(
     name: &str,
     owners: &BTreeSet<&ServiceId>,
@@ -161,6 +165,7 @@ fn report_calls(
         None => format!("{host} is the name of {reached}, so requests might reach any of them"),
     };
 
+    // The other stack reports this conflict too. The same subject lets the report combine the two.
     let is_shared_by_stacks = !is_in_one_stack && target.passed_over.is_none();
     let subject = is_shared_by_stacks.then(|| claim(name, target));
     let finding = found.draft().about(subject).report_call(calls[0], message);
@@ -198,7 +203,7 @@ fn point_at_other_calls(finding: &mut Finding, calls: &[&ServiceCall]) {
 }
 
 /// Reports the aliases that are also a name of another service of the stack, and that nothing calls.
-fn in_stack(stack: &Stack, found: &mut Findings) {
+fn check_aliases_in_stack(stack: &Stack, found: &mut Findings) {
     // The first service that has each name, by network and name.
     let mut names: FxHashMap<(&str, &str), (&Named<Service>, Span)> = FxHashMap::default();
     for service in &stack.services {
@@ -207,6 +212,8 @@ fn in_stack(stack: &Stack, found: &mut Findings) {
         }
     }
 
+    // A name that is called is reported at the call instead. Conflicts are rare, so those names are collected on
+    // first use.
     let mut called = None;
     for service in &stack.services {
         for (network, alias) in known_aliases(service) {
@@ -253,7 +260,7 @@ impl NeighborKey for Owned {
 }
 
 /// Reports the names that a service of another stack has on the same network, and that this stack does not call.
-fn elsewhere(stack: &Stack, found: &mut Findings) {
+fn check_names_across_stacks(stack: &Stack, found: &mut Findings) {
     if stack.neighborhood().is_alone() {
         return;
     }
@@ -289,6 +296,8 @@ fn report_shared_name(
     stack: &Stack,
     found: &mut Findings,
 ) {
+    // This stack doesn't call the name, but another one might. That makes the conflict a warning, which is best
+    // shown at that call.
     let call = incoming::on_network(stack, network, name).find(|it| conflict(it).is_some());
     let target = call.as_ref().and_then(conflict);
     if target.is_some_and(|it| it.passed_over.is_some()) {
@@ -307,13 +316,13 @@ fn report_shared_name(
     );
 
     let finding = if let Some((call, target)) = call.as_ref().zip(target) {
-        let source = code(&call.caller.full_name());
+        let caller_name = code(&call.caller.full_name());
         found
             .draft()
             .about(claim(name, target))
             .on_other_side()
             .report(written, message)
-            .note(format!("{source} calls this name, and might reach any of them."))
+            .note(format!("{caller_name} calls this name, and might reach any of them."))
             .at_least(Severity::Warning)
     } else {
         let subject = FindingSubject::shared(format!("{name} on {network}"), stacks);

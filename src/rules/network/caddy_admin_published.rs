@@ -57,6 +57,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a published port that leads to Caddy's admin API, as with `admin :2019` and the port `2019:2019`. An API
+/// that only listens on `localhost` can't be reached through a published port.
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if service.ports.is_empty() {
         return;
@@ -67,13 +69,13 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let in_file = caddyfiles.find_map(|file| Some((admin_address(file)?, file.place)));
     let in_variable = || variable(service, "CADDY_ADMIN").map(|it| (it.as_str(), it.place));
     let Some((address, place)) = in_file.or_else(in_variable) else { return };
-    let Some((host, number)) = address.trim_start_matches("tcp/").rsplit_once(':') else { return };
+    let Some((host, admin_port)) = address.trim_start_matches("tcp/").rsplit_once(':') else { return };
     let listens_everywhere = matches!(host, "" | "0.0.0.0" | "[::]");
     if !listens_everywhere {
         return;
     }
 
-    let is_admin = |it: &u32| number.parse() == Ok(*it);
+    let is_admin = |it: &u32| admin_port.parse() == Ok(*it);
     let mut ports = service.ports.iter().filter(|it| FieldValue::of(&it.target).is(is_admin));
     let Some(port) = ports.find(|it| it.transport() == "tcp") else { return };
     let help = SuggestedAction::ClosePort(port, found).in_help("remove the port");

@@ -99,6 +99,8 @@ fn may_reach(proxy: PeerService, service: &Named<Service>, stack: &Stack) -> boo
     })
 }
 
+/// Reports a service with a Caddy `label` that `proxy` can't reach. The help names the networks that the proxy is
+/// configured to use, or else all that it is on.
 fn report(
     service: &Named<Service>,
     label: &Text,

@@ -69,6 +69,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports each published port on which a data store serves its data, such as `5432:5432` for `postgres`.
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for port in &service.ports {
         let Some(target) = &port.target else { continue };
@@ -80,7 +81,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         };
         let Some(product) = product.filter(|it| it.kind != Kind::Proxy) else { continue };
 
-        // Whatever number the deploy chooses, the known target is published.
+        // `${PORT}:5432` is published whatever `PORT` is. A finding at an unknown value would be discarded, so
+        // point at `5432` alone.
         let mut place = published_at(port);
         if FieldValue::of(&port.published).is_unknown() {
             let number = target.value.to_string();

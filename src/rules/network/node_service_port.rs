@@ -67,7 +67,10 @@ pub(crate) const RULE: Rule = Rule {
 /// The first release in which the routing mesh cannot take a port that a program on the node has.
 const BINDS_HOST_PORT: Version = Version(29, 8, 0);
 
+/// Reports a published port that a program on the node usually has, such as 22 for SSH.
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    // Older versions of Docker let the routing mesh take the port from that program, and newer ones don't. This is
+    // `None` if the version is unknown.
     let node_keeps_port = stack.surroundings.engine.map(|it| it >= BINDS_HOST_PORT);
     for port in &service.ports {
         let Some(published) = &port.published else { continue };

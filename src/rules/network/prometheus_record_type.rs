@@ -59,6 +59,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a name such as `tasks.exporter` in `dns_sd_configs` for which Prometheus asks for SRV records. Docker's
+/// DNS has none.
 fn check(stack: &Stack, found: &mut Findings) {
     let mut types_by_file = BTreeMap::new();
     for call in found
@@ -75,14 +77,15 @@ fn check(stack: &Stack, found: &mut Findings) {
 
         let Some(file) = &call.file else { continue };
         let Some(content) = stack.surroundings.config_contents.get(&file.path) else { continue };
+        // A call only knows its position in the file, so find the item around it. Each file is scanned once.
         let types = types_by_file.entry(&file.path).or_insert_with(|| record_types(content));
-        let Some((_, kind)) = types.iter().find(|(range, _)| range.contains(&file.range.start))
+        let Some((_, record_type)) = types.iter().find(|(range, _)| range.contains(&file.range.start))
         else {
             continue;
         };
 
         // `SRV` is the default of Prometheus.
-        if kind.as_ref().is_none_or(|it| it.eq_ignore_ascii_case("SRV")) {
+        if record_type.as_ref().is_none_or(|it| it.eq_ignore_ascii_case("SRV")) {
             let caller = code(&call.caller.service);
             let host = code(&call.host);
             found

@@ -76,6 +76,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports the routes of Traefik that a change removes, unless another finding already explains their loss.
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let change = found.change();
     let stack = deployment.stack;
@@ -87,9 +88,9 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let verb = if is_certain { "will" } else { "might" };
 
         let key = first.key_in(diff.name);
-        let removed =
+        let removed_service =
             key.filter(|it| stack.service(it).is_none()).map(|it| Namespace(diff.name).name_of(it));
-        let (how, help) = describe(first, removed.as_deref(), is_certain);
+        let (how, help) = describe(first, removed_service.as_deref(), is_certain);
         let message = format!(
             "{} {verb} no longer be reachable{how}",
             subject(routes.iter().map(|it| it.name.as_str()))
@@ -99,8 +100,10 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             .draft()
             .about(FindingSubject::named(&first.name))
             .giving_up(routes.iter().map(|it| it.loss()))
-            .of_removed(removed.as_deref())
+            .of_removed(removed_service.as_deref())
             .of_route_faults(first.faults.clone());
+        // A certain loss is reported even if it points at a value with an unknown variable, which `report` would
+        // discard.
         let finding = if is_certain {
             draft.report_known_part(span, message)
         } else {

@@ -77,6 +77,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a routed service on several networks, if neither its labels nor the provider's options say which one
+/// Traefik should use. Labels or options that are partly unknown (`is_open`) might say so.
 fn check(stack: &Stack, found: &mut Findings) {
     let may_have_default = |proxy: &TraefikProxy| {
         let providers = proxy.options.below("providers");
@@ -88,13 +90,13 @@ fn check(stack: &Stack, found: &mut Findings) {
     }
 
     // Traefik's options may be in another repository, or in a file that was not read.
-    let is_sure = table(stack).proxies().any(|it| it.provider().is_some());
+    let knows_provider = table(stack).proxies().any(|it| it.provider().is_some());
 
     for service in &stack.services {
         let Some(labels) = labels_of(service, stack).filter(|it| it.leads_to_tasks()) else {
             continue;
         };
-        let Some(first) = labels.router() else { continue };
+        let Some(first_router) = labels.router() else { continue };
         let may_name_network = labels.setting("network").is_some() || labels.is_open;
         if may_name_network || networks(service).len() < 2 {
             continue;
@@ -104,8 +106,8 @@ fn check(stack: &Stack, found: &mut Findings) {
             format!("Traefik does not know which network of {} to use", code(&service.name.value));
         let finding = found
             .draft()
-            .assuming_if(!is_sure, Assumption::Possible)
-            .report(first.name_at.place, message);
+            .assuming_if(!knows_provider, Assumption::Possible)
+            .report(first_router.name_at.place, message);
         finding.service = Some(service.name.value.clone());
         finding.note(
             "If it chooses a network that it is not on itself, requests will fail with `504 \

@@ -116,19 +116,20 @@ fn faults(stack: &Stack) -> Vec<(&Named<Service>, Fault)> {
             continue;
         };
 
+        // Each view is the routing table of one proxy. Only the proxies that may read the service's labels matter.
         let readers = views
             .iter()
             .filter(|view| view.entry(&service.name).is_some_and(|it| it.selection.may_be_read()));
-        let is_read = readers.clone().all(|view| view.reads(&service.name));
+        let is_surely_read = readers.clone().all(|view| view.reads(&service.name));
         let fault_with =
-            |view| fault(peer_of(view, &peers)?, view.proxy()?.provider()?, service, labels, stack);
+            |view| connection_fault(peer_of(view, &peers)?, view.proxy()?.provider()?, service, labels, stack);
         // One proxy that can connect is enough.
         let Some(faults) = readers.map(fault_with).collect::<Option<Vec<_>>>() else { continue };
         let Some(first) = faults.into_iter().next() else {
             continue;
         };
 
-        all.push((service, Fault { is_certain: is_read && first.is_certain, ..first }));
+        all.push((service, Fault { is_certain: is_surely_read && first.is_certain, ..first }));
     }
     all
 }
@@ -152,7 +153,10 @@ struct Fault {
 }
 
 /// Returns the fault if `proxy` cannot connect to the service.
-fn fault(
+///
+/// If they share no network, it never can, and if the proxy is on all of the service's networks, it always can.
+/// Otherwise, that depends on the network that the service's label selects, or else the provider's default.
+fn connection_fault(
     proxy: PeerService,
     provider: &TraefikNode,
     service: &Named<Service>,
@@ -160,8 +164,8 @@ fn fault(
     stack: &Stack,
 ) -> Option<Fault> {
     let router = labels.router()?.name_at.place;
-    let keys = networks(service);
-    let shared: Vec<_> = keys.iter().copied().filter(|it| proxy.may_be_on(it, stack)).collect();
+    let network_keys = networks(service);
+    let shared: Vec<_> = network_keys.iter().copied().filter(|it| proxy.may_be_on(it, stack)).collect();
 
     if shared.is_empty() {
         let name = named(service);
@@ -170,7 +174,7 @@ fn fault(
         let help = join_help(proxy, provider, service, labels, stack);
         let is_certain = !may_meet(proxy.service(), service, stack) && has_fixed_networks(stack);
         Some(Fault { place: router, message, help, is_certain })
-    } else if shared.len() == keys.len() {
+    } else if shared.len() == network_keys.len() {
         None
     } else if let Some(label) = labels.setting("network") {
         label_fault(label, &shared, service, stack)
@@ -259,6 +263,7 @@ fn default_fault(
     labels: &TraefikLabels,
     stack: &Stack,
 ) -> Option<Fault> {
+    // A label with an unknown name might select another network.
     if labels.is_open {
         return None;
     }

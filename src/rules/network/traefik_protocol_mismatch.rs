@@ -61,6 +61,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports an HTTP router whose backend port speaks another protocol, such as `loadbalancer.server.port=5432` for
+/// `postgres`, or plain HTTP to a port that needs TLS.
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(labels) = labels_of(service, stack) else { return };
     let objects = |section| labels.of_protocol(traefik::TraefikProtocol::Http, section);
@@ -77,17 +79,19 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
         let target = format!("port {number} of {}", named(service));
         let scheme = balancer.node.text_at("loadbalancer.server.scheme");
-        let is_plain = scheme == Some("http") || !balancer.may_have("loadbalancer.server.scheme");
-        let is_default = known.is_some_and(|it| !it.is_copy()) && !may_name_port(service, number);
+        let sends_plain_http = scheme == Some("http") || !balancer.may_have("loadbalancer.server.scheme");
+        // TLS can be configured, so trust the table of programs only for the original image, and only if the
+        // service's own settings don't mention the port.
+        let has_default_setup = known.is_some_and(|it| !it.is_copy()) && !may_name_port(service, number);
         let label = format!("traefik.http.services.{}.loadbalancer.server.scheme", balancer.name());
 
-        let speaks_only_http = || is_default && !may_use_tls(service, server);
+        let speaks_only_http = || has_default_setup && !may_use_tls(service, server);
         let (message, help) = match server.protocol(number) {
             Some(Protocol::Native) => (
                 format!("Traefik sends HTTP to {target}, which speaks {}", server.speaks),
                 "remove the router\nor use a TCP router: `traefik.tcp.routers.NAME`".to_owned(),
             ),
-            Some(Protocol::Https) if is_plain && is_default => (
+            Some(Protocol::Https) if sends_plain_http && has_default_setup => (
                 format!("Traefik sends plain HTTP to {target}, which speaks only TLS"),
                 tls_help(server, &label),
             ),

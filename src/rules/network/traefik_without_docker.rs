@@ -118,6 +118,7 @@ fn check_socket(
         could_mount(service, socket)
             || service.volumes.iter().any(|it| holds(text(it.target.as_ref()), socket))
     };
+    // Options that we can't see might name another endpoint.
     if proxy.is_open || paths.iter().any(has_socket) {
         return;
     }
@@ -178,14 +179,17 @@ fn socket_proxy_at<'a>(
 }
 
 /// Reports a socket proxy that denies parts of Docker's API which Traefik needs.
+///
+/// Such a proxy allows each part with a variable, such as `SERVICES=1`. `endpoint` is the option that points
+/// Traefik at it.
 fn check_socket_proxy(
     proxy: &TraefikProxy,
     endpoint: &TraefikNode,
     stack: &Stack,
     found: &mut Findings,
 ) {
-    let Some(guard) = socket_proxy_at(endpoint, proxy, stack, found) else { return };
-    let denied: Vec<_> = needs(proxy).iter().copied().filter(|it| denies(guard, it)).collect();
+    let Some(socket_proxy) = socket_proxy_at(endpoint, proxy, stack, found) else { return };
+    let denied: Vec<_> = needs(proxy).iter().copied().filter(|it| denies(socket_proxy, it)).collect();
     if denied.is_empty() {
         return;
     }
@@ -198,11 +202,11 @@ fn check_socket_proxy(
     let is_doubtful = proxy.is_doubtful
         || proxy.is_open
         || needs_no_tasks
-        || known(guard).is_some_and(|it| it.is_copy())
-        || denied.iter().all(|it| deploy_may_change(guard, it, stack));
+        || known(socket_proxy).is_some_and(|it| it.is_copy())
+        || denied.iter().all(|it| deploy_may_change(socket_proxy, it, stack));
 
     let place = endpoint.value_at.narrowed(found);
-    let name = named(guard);
+    let name = named(socket_proxy);
     let denied = listed(denied);
     let finding = found
         .draft()

@@ -56,6 +56,7 @@ pub(crate) const RULE: Rule = Rule {
 /// The port of the entry point that Traefik opens for its own pages.
 const OWN_PORT: u16 = 8080;
 
+/// Reports a health check of Traefik that needs `/ping`, if the server or the check itself lacks that option.
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(proxy) = proxy_of(service, stack).filter(|it| !it.is_open && it.starts()) else {
         return;
@@ -67,8 +68,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
     let is_built_in = command.program() == Some("traefik") && command.runs("healthcheck");
     let call = health_calls(service, found).find(|it| it.is_loopback());
-    let asks_page = call.is_some() && command.words().any(|it| it.ends_with("/ping"));
-    let needs_ping = is_built_in || asks_page;
+    let requests_ping = call.is_some() && command.words().any(|it| it.ends_with("/ping"));
+    let needs_ping = is_built_in || requests_ping;
+    // `traefik healthcheck` is a process of its own, which doesn't see the flags in the service's `command`.
     let lacks_flag =
         is_built_in && proxy.form == OptionsSyntax::Flag && !may_get_ping(&command, service);
 

@@ -85,22 +85,25 @@ fn check_proxy(proxy: &TraefikProxy, stack: &Stack, found: &mut Findings) {
     let label = services.find_map(|it| labels_of(it, stack)?.place());
     let tie = closest_routed_stack(stack);
 
+    // `Tie::Named` only suggests that two stacks share a swarm. The closer ties are a common deploy or the same
+    // nodes.
     let serves_other_stack = tie > Some(Tie::Named);
-    let has_user = serves_other_stack
+    let has_routed_service = serves_other_stack
         || stack.services.iter().any(|it| is_routed(it) && labels_of(it, stack).is_some());
-    let is_certain = has_user
+    // The routes might still work through a key-value store, or through another proxy that reads services.
+    let is_certain = has_routed_service
         && proxy.is_known()
         && !has_store(proxy)
         && !table(stack).proxies().any(TraefikProxy::may_read_services);
 
-    let first = proxy.options.child("providers").or(proxy.options.children.first());
-    let (node, message) = match (proxy.container_provider(), first) {
+    let first_option = proxy.options.child("providers").or(proxy.options.children.first());
+    let (node, message) = match (proxy.container_provider(), first_option) {
         (Some(provider), _) if label.is_some() || tie.is_some() => {
             (provider, "Traefik reads only the labels of containers, and ignores `deploy.labels`")
         }
         // Without a port, it is probably behind another proxy, which the labels are for.
-        (None, Some(first)) if is_certain && proxy.starts() && !proxy.service.ports.is_empty() => {
-            (first, "Traefik has no Swarm provider, and ignores `deploy.labels`")
+        (None, Some(first_option)) if is_certain && proxy.starts() && !proxy.service.ports.is_empty() => {
+            (first_option, "Traefik has no Swarm provider, and ignores `deploy.labels`")
         }
         _ => return,
     };

@@ -98,6 +98,7 @@ fn of_file<'a>(file: &ProxyConfigFile<'a>, reads_header: bool) -> Vec<AddressFil
         .chunk_by(|_, next| file.program != ConfiguredProgram::Nginx || next.words != ["server"]);
     for server in servers {
         let listens = server.iter().filter(|it| it.words[0] == "listen");
+        // Both `listen 80` and `listen [::]:80` end with the port.
         let ports: Vec<u32> =
             listens.filter_map(|it| it.words.get(1)?.rsplit(':').next()?.parse().ok()).collect();
 

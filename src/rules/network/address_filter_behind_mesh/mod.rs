@@ -96,21 +96,23 @@ fn label_filters(stack: &Stack) -> Vec<(PeerService<'_>, Vec<AddressFilter<'_>>)
     of_labels
 }
 
+/// Reports the proxies that filter clients by IP address, although the routing mesh replaces each client's address
+/// with its own. A proxy gets one finding, even if it has filters in both labels and files.
 fn check(stack: &Stack, found: &mut Findings) {
     let proxies = stack.services.iter().filter(|it| mesh_ports(it).next().is_some());
-    let of_files = proxies.map(|proxy| {
+    let file_filters = proxies.map(|proxy| {
         let mut filters = filters::of_files(proxy, stack);
         filters.extend(filters::of_traefik_files(proxy, stack));
         (PeerService::Own(proxy), filters)
     });
 
     let mut reported: Vec<&Named<Service>> = Vec::new();
-    for (proxy, filters) in label_filters(stack).into_iter().chain(of_files) {
+    for (proxy, filters) in label_filters(stack).into_iter().chain(file_filters) {
         let service = proxy.service();
-        let hidden = filters.iter().filter_map(|it| Some((it, entrance(service, it)?)));
+        let behind_mesh = filters.iter().filter_map(|it| Some((it, entrance(service, it)?)));
         // A filter that lets everyone in is worse, and harder to notice.
         let Some((filter, port)) =
-            hidden.min_by_key(|(filter, _)| filter.matches != MatchedClients::Everyone)
+            behind_mesh.min_by_key(|(filter, _)| filter.matches != MatchedClients::Everyone)
         else {
             continue;
         };
@@ -154,6 +156,7 @@ fn report(proxy: PeerService, filter: &AddressFilter, port: &Port, found: &mut F
         }
     };
 
+    // The port is what has to change, but that of a proxy in another stack is not in these files.
     let finding = match proxy {
         PeerService::Own(service) => {
             let finding = found.report(port.place, message);
@@ -167,11 +170,11 @@ fn report(proxy: PeerService, filter: &AddressFilter, port: &Port, found: &mut F
     }
 
     let has_replicas = proxy.service().deploy.iter().any(|it| it.replicas.is_some());
-    let how =
+    let global_advice =
         if has_replicas { "; for all nodes, replace `replicas` with `mode: global`" } else { "" };
     finding.note("Every client has an address of the ingress network, such as 10.0.0.2.").help(
         SuggestedAction::UseHostPorts(proxy.service()).in_help(format!(
-            "publish the ports of {name} with `mode: host`, on each node that clients use{how}"
+            "publish the ports of {name} with `mode: host`, on each node that clients use{global_advice}"
         )),
     );
 }

@@ -14,6 +14,8 @@ use crate::rules::framework::rule::Findings;
 use crate::rules::shared::caddy::{is_label, proxies};
 use crate::rules::shared::fixes::labels_to_deploy;
 
+/// Reports Caddy labels under `labels` instead of `deploy.labels`. They end up on the container, so they work only
+/// if a proxy runs on the same node.
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(first) = service.labels.iter().find(|it| is_label(&it.name.value)) else { return };
     let mut deploy_labels = service.deploy.iter().flat_map(|it| &it.labels);

@@ -15,24 +15,28 @@ use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
 use crate::rules::shared::fixes::labels_to_deploy;
 
+/// Reports Traefik labels under `labels`, which go on the containers. The Swarm provider only reads those of the
+/// service, from `deploy.labels`.
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(first) = service.labels.iter().find(|it| is_label(&it.name)) else { return };
     let table = table(stack);
     let labels = TraefikLabels::read(&service.labels, ReleaseRange::default());
-    let deployed = table.views.iter().find_map(|it| it.entry(&service.name)).map(|it| &*it.labels);
-    if may_be_unneeded(&labels, deployed) || may_read_containers(stack) {
+    let service_labels = table.views.iter().find_map(|it| it.entry(&service.name)).map(|it| &*it.labels);
+    if may_be_unneeded(&labels, service_labels) || may_read_containers(stack) {
         return;
     }
 
-    let port = port_advice(service, &labels);
-    // Moving the labels would take every route from a proxy that reads containers.
-    let is_sure =
+    let port_help = port_advice(service, &labels);
+    // Moving the labels would take every route from a proxy that reads containers. A fix therefore needs a proxy
+    // with the Swarm provider, and none with options that we can't see (`is_open`).
+    let surely_uses_swarm_provider =
         table.proxies().any(|it| it.provider().is_some()) && table.proxies().all(|it| !it.is_open);
     let fault = RouteFault::ContainerLabels(service.name.value.clone());
 
-    if is_sure {
+    if surely_uses_swarm_provider {
+        // The fix creates `deploy.labels`, and can't merge two sets of labels.
         let patch =
-            if deployed.is_none() { labels_to_deploy(found, service, is_label) } else { None };
+            if service_labels.is_none() { labels_to_deploy(found, service, is_label) } else { None };
         let finding = found
             .draft()
             .of_route_faults([fault])
@@ -41,16 +45,16 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
                 "Traefik ignores labels under `labels`; it reads `deploy.labels`",
             )
             .note("Requests to this service will get `404 page not found`.")
-            .help(format!("move the Traefik labels to `deploy.labels`{port}"))
+            .help(format!("move the Traefik labels to `deploy.labels`{port_help}"))
             .fix(Patch::risky(patch, "move the labels to `deploy.labels`"));
         if is_outage(service, &labels, stack) {
             finding.at_least(Severity::Error);
         }
-    } else if deployed.is_none() {
+    } else if service_labels.is_none() {
         let message =
             "if Traefik uses the Swarm provider, it ignores `labels` and needs `deploy.labels`";
         let help = format!(
-            "move the Traefik labels to `deploy.labels` if Traefik uses the Swarm provider{port}"
+            "move the Traefik labels to `deploy.labels` if Traefik uses the Swarm provider{port_help}"
         );
         found
             .draft()

@@ -13,6 +13,8 @@ use crate::rules::shared::texts;
 
 const STORES: &[&str] = &["boltdb", "consul", "etcd", "zookeeper"];
 
+/// Reports several instances of Traefik that use an HTTP or TLS challenge for certificates. Only the instance that
+/// started such a challenge can answer it.
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if !is_traefik(service) || !has_several_tasks(service, stack) {
         return;
