@@ -61,7 +61,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Placement,
     severity: Severity::of(Cause::NextUpdateStuck),
     impact: RuleImpact::StopsTasks,
-    check: Check::Several(&[Check::Cluster(check), Check::Service(on_assumed_nodes)]),
+    check: Check::Several(&[Check::Cluster(check), Check::Service(check_on_assumed_nodes)]),
     is_in_plan: true,
     ..Rule::DEFAULT
 };
@@ -80,7 +80,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
 }
 
 /// Reports a `start-first` update that probably has no node for its extra task, judging by the assumed nodes.
-fn on_assumed_nodes(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check_on_assumed_nodes(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(order) = start_first(service) else { return };
     let FieldValue::Known(max_per_node) = service.max_replicas_per_node() else { return };
 

@@ -177,7 +177,7 @@ fn pending_tasks(service: &Named<Service>, scheduled: &Scheduled) -> String {
 fn note_reasons(finding: &mut Finding, verdicts: &[Reason], deployment: &Deployment) {
     let mut reasons: BTreeMap<String, Vec<u32>> = BTreeMap::new();
     for verdict in verdicts {
-        let words: Vec<_> = verdict.refusals.iter().flat_map(|it| &it.lacks).map(why).collect();
+        let words: Vec<_> = verdict.refusals.iter().flat_map(|it| &it.lacks).map(describe_lack).collect();
         reasons.entry(words.join("; ")).or_default().extend(&verdict.nodes);
     }
 
@@ -281,7 +281,7 @@ fn only_lack(verdict: &Reason, node: &str) -> Option<String> {
 }
 
 /// Returns a short description of why a node rejects a task.
-fn why(lack: &Lack) -> String {
+fn describe_lack(lack: &Lack) -> String {
     match lack {
         Lack::Ready { state } => (*state).to_owned(),
         Lack::Active { availability: "drain" } => "drained".to_owned(),

@@ -119,7 +119,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
             continue;
         }
 
-        for (place, nodes) in uses(fault.feature, deployment, &ready, found) {
+        for (place, nodes) in feature_uses(fault.feature, deployment, &ready, found) {
             let faulty = running(&nodes, is_faulty);
             let unaffected = running(&nodes, |it| !is_faulty(it));
             // This kind of bug only occurs between an affected node and an unaffected one, so the message names
@@ -159,7 +159,7 @@ fn report(fault: &EngineFault, place: Place, nodes: &Nodes, peer: &str, found: &
 }
 
 /// Returns each place where the stack uses a feature, with the nodes that take part.
-fn uses<'a>(
+fn feature_uses<'a>(
     feature: AffectedFeature,
     deployment: &Deployment<'a>,
     ready: &Nodes<'a>,
