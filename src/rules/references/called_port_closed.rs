@@ -122,6 +122,7 @@ fn check_closed_port(
         PublishedPort { published, target: port.target_port, nodes }.users(stack, found.calls());
     let Some(purpose) = users.first().map(|it| it.purpose) else { return };
 
+    // The port stays open if another service of the swarm publishes it now.
     let has_moved = stack.neighborhood().all().services().any(|it| may_publish(&it.service, port));
     if has_moved {
         return;
@@ -129,6 +130,7 @@ fn check_closed_port(
 
     let in_service = service.map(|it| it.key("ports").unwrap_or(it.name.place).span);
     let Some(span) = in_service.or_else(|| services_key(stack)) else { return };
+    // The message and the help are about one kind of use, such as sending logs, so only those users are named.
     let names: Vec<_> =
         users.iter().filter(|it| it.purpose == purpose).map(|it| it.service.full_name()).collect();
     let usage = usage(purpose, &names);

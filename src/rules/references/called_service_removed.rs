@@ -95,6 +95,8 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 }
 
 /// Reports the calls, from this stack and from others, to a name that a service loses.
+///
+/// For example, `db` is renamed to `postgres`, while `web` still has `DB_HOST=db`.
 fn check_lost_names(diff: &Diff, stack: &Stack, found: &mut Findings) {
     let names = lost_names(diff);
     if names.is_empty() {
@@ -102,11 +104,11 @@ fn check_lost_names(diff: &Diff, stack: &Stack, found: &mut Findings) {
     }
 
     let hosts: BTreeSet<&str> = names.iter().map(|it| it.name).collect();
-    let outside: Vec<_> = hosts.into_iter().flat_map(|it| incoming::anywhere(stack, it)).collect();
-    let inside = found.calls();
+    let calls_from_other_stacks: Vec<_> = hosts.into_iter().flat_map(|it| incoming::anywhere(stack, it)).collect();
+    let own_calls = found.calls();
     let mut reported = FxHashSet::default();
-    for (index, call) in inside.iter().chain(&outside).enumerate() {
-        let is_inside = index < inside.len();
+    for (index, call) in own_calls.iter().chain(&calls_from_other_stacks).enumerate() {
+        let is_own_call = index < own_calls.len();
         let Some(name) = names.iter().find(|it| it.breaks(call, stack, diff.running)) else {
             continue;
         };
@@ -120,7 +122,7 @@ fn check_lost_names(diff: &Diff, stack: &Stack, found: &mut Findings) {
             found.draft().giving_up([&call.host]).of_removed((!is_kept).then_some(name.service));
 
         // A call from another stack has no place in these files, so point at the service, once for each caller.
-        let finding = if is_inside {
+        let finding = if is_own_call {
             draft.report_call(call, message)
         } else if let Some(span) = loss.span.or_else(|| services_key(stack))
             && reported.insert((&call.caller, name.service))

@@ -60,6 +60,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a config or a secret that is passed to a program which writes to its configuration file, as in
+/// `redis-sentinel /etc/redis/sentinel.conf`. Docker mounts both read-only.
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(image) = image(service) else { return };
     let line = commands(service);

@@ -87,13 +87,14 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
 }
 
-/// Reports configs without a `target` that nothing can lead the program to.
+/// Reports configs without a `target`, for an image that is known to look elsewhere. `configs: [site]` is mounted
+/// at `/site`, which the program only reads if a setting or another file names it.
 fn check_default_target(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if service.configs.is_empty() {
         return;
     }
     let Some(image) = image(service) else { return };
-    let Some(usual) = config_location(&image.value) else { return };
+    let Some(usual_location) = config_location(&image.value) else { return };
     // A file that the program does read can name the others.
     if has_other_files(service, stack)
         || is_unknown(image, stack)
@@ -110,9 +111,9 @@ fn check_default_target(service: &Named<Service>, stack: &Stack, found: &mut Fin
             continue;
         }
 
-        let help = match usual {
+        let help = match usual_location {
             "" => format!("add the path to the command: {}", path(&target)),
-            _ => format!("add `target`; the image reads `{usual}`"),
+            _ => format!("add `target`; the image reads `{usual_location}`"),
         };
         found
             .report(source, format!("the image does not read {}", path(&target)))

@@ -74,15 +74,17 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports what a change takes away from the deploy: a file that it needs, its command, or variables that it used
+/// to set. The variables share one finding.
 fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
     let change = found.change();
     let stack = deployment.stack;
-    let mut variables = Vec::new();
+    let mut lost_variables = Vec::new();
 
     for input in &change.lost {
         let (file, message, help) = match input {
             LostInput::Variable(name) => {
-                variables.push(name.as_str());
+                lost_variables.push(name.as_str());
                 continue;
             }
             LostInput::File(file) | LostInput::RequiredFile(file) => (
@@ -115,8 +117,8 @@ fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
         }
     }
 
-    if let Some(first) = stack.variables.iter().find(|it| variables.contains(&it.name.as_str())) {
-        let message = format!("the deploy no longer sets {}", together(variables));
+    if let Some(first) = stack.variables.iter().find(|it| lost_variables.contains(&it.name.as_str())) {
+        let message = format!("the deploy no longer sets {}", together(lost_variables));
         found
             .report_known_part(first.place, message)
             .help("set it again\nor list it under `given` in the settings");

@@ -80,6 +80,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports an upstream that nginx only resolves at its start, and that leads to the addresses of tasks, as
+/// `tasks.api` does. Unlike the virtual address of a service, those change when the tasks are replaced.
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let mut reported = Vec::new();
     for call in found.calls_of(service).iter().filter(|it| it.stops_nginx()) {

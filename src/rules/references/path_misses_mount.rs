@@ -84,6 +84,8 @@ const TEMPLATES: &[&str] = &["dist", "in", "j2", "template", "tmpl", "tpl"];
 /// The most paths and the most mounts of one service that are compared.
 const MOST: usize = 100;
 
+/// Reports a path in a variable or a command that narrowly misses a mount. It either names the node's side, such as
+/// `/srv/app` with the mount `/srv/app:/data`, or resembles the path of a mounted file.
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let mounts = service.volumes.len() + service.configs.len();
     if mounts == 0 || mounts > MOST {

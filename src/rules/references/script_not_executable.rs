@@ -64,6 +64,8 @@ pub(crate) const RULE: Rule = Rule {
 /// The permission bits of which a file needs at least one to be executable.
 const EXECUTE: u32 = 0o111;
 
+/// Reports a config or a secret that has to be executable, because the service runs it or the image expects that at
+/// its path. The default mode, `0444`, is not.
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let started = started(service);
     let configs = service.configs.iter().map(|it| (it, config_path(it)));

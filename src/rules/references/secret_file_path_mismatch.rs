@@ -197,7 +197,8 @@ fn meant_path(path: &str, is_declared: bool, service: &Service, stack: &Stack) -
 /// The most paths of one service that are compared with its secrets.
 const MAX_PATHS: usize = 100;
 
-/// Checks the paths of secrets in the entrypoint, the command and the health check.
+/// Reports a path such as `/run/secrets/db_password` in the entrypoint, the command or the health check, if the
+/// service has no such file.
 fn check_commands(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let test = service.healthcheck.iter().flat_map(|it| &it.test);
     let words = || command_line(service).chain(test.clone());
@@ -218,9 +219,11 @@ fn check_commands(service: &Named<Service>, stack: &Stack, found: &mut Findings)
             continue;
         }
 
+        // The secret that was meant has this name but another target, or a similar name. If the stack declares the
+        // name, it is no typo.
         let name = file_name(path);
         let is_declared = stack.secrets.iter().any(|it| it.name.value == name);
-        let near = service.secrets.iter().zip(&mounted).find(|(secret, target)| {
+        let meant_secret = service.secrets.iter().zip(&mounted).find(|(secret, target)| {
             let is_misspelled = !is_declared && is_same_secret(file_name(target), name);
             text(secret.source.as_ref()) == name || is_misspelled
         });
@@ -230,7 +233,7 @@ fn check_commands(service: &Named<Service>, stack: &Stack, found: &mut Findings)
             .draft()
             .assuming(Assumption::Likely)
             .report(word, message)
-            .help(help(near.map(|(_, path)| path.as_str()), is_declared));
+            .help(help(meant_secret.map(|(_, path)| path.as_str()), is_declared));
     }
 }
 

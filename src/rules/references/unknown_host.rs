@@ -69,7 +69,9 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a call to a host without a dot, such as `db`, that no known service answers to.
 fn check(stack: &Stack, found: &mut Findings) {
+    // The service might be in the part of the stack that we don't have.
     if stack.unknown.partial.is_some() {
         return;
     }
