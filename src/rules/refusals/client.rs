@@ -29,6 +29,9 @@ use crate::rules::shared::fixes::drop_version;
 
 /// Reports a problem under the rule for its kind. Problems that Docker tolerates have their own
 /// rules.
+///
+/// This runs once for each refusal rule. `emit_with` only calls its closure if the given rule is the running one,
+/// and a closure returns `None` if another finding covers the problem.
 #[expect(clippy::too_many_lines, reason = "a table")]
 pub(super) fn word(reporter: &mut ProblemReporter) {
     let problem = reporter.problem;
@@ -117,7 +120,7 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                 wrong_variable(variable, wanted, *empty, found)
             });
         }
-        Fact::Value { text, reason } => misread(reporter, text, reason),
+        Fact::Value { text, reason } => report_invalid_value(reporter, text, reason),
         Fact::OutOfRange { number, .. } => {
             reporter.emit_with(&table::NUMBER_OUT_OF_RANGE, |_| out_of_range(number));
         }
@@ -160,9 +163,9 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
         }),
         Fact::MountMismatch { reason } => {
             reporter.emit_with(&table::MOUNT_OPTION_MISMATCH, |found| {
-                let is_told = matches!(reason, MountFault::NoSource { .. })
+                let is_reported_as_typo = matches!(reason, MountFault::NoSource { .. })
                     && keys::has_misspelled_source(span, found);
-                (!is_told).then(|| mount_fault(reason))
+                (!is_reported_as_typo).then(|| mount_fault(reason))
             });
         }
         Fact::ImageMissing => {
@@ -406,7 +409,7 @@ fn local_network(name: &str, scope: &str, found: &Findings) -> FindingWording {
 }
 
 /// Reports a value with invalid syntax.
-fn misread(reporter: &mut ProblemReporter, text: &str, reason: &Misread) {
+fn report_invalid_value(reporter: &mut ProblemReporter, text: &str, reason: &Misread) {
     let span = reporter.problem.span;
     match reason {
         Misread::Duration(_) => {

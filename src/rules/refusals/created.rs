@@ -46,21 +46,22 @@ fn report(stack: &Stack, found: &mut Findings) {
         .iter()
         .filter(|(kind, _)| *kind == object.word())
         .map(|(_, name)| name.as_str());
-    let is_spare = |name: &str| declared.iter().all(|it| name_in_swarm(it).value != name);
+    // A name that the stack also declares is another object, not a misspelling of this one.
+    let is_undeclared = |name: &str| declared.iter().all(|it| name_in_swarm(it).value != name);
 
     for external in declared.iter().filter(|it| is_true(&it.external)) {
         let wanted = name_in_swarm(external);
         if created.clone().any(|it| may_equal(it, wanted)) {
             continue;
         }
-        let Some(near) = created.clone().find(|it| is_typo(it, wanted) && is_spare(it)) else {
+        let Some(similar_name) = created.clone().find(|it| is_typo(it, wanted) && is_undeclared(it)) else {
             continue;
         };
 
         let message = format!(
             "a script creates the {} {}, but not {}",
             object.word(),
-            code(near),
+            code(similar_name),
             code(wanted)
         );
         found

@@ -129,11 +129,14 @@ pub(super) fn content(
 }
 
 /// Describes a reference to an object that the stack does not declare.
+///
+/// `declared_names` has the declared names. If `name` looks like a typo of one, the fix corrects it, and otherwise it adds a
+/// declaration. The name of a network that stacks share is never taken for a typo.
 pub(super) fn undeclared(
     span: Span,
     object: Object,
     name: &str,
-    known: &[String],
+    declared_names: &[String],
     found: &Findings,
 ) -> FindingWording {
     if name.is_empty() {
@@ -145,7 +148,7 @@ pub(super) fn undeclared(
 
     let section = format!("{}s", object.word());
     let is_shared = object == Object::Network && is_shared_network(name, found);
-    let meant = nearest_object(name, known).filter(|_| !is_shared);
+    let meant = nearest_object(name, declared_names).filter(|_| !is_shared);
     let meant = meant.filter(|it| object != Object::Secret || is_same_secret(name, it));
     let fix = if found.text(span).contains('$') {
         // The name comes from a variable, which can have another value in the next deploy.

@@ -57,7 +57,8 @@ impl<'a> OverindentedEntries<'a> {
         cause.filter(|it| it.first_problem(found).is_some())
     }
 
-    /// Reports the entries, if `problem` is the first one in them.
+    /// Reports the entries as one mistake of indentation. They can cause many problems, so this does nothing unless
+    /// `problem` is the first.
     pub(super) fn report(self, problem: &Problem, found: &mut Findings) {
         if !self.first_problem(found).is_some_and(|it| ptr::eq(it, problem)) {
             return;
@@ -66,6 +67,7 @@ impl<'a> OverindentedEntries<'a> {
 
         let first = &self.entries[0].key;
         let names = listed(self.entries.iter().map(|it| it.key.text.as_str()));
+        // Moving a key to a mapping that already has it would create a duplicate.
         let has_key = |key: &str| self.neighbor.container().is_some_and(|it| it.get(key).is_some());
         let repeated = self.entries.iter().find(|it| has_key(&it.key.text));
         let (help, patch) = if let Some(entry) = repeated {
@@ -106,6 +108,9 @@ impl<'a> OverindentedEntries<'a> {
     }
 
     /// Returns the entry at `site` with those around it that have the same mistake, if it is indented too far.
+    ///
+    /// For example, if `ports` and `volumes` have slipped under `deploy`, both are returned, with `deploy` as the
+    /// neighbor.
     fn including(site: &Site<'a>) -> Option<Self> {
         let key = site.key()?.span;
         let container = site.up()?;
@@ -117,6 +122,7 @@ impl<'a> OverindentedEntries<'a> {
             return None;
         }
 
+        // Go outwards to the nearest enclosing key whose own mapping accepts the entry.
         let belongs_next_to = |it: &Site, entry: &Entry| belongs_in(&path[..it.depth() - 1], entry);
         let neighbor = successors(Some(container.clone()), Site::up)
             .take(MOST_LEVELS)
@@ -126,6 +132,7 @@ impl<'a> OverindentedEntries<'a> {
         // A key that is valid in both places, such as `labels`, moves only if it is between two others that do.
         let could_move = |at: &usize| belongs_next_to(&neighbor, &siblings[*at]);
         let must_move = |at: &usize| is_foreign(&siblings[*at]);
+        // Where any key is valid, as in `environment`, the following keys move too if they fit further out.
         let has_free_keys = Keys::at(&path).is_none();
         let before = (0..=index).rev().take(MOST_KEYS).take_while(could_move);
         let after = (index..siblings.len()).take(MOST_KEYS).take_while(could_move);

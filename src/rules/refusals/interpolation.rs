@@ -38,6 +38,9 @@ pub(super) fn expression(span: Span, expression: &str, found: &Findings) -> Find
 }
 
 /// Describes an expression that Compose reads, or a default that lacks its dash. `$$` would turn both into text.
+///
+/// Examples are `${DEBUG:+-v}` and `${PORT:8080}`. Returns `None` for other expressions, which may be meant for a
+/// shell in the container.
 fn meant_as_variable(dollar: Span, expression: &str, found: &Findings) -> Option<FindingWording> {
     let inside = found.whole_text(dollar).get(dollar.start()..)?.strip_prefix("${")?;
     let name_length = inside.find(|c: char| c != '_' && !c.is_ascii_alphanumeric())?;

@@ -2,6 +2,10 @@
 //! implementation: [`table`] lists the rules, [`client`], [`schema`] and [`manager`] build their
 //! messages from typed reasons, and `pages/` holds their documentation in the format that the
 //! parent module describes.
+//!
+//! Start with `client::word`, which matches each problem of the loader to its rule. Most other files word one kind
+//! of problem for these three, such as `ports` or `durations`. `indentation` and `foreign_file` replace many errors
+//! with their one cause.
 
 mod amounts;
 pub(super) mod causes;

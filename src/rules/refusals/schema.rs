@@ -146,7 +146,7 @@ fn wrong_type(
     reporter: &mut ProblemReporter,
     violation: &Violation,
     expected: &[Type],
-    what: Type,
+    actual_type: Type,
 ) {
     let span = reporter.problem.span;
     if types::is_bare_duration(violation) {
@@ -169,18 +169,18 @@ fn wrong_type(
             )
             .fix(Patch::risky(patch, "write only the path"))
         });
-    } else if what == Type::Bool && expected.contains(&Type::Text) {
+    } else if actual_type == Type::Bool && expected.contains(&Type::Text) {
         reporter.emit_with(&table::YAML_BOOL_VALUE, |found| {
             let message = match specification::last_key(&violation.path) {
                 Some(key) => format!("{} must be a string, not a boolean", code(key)),
                 None => "the value must be a string, not a boolean".to_owned(),
             };
-            let fix = types::quoting(span, found.text(span), expected, what);
+            let fix = types::quoting(span, found.text(span), expected, actual_type);
             words(message, "put the value in quotes").fix(fix)
         });
     } else {
         reporter.emit_with(&table::WRONG_TYPE, |found| {
-            other_type(span, violation, expected, what, found)
+            describe_wrong_type(span, violation, expected, actual_type, found)
         });
     }
 }
@@ -221,18 +221,19 @@ fn alone(item: &Site) -> Option<Patch> {
     fits.then(|| Patch::raw(item.node().span(), path.as_written()))
 }
 
-/// Describes a value of the type `what` where Docker needs one of the `expected` types.
-fn other_type(
+/// Describes a value of the type `actual_type` where Docker needs one of the `expected` types.
+fn describe_wrong_type(
     span: Span,
     violation: &Violation,
     expected: &[Type],
-    what: Type,
+    actual_type: Type,
     found: &Findings,
 ) -> FindingWording {
     let text = found.text(span);
     let before = found.whole_text(span).get(..span.start()).unwrap_or_default();
+    // Without a space after its dash or colon, a line is a string instead of an item or an entry.
     let starts_line = before.trim_end_matches(' ').ends_with('\n');
-    if what == Type::Text
+    if actual_type == Type::Text
         && starts_line
         && let Some(words) = missing_space(span, text, expected)
     {
@@ -247,25 +248,25 @@ fn other_type(
         None => "the stack file".to_owned(),
     };
 
-    let is_number = expected.iter().copied().all(types::is_number);
-    let help = if what == Type::Text && text.contains("${") && is_number {
+    let wants_number = expected.iter().copied().all(types::is_number);
+    let help = if actual_type == Type::Text && text.contains("${") && wants_number {
         "write the number itself; Docker does not convert a variable here".to_owned()
-    } else if what == Type::Text && text.contains('$') && expected == [Type::Bool] {
+    } else if actual_type == Type::Text && text.contains('$') && expected == [Type::Bool] {
         "write `true` or `false` itself; Docker does not convert a variable here".to_owned()
     } else {
-        help(violation, expected, what, written(span, found))
+        help(violation, expected, actual_type, written(span, found))
     };
 
-    let fix = match what {
+    let fix = match actual_type {
         Type::Null => {
             found.site(span).and_then(|it| type_fixes::empty_key(&it, violation, expected))
         }
         Type::Mapping => {
             found.site(span).and_then(|it| type_fixes::mapping_as_item(&it, violation))
         }
-        _ => types::quoting(span, text, expected, what),
+        _ => types::quoting(span, text, expected, actual_type),
     };
-    words(format!("{key} must be {}, not {}", types::listed(expected), types::article(what)), help)
+    words(format!("{key} must be {}, not {}", types::listed(expected), types::article(actual_type)), help)
         .fix(fix)
 }
 

@@ -13,6 +13,7 @@ use crate::rules::framework::edit::{Patch, Site, quoted};
 pub(super) fn empty_key(site: &Site, violation: &Violation, expected: &[Type]) -> Option<Fix> {
     let needs_content = match &violation.path[..] {
         [Segment::Key(section)] => section == "services",
+        // A whole definition, such as `services.web`.
         [_, _] => true,
         _ => expected.iter().any(|it| matches!(it, Type::Bool | Type::Integer | Type::Number)),
     };

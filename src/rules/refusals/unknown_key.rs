@@ -15,6 +15,9 @@ use crate::rules::refusals::{FindingWording, specification, words};
 const LISTED: usize = 10;
 
 /// Describes a key that Docker does not know. Removing it is the last choice, because its author wanted some effect.
+///
+/// `record` has the keys that are valid here. The best guess is a typo of one of them, and the next a key that
+/// belongs at another level. Weaker guesses get no fix.
 pub(super) fn describe(
     span: Span,
     key: &str,
@@ -33,6 +36,8 @@ pub(super) fn describe(
             .spelling_fix(Patch::risky(patch, change_to(Some(meant))));
     }
 
+    // A home is a place where the key is valid, such as `deploy` for `replicas`. Only the user can choose among
+    // several.
     let site = found.seen(span);
     let homes = site.as_ref().map(KeyHome::likeliest).unwrap_or_default();
     if let Some(site) = site.as_ref().filter(|_| !homes.is_empty()) {
