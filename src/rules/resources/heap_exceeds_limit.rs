@@ -70,6 +70,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Compares the memory limit with each heap size in the variables and the command, such as `-Xmx2g` or
+/// `GOMEMLIMIT`.
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let FieldValue::Known(limit) = service.memory_limit() else { return };
     if limit.value <= 0 {

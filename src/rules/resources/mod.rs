@@ -1,4 +1,7 @@
 //! Rules for memory, CPU and log limits.
+//!
+//! Each module is one rule, and its header is its page in the manual. Start with a short one, such as
+//! `no_cpu_limit`.
 
 pub(super) mod heap_exceeds_limit;
 pub(super) mod logging_unbounded;
