@@ -124,11 +124,15 @@ enum Outage {
     Lasting,
 }
 
+/// Reports a service that the deploy restarts while its database is down, if a failed start would do lasting harm.
+///
+/// Swarm updates all services at once, so this happens if a deploy changes both `web` and `db`. Each database gets
+/// one finding, at its first affected caller.
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let stack = deployment.stack;
-    let (stores, others): (Vec<_>, Vec<_>) =
+    let (stores, other_restarts): (Vec<_>, Vec<_>) =
         RestartedService::all(diff, stack).into_iter().partition(|it| store(it.service).is_some());
-    if others.is_empty() {
+    if other_restarts.is_empty() {
         return;
     }
     let databases = unavailable_databases(&stores, diff);
@@ -140,7 +144,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     // While one member of a cluster is down, the others answer. `cluster-restarts-together` checks that.
     for (database, outage) in databases.into_iter().filter(|(it, _)| !dependencies.is_member(it)) {
         let is_down_now = diff.running.services.get(database).is_some_and(RunningService::is_down);
-        let mut harmed = others
+        let mut harmed = other_restarts
             .iter()
             .filter(|caller| dependencies.needs_of(&caller.change.name).any(|it| it == database))
             .filter(|caller| !is_down_now || replaces_working_version(caller, diff))
@@ -164,9 +168,9 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             release.offer(finding);
         }
 
-        let more: Vec<&str> = harmed.map(|(it, _)| it.name.value.as_str()).collect();
-        if !more.is_empty() {
-            finding.note(format!("This also affects {}.", listed(more)));
+        let other_callers: Vec<&str> = harmed.map(|(it, _)| it.name.value.as_str()).collect();
+        if !other_callers.is_empty() {
+            finding.note(format!("This also affects {}.", listed(other_callers)));
         }
     }
 }
@@ -215,23 +219,25 @@ fn lasting_impact(
     stack: &Stack,
 ) -> Option<&'static str> {
     let service = restart.service;
+    // A command that waits for the database doesn't fail without it.
     if command_line(service).any(|word| WAITING.iter().any(|it| word.contains(it))) {
         return None;
     }
 
     let ratio = update(service).and_then(|it| it.max_failure_ratio.as_ref());
-    let goes_on = may_be_job(service)
+    let ignores_failures = may_be_job(service)
         || service.failure_action().may_be(|it| it == "continue")
         || ratio.is_some_and(|it| it.place.is_unset() || it.value >= 1.0);
+    // A paused update matters only if it leaves tasks of the old version running.
     let has_more_rounds = restart.tasks().is_some()
         && !restart.has_one_round()
         && !service.update_parallelism().is_unknown();
     let waits_for_health = start_first(service).is_some() && is_checked(service, stack);
     let keeps_old_task = has_more_rounds || waits_for_health;
 
-    if !goes_on && rolls_back(service) {
+    if !ignores_failures && rolls_back(service) {
         Some("Swarm will roll it back")
-    } else if !goes_on && keeps_old_task {
+    } else if !ignores_failures && keeps_old_task {
         Some("its update will pause halfway")
     } else if service.restart_condition().is(|it| it == "none") {
         Some("Swarm will not start it again")

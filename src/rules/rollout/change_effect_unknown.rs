@@ -106,8 +106,11 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     check_unseen_objects(diff, top, found);
 }
 
-/// Reports the inputs of the deploy that were not followed. A finding without a place of its own is at `top`.
-fn check_inputs(diff: &Diff, stack: &Stack, top: Span, found: &mut Findings) {
+/// Reports the edits whose effect comparing the specs can't show, so that the change doesn't pass as harmless.
+///
+/// An example is a changed file that the deploy script uses in a way that we can't follow. A finding without a
+/// place of its own is at `fallback_span`.
+fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, found: &mut Findings) {
     let change = found.change();
 
     // Another rule reports a file that the deploy has lost.
@@ -121,7 +124,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, top: Span, found: &mut Findings) {
         let draft = found.draft().about(FindingSubject::named(&first.path));
         draft
             .with_doubt(ChangeDoubt::UncheckedFiles(unfollowed.clone()))
-            .report_known_part(mention(&first.path, stack).unwrap_or(top), has_changed(&unfollowed))
+            .report_known_part(mention(&first.path, stack).unwrap_or(fallback_span), has_changed(&unfollowed))
             .help(BY_HAND);
     }
 
@@ -131,7 +134,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, top: Span, found: &mut Findings) {
         found
             .draft()
             .about(FindingSubject::named(&moved.script))
-            .report(top, format!("{new} might not be the same swarm as {old}"))
+            .report(fallback_span, format!("{new} might not be the same swarm as {old}"))
             .help("check where the deploy goes");
     }
 
@@ -141,7 +144,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, top: Span, found: &mut Findings) {
             code(old),
             code(diff.name)
         );
-        found.draft().about(FindingSubject::named(old)).report(top, message).help(
+        found.draft().about(FindingSubject::named(old)).report(fallback_span, message).help(
             "keep deploying under the same name, because a new one gives the stack empty volumes",
         );
     }
@@ -161,7 +164,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, top: Span, found: &mut Findings) {
         found
             .draft()
             .of_every_restart_if(true)
-            .report(top, "task placement was not checked, because a part of the inventory was not understood")
+            .report(fallback_span, "task placement was not checked, because a part of the inventory was not understood")
             .help("correct the inventory; `swarm-plan check` shows where");
     }
 }

@@ -69,6 +69,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a deploy that takes down several members of a cluster at once, such as `etcd1` and `etcd2` of three, so
+/// that no majority is left. `update_config` can't prevent that, because each member is a service of its own.
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let outages = RestartedService::all(diff, deployment.stack)
         .into_iter()

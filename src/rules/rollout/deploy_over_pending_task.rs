@@ -93,6 +93,10 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a pending task of a service that the deploy leaves unchanged.
+///
+/// Every deploy gives the service a new version number, and the scheduler doesn't retry a pending task of an older
+/// version. The task is then *forgotten*: it stays pending even if a node becomes available.
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     for change in diff.changes().filter(|it| keeps_version(it)) {
         let running = diff.running.services.get(&change.name);
@@ -101,10 +105,11 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             continue;
         };
 
-        // The scheduler keeps trying a task that is bound to its node.
-        let is_kept =
+        // The scheduler keeps trying a task that is bound to its node. A task without a `template` of its own has
+        // the service's current one. Prefer a task that this deploy would be the first to harm.
+        let is_at_risk =
             |it: &&RunningTask| it.lacks_node() && it.node.is_empty() && it.template.is_none();
-        let Some(task) = tasks.all.iter().filter(is_kept).min_by_key(|it| it.may_be_forgotten())
+        let Some(task) = tasks.all.iter().filter(is_at_risk).min_by_key(|it| it.may_be_forgotten())
         else {
             continue;
         };

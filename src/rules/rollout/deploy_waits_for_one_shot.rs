@@ -57,6 +57,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a service that is meant to exit, such as a migration, if the deploy uses `--detach=false`. Unless the
+/// service is a job, Docker waits for its task to stay running.
 fn check(stack: &Stack, found: &mut Findings) {
     if !stack.tool.waits_for_tasks {
         return;
@@ -70,6 +72,7 @@ fn check(stack: &Stack, found: &mut Findings) {
             continue;
         }
 
+        // If the program doesn't tell, go by `condition: none`, or by another service that waits for its end.
         let ends = match lifetime::of(service, stack, found) {
             Lifetime::OneShot => true,
             Lifetime::Server => false,

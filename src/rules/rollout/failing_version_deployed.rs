@@ -122,6 +122,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     }
 }
 
+/// Reports a deploy that resumes a failed update, and so replaces a working task with the version that has failed.
 fn report_stopped_task(
     change: &Change,
     kind: RetryKind,
@@ -131,13 +132,14 @@ fn report_stopped_task(
 ) {
     let Some(span) = change.span else { return };
 
+    // The same version can work this time, for example if its database was down and is back.
     let prospect = RecoveryProspect::find(change, diff, found);
     let is_certain = kind == RetryKind::StopsServing && prospect.is_none();
     let is_likely_fixed = prospect.as_ref().is_some_and(|it| it.is_likely_fix);
     let partial_release = PartialRelease::of(diff, deployment.stack, found);
     let help = help_for_down_callee(change, diff, found).unwrap_or_else(|| {
-        let good = diff.running.services.get(&change.name).and_then(|it| it.versions().last_good());
-        help(good.map(|it| it.container_spec.image.as_str()))
+        let last_good_version = diff.running.services.get(&change.name).and_then(|it| it.versions().last_good());
+        help(last_good_version.map(|it| it.container_spec.image.as_str()))
     });
 
     let name = code(&change.name);
@@ -163,6 +165,9 @@ fn report_stopped_task(
 }
 
 /// Reports a deploy that keeps a failing version, and so overwrites the spec of the working one.
+///
+/// Swarm keeps only one previous spec. After a second deploy of the failing version, a rollback restores that same
+/// version.
 fn check_previous_spec(
     change: &Change,
     diff: &Diff,
@@ -170,8 +175,8 @@ fn check_previous_spec(
     found: &mut Findings,
 ) {
     let running = diff.running.services.get(&change.name).filter(|_| keeps_version(change));
-    let written = change.key.as_ref().and_then(|it| deployment.stack.service(it));
-    let (Some(service), Some(written), Some(span)) = (running, written, change.span) else {
+    let service_in_file = change.key.as_ref().and_then(|it| deployment.stack.service(it));
+    let (Some(service), Some(service_in_file), Some(span)) = (running, service_in_file, change.span) else {
         return;
     };
     if !service.versions().has_never_worked() {
@@ -181,7 +186,7 @@ fn check_previous_spec(
     let Ok(target) = UndoTarget::find(service, diff.running, deployment.cluster) else { return };
     // Nobody rolls a migration back, and whoever stops the service has seen that it fails.
     let needs_no_rollback =
-        Lifetime::of_spec(&service.spec, []) == Lifetime::OneShot || replicas(written) == Some(0);
+        Lifetime::of_spec(&service.spec, []) == Lifetime::OneShot || replicas(service_in_file) == Some(0);
     let prospect = RecoveryProspect::find(change, diff, found);
     let has_other_cause = prospect.as_ref().is_some_and(|it| it.is_likely_fix)
         || help_for_down_callee(change, diff, found).is_some();

@@ -61,6 +61,8 @@ pub(crate) const RULE: Rule = Rule {
 /// The longest wait that is not reported, in nanoseconds.
 const MAX_WAIT: i64 = 120 * 1_000_000_000;
 
+/// Reports a health check whose first run is so late, as with `interval: 20m`, that a new task waits long for
+/// traffic.
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(check) = stack.images.health_check(service) else { return };
     if may_be_job(service) {
@@ -74,6 +76,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         return;
     }
 
+    // During a `start_period`, Docker checks at `start_interval` instead of `interval`.
     let (wait, written, help) = if check.start_period > 0 {
         let written = in_file.and_then(|it| it.start_interval.as_ref());
         (check.start_interval, written, "use a shorter `start_interval`, such as `5s`")

@@ -133,23 +133,25 @@ fn check_next_server(command: &HealthCommand, found: &mut Findings) {
 }
 
 /// Reports a check with BusyBox's `wget` that uses `localhost` for a server on `0.0.0.0`.
+///
+/// That `wget`, which Alpine images have, connects to `::1`, whereas `0.0.0.0` only accepts IPv4.
 fn check_ipv6(
     service: &Named<Service>,
     command: &HealthCommand,
     stack: &Stack,
     found: &mut Findings,
 ) {
-    let asks = |host: &str| health_calls(service, found).any(|it| it.host == host);
-    let has_alternative = command.runs("curl") || asks("127.0.0.1");
-    if !command.runs("wget") || has_alternative || !asks("localhost") {
+    let requests_host = |host: &str| health_calls(service, found).any(|it| it.host == host);
+    let has_alternative = command.runs("curl") || requests_host("127.0.0.1");
+    if !command.runs("wget") || has_alternative || !requests_host("localhost") {
         return;
     }
 
     let base = stack.images.config(service).and_then(|it| it.base.as_deref());
-    let Some(name) = base.or(services::image(service).map(|it| it.value.as_str())) else { return };
-    let is_alpine = image::tag(name).is_some_and(|it| it.contains("alpine"));
+    let Some(image_name) = base.or(services::image(service).map(|it| it.value.as_str())) else { return };
+    let is_alpine = image::tag(image_name).is_some_and(|it| it.contains("alpine"));
     let is_other_program =
-        || image::known(name).is_some_and(|it| !it.program().is(Role::Ipv4Runtime));
+        || image::known(image_name).is_some_and(|it| !it.program().is(Role::Ipv4Runtime));
     if !is_alpine || is_other_program() {
         return;
     }
@@ -162,7 +164,7 @@ fn check_ipv6(
     }
 
     // A custom image can contain GNU wget, or a server that also accepts IPv6.
-    let may_connect = base.is_some() || !image::has_role(name, Role::Ipv4Runtime);
+    let may_connect = base.is_some() || !image::has_role(image_name, Role::Ipv4Runtime);
     let finding = found.draft().assuming_if(may_connect, Assumption::Possible).report(
         command.place_of("localhost"),
         "`wget` connects to `localhost` over IPv6, but the server listens only on IPv4",

@@ -62,6 +62,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a health check that requests the service's own public host name. The proxy only routes to healthy tasks,
+/// so the first task can never pass.
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(command) = HealthCommand::for_service(service, stack) else { return };
     // With these options, curl connects to another address than the URL names.

@@ -60,6 +60,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a health check whose program, such as `curl`, is known to be missing from the image. For an image that
+/// the repository builds, the Dockerfile tells, and otherwise the name of the image.
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(command) = HealthCommand::for_service(service, stack) else { return };
     let Some(program) = command.program() else { return };

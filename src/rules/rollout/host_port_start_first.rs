@@ -62,6 +62,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports `start-first` for a service with a port in host mode. The old task holds that port, so the new one needs
+/// a spare node. If the files don't prove that there is none, the finding states that as an assumption.
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(order) = start_first(service) else { return };
     let Some(port) = service.ports.iter().find_map(host_port) else { return };

@@ -78,6 +78,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a deploy that replaces an image which someone has set by hand, or that restarts a service and drops
+/// the digest from its image.
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let facts = found.change();
     for change in diff.changes() {
@@ -85,21 +87,21 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let Some(service) = diff.running.services.get(&change.name) else { continue };
         let Some(span) = field.span.or(change.span) else { continue };
 
-        let running = without_digest(&service.spec.task_template.container_spec.image);
-        let undoes_change =
+        let running_image = without_digest(&service.spec.task_template.container_spec.image);
+        let undoes_manual_change =
             overwritten(change, diff, &facts.histories).iter().any(|it| it.path == IMAGE_PATH);
 
         let name = code(&change.name);
-        let (message, help) = if undoes_change {
+        let (message, help) = if undoes_manual_change {
             (
                 format!(
                     "this deploy will overwrite a manual change: {name} runs {}",
-                    advice(running)
+                    advice(running_image)
                 ),
-                format!("write {} to keep it", advice(&format!("image: {running}"))),
+                format!("write {} to keep it", advice(&format!("image: {running_image}"))),
             )
         } else if change.service_notes.contains(&ServiceNote::WithoutDigest)
-            && !is_missing_release(change, running, deployment)
+            && !is_missing_release(change, running_image, deployment)
         {
             (
                 format!("{name} will restart, and will no longer be pinned to a digest"),
@@ -109,7 +111,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             continue;
         };
 
-        let finding = found.draft().giving_up([running]).report(span, message);
+        let finding = found.draft().giving_up([running_image]).report(span, message);
         finding.service.clone_from(&change.key);
         finding.help(help);
     }

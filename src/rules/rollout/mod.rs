@@ -1,4 +1,9 @@
 //! Rules for updates, health checks and restarts.
+//!
+//! Each module is one rule, except for three helpers: `restarts` lists the services that a deploy restarts,
+//! `prospect` tells whether it might fix a failing service, and `partial_release` how to deploy only the others.
+//! Start with `host_port_start_first` for a rule that reads the files, or `scale_overwritten` for one that compares
+//! them with what runs.
 
 pub(super) mod caller_restarts_without_database;
 pub(super) mod change_effect_unknown;

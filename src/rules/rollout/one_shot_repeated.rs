@@ -67,23 +67,25 @@ fn check(stack: &Stack, found: &mut Findings) {
 }
 
 /// Reports a restarted service that is meant to end, as its command, its `restart` or another service shows.
+///
+/// `is_awaited` says that another service waits for it with `service_completed_successfully`.
 fn check_repeated(service: &Named<Service>, is_awaited: bool, stack: &Stack, found: &mut Findings) {
     let ending = ending_word(service, || is_called(service, stack, found));
-    let command = ending.and_then(|index| command_line(service).nth(index));
+    let ending_command = ending.and_then(|index| command_line(service).nth(index));
     // With a policy, another rule reports that `restart` has no effect.
-    let never = service.restart.as_ref().filter(|it| it.value == "no" && policy(service).is_none());
-    let evidence = never.or(command).map(|it| it.place);
+    let restart_no = service.restart.as_ref().filter(|it| it.value == "no" && policy(service).is_none());
+    let evidence = restart_no.or(ending_command).map(|it| it.place);
     let Some(place) = evidence.or(is_awaited.then_some(service.name.place)) else { return };
 
     // `restart: "no"` alone does not show that the program ends.
-    let recipe = (command.is_some() || is_awaited).then(|| JobRecipe::new(service, found));
+    let recipe = (ending_command.is_some() || is_awaited).then(|| JobRecipe::new(service, found));
     let patch = if recipe.is_none() { never_restart(service, found) } else { None };
 
     let message =
         format!("Swarm will restart {} each time it exits, even after it succeeds", named(service));
     let finding = found.report(place, message);
     finding.service = Some(service.name.value.clone());
-    if never.is_some() {
+    if restart_no.is_some() {
         finding.note("Docker sends no policy for `restart: \"no\"`, so the default applies.");
     } else if evidence.is_none() {
         finding

@@ -63,28 +63,31 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports the services that are no longer in the stack file, and that keep running because the deploy doesn't
+/// prune.
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let top = services_key(deployment.stack);
-    for left in diff.left.iter().filter(|it| it.object == Object::Service) {
-        let names_it = |remark: &Remark| matches!(remark, Remark::RenamedFrom { old, .. } if *old == left.name);
-        let renamed = diff.changes().find(|change| change.remarks.iter().any(names_it));
+    for orphan in diff.left.iter().filter(|it| it.object == Object::Service) {
+        let is_rename_of_orphan = |remark: &Remark| matches!(remark, Remark::RenamedFrom { old, .. } if *old == orphan.name);
+        let renamed = diff.changes().find(|change| change.remarks.iter().any(is_rename_of_orphan));
+        // The service has no line any more, so point at its new name, or else at `services`.
         let Some(span) = renamed.and_then(|it| it.span).or(top) else { continue };
         let message = match renamed {
             Some(new) => {
-                format!("{} will keep running next to {}", code(&left.name), code(&new.name))
+                format!("{} will keep running next to {}", code(&orphan.name), code(&new.name))
             }
             None => format!(
                 "{} was removed from the stack file but will keep running",
-                code(&left.name)
+                code(&orphan.name)
             ),
         };
-        let Some(service) = diff.running.services.get(&left.name) else { continue };
+        let Some(service) = diff.running.services.get(&orphan.name) else { continue };
 
         let help = help(&service.spec, diff, deployment, found);
         found
             .draft()
-            .giving_up([&left.name])
-            .of_removed(Some(&left.name))
+            .giving_up([&orphan.name])
+            .of_removed(Some(&orphan.name))
             .report(span, message)
             .help(help);
     }

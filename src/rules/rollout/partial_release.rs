@@ -22,9 +22,12 @@ pub(super) enum PartialRelease {
 }
 
 impl PartialRelease {
-    /// Returns `None` if no other service has changed.
+    /// Works out how to deploy only the changed services, for a stack whose full deploy would harm a failing one.
+    ///
+    /// The result is a command that pipes `swarm-plan config --only` into the deploy, or the reason why that is
+    /// unsafe. Returns `None` if there is no other service to release.
     pub(super) fn of(diff: &Diff, stack: &Stack, found: &Findings) -> Option<Self> {
-        let mut keys = Vec::new();
+        let mut released_keys = Vec::new();
         let mut obstacle = None;
         for change in diff.changes().filter(|it| is_released(it, diff)) {
             // A new task of a service whose database is down might not start.
@@ -36,10 +39,10 @@ impl PartialRelease {
                         code(&callee)
                     ));
                 }
-                None => keys.extend(change.key.as_deref()),
+                None => released_keys.extend(change.key.as_deref()),
             }
         }
-        if keys.is_empty() {
+        if released_keys.is_empty() {
             return obstacle.map(Self::Impossible);
         }
         if !stack.unknown.is_final() {
@@ -49,16 +52,16 @@ impl PartialRelease {
         }
 
         let print = SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "config")
-            .option("--only", &keys.join(","))
+            .option("--only", &released_keys.join(","))
             .with_stack(diff.name);
         let watch = SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "watch");
         let deploy =
             SuggestedCommand::deploy(&found.swarm(), flags(stack)).text("-c -").argument(diff.name);
 
-        let names: BTreeSet<&str> = stack.variables.iter().map(|it| it.name.as_str()).collect();
+        let variable_names: BTreeSet<&str> = stack.variables.iter().map(|it| it.name.as_str()).collect();
         // Without this, the command would silently deploy the default of a variable that a script sets.
         let export =
-            if names.is_empty() { String::new() } else { format!("export {} and ", listed(names)) };
+            if variable_names.is_empty() { String::new() } else { format!("export {} and ", listed(variable_names)) };
         let help = format!(
             "to release only the other services, {export}run `{print} | {watch} -- {deploy}`"
         );

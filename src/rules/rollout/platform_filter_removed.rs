@@ -89,6 +89,10 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a deploy that lets a service onto nodes whose platform its image doesn't support.
+///
+/// Docker restricts a service to the platforms of its image when it looks the image up. `--resolve-image never`
+/// skips the lookup and so drops the restriction, as does `changed` for an unchanged image.
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let deploy = &deployment.stack.images.deploy;
     if !deploy.never_resolves && !deploy.resolves_only_changed {
@@ -108,8 +112,8 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             continue;
         }
 
-        let names = newly_allowed_nodes(placement, new, deployment);
-        if names.is_empty() {
+        let node_names = newly_allowed_nodes(placement, new, deployment);
+        if node_names.is_empty() {
             continue;
         }
 
@@ -117,7 +121,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let message = format!(
             "this deploy will remove the platform filter of {}, so its tasks might run on {}",
             code(&new.name),
-            together(names)
+            together(node_names)
         );
         let finding = found.report(image, message);
         finding.service = Some(service.name.value.clone());

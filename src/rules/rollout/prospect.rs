@@ -25,7 +25,11 @@ pub(super) struct RecoveryProspect {
 }
 
 impl RecoveryProspect {
-    /// Returns the best prospect for the service of a `change`, if it has any.
+    /// Returns the best reason to hope that a failing service works after this deploy, although its version is the
+    /// same.
+    ///
+    /// Its database may be back, the deploy may send credentials for its image, or the deploy may create or change
+    /// a service that it needs.
     pub(super) fn find(change: &Change, diff: &Diff, found: &Findings) -> Option<Self> {
         let stack = found.stack()?;
         let running = diff.running.services.get(&change.name)?;

@@ -92,30 +92,31 @@ fn lifetime_limit(service: &Service) -> Option<&Spanned<u64>> {
     (!is_harmless).then_some(most)
 }
 
+/// Reports `max_attempts` without a `window`, so that even crashes that are months apart use up the attempts.
 fn report<'f>(
     service: &Named<Service>,
-    most: &Spanned<u64>,
+    attempts: &Spanned<u64>,
     is_mild: bool,
     found: &'f mut Findings,
 ) -> &'f mut Finding {
-    let restarts = if most.value == 1 { "restart" } else { "restarts" };
+    let restarts = if attempts.value == 1 { "restart" } else { "restarts" };
     let name = code(&service.name.value);
     let message = format!(
         "after {} {restarts}, Swarm will never start this task of {name} again",
-        most.value
+        attempts.value
     );
 
-    let site = found.site(most.span()).and_then(|it| it.up());
+    let site = found.site(attempts.span()).and_then(|it| it.up());
     // Docker refuses an empty `restart_policy`.
     let policy = site.as_ref().and_then(|it| it.node().as_map());
     let is_alone = policy.is_some_and(|it| it.entries.len() == 1);
-    let key = if is_alone { "restart_policy" } else { "max_attempts" };
+    let key_to_remove = if is_alone { "restart_policy" } else { "max_attempts" };
     let patch = site.and_then(|it| it.insert(&["window"], New::text("2m")));
 
-    let finding = found.draft().mild_unless_added_if(is_mild).report(most, message);
+    let finding = found.draft().mild_unless_added_if(is_mild).report(attempts, message);
     finding.service = Some(service.name.value.clone());
     finding.fix(Patch::risky(patch, "count only the restarts of the last 2m"));
-    finding.help(format!("remove `{key}`\nor add `window: 2m` to count only recent restarts"));
+    finding.help(format!("remove `{key_to_remove}`\nor add `window: 2m` to count only recent restarts"));
     finding.note(if service.is_global() {
         "Swarm counts all restarts since the service was last changed."
     } else {

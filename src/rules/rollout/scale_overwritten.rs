@@ -71,6 +71,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a deploy that resets the replicas of a service which someone has scaled by hand.
 fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
     let facts = found.change();
     for change in diff.changes() {

@@ -73,6 +73,9 @@ pub(crate) const RULE: Rule = Rule {
 const USE_ANY: &str = "set `deploy.restart_policy.condition` to `any`";
 
 /// Reports a server that Swarm restarts only after a failure.
+///
+/// Many servers exit with 0 when they are told to stop, which `on-failure` takes for success. A health check makes
+/// that more likely, because Swarm stops an unhealthy task.
 fn check_program(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let is_server =
         || !may_be_job(service) && lifetime::of(service, stack, found) == Lifetime::Server;
@@ -84,21 +87,21 @@ fn check_program(service: &Named<Service>, stack: &Stack, found: &mut Findings) 
     let Some(written) = condition.or(service.restart.as_ref()) else { return };
     let patch = condition.and_then(|it| found.site(it.span())?.replace("any"));
 
-    let is_checked = stack.images.health_check(service).is_some()
+    let has_active_check = stack.images.health_check(service).is_some()
         && !service.disables_healthcheck().may_be(|it| *it);
-    let trigger = if is_checked { "after it fails its health check" } else { "if it exits with 0" };
+    let trigger = if has_active_check { "after it fails its health check" } else { "if it exits with 0" };
     let note = if stops_cleanly(service) {
         "Its process exits with 0 when it is stopped, which does not count as a failure."
     } else {
         "Swarm stops an unhealthy task. If it then exits with 0, `on-failure` will not restart it."
     };
-    let conflicts =
+    let restart_conflicts =
         service.restart.iter().any(|it| !matches!(it.as_str(), "always" | "unless-stopped"));
-    let restart = if conflicts { ", and remove `restart`" } else { "" };
+    let restart = if restart_conflicts { ", and remove `restart`" } else { "" };
 
     found
         .draft()
-        .milder_if(!is_checked, Severity::Info)
+        .milder_if(!has_active_check, Severity::Info)
         .report(written, format!("{} might stay down {trigger}", named(service)))
         .note(note)
         .help(SuggestedAction::RestartAlways(written.place).in_help(format!("{USE_ANY}{restart}")))

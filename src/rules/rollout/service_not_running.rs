@@ -108,7 +108,7 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
             continue;
         }
 
-        let trouble = of_new_tasks(change, found).or_else(|| of_kept_tasks(change, diff, found));
+        let trouble = trouble_of_new_tasks(change, found).or_else(|| trouble_of_kept_tasks(change, diff, found));
         let Some((Trouble { message, help, is_retried }, span)) = trouble.zip(change.span) else {
             continue;
         };
@@ -128,7 +128,7 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
 }
 
 /// Returns why the tasks that the deploy asks for are not expected to run.
-fn of_new_tasks(change: &Change, found: &Findings) -> Option<Trouble> {
+fn trouble_of_new_tasks(change: &Change, found: &Findings) -> Option<Trouble> {
     let name = code(&change.name);
     if change.service_notes.contains(&ServiceNote::NoNode) {
         return Some(Trouble {
@@ -159,7 +159,7 @@ fn of_new_tasks(change: &Change, found: &Findings) -> Option<Trouble> {
 }
 
 /// Describes the tasks that are missing now, and that the deploy does not bring back.
-fn of_kept_tasks(change: &Change, diff: &Diff, found: &Findings) -> Option<Trouble> {
+fn trouble_of_kept_tasks(change: &Change, diff: &Diff, found: &Findings) -> Option<Trouble> {
     // A task without an error is still starting.
     let (running, desired) = change.remarks.iter().find_map(|it| match it {
         Remark::NotRunning { running, tasks, error: Some(_) } => Some((*running, *tasks)),

@@ -82,6 +82,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports `start-first` for a database that needs its files to itself, since the old and the new task overlap. For
+/// other images, a mounted `SQLite` file suggests the same.
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(order) = start_first(service) else { return };
     let database = known_or_base(service, stack).filter(|it| it.product.single_writer);
@@ -170,6 +172,7 @@ fn writes_to(old: &ServiceSpec, data: &Mount) -> bool {
     !is_other_program && container.mounts.iter().any(is_same)
 }
 
+/// Reports a service that mounts the data of an old one which keeps running, as after a rename without `--prune`.
 fn report_shared(
     service: &Named<Service>,
     shared: &SharedData,
@@ -189,6 +192,7 @@ fn report_shared(
         stack_placeholder_hint(guessed)
     ));
 
+    // The two are sure to meet only if the same constraints keep both on one node.
     let is_certain = !is_built(service, deployment.stack)
         && constraints(old) == constraints(new)
         && has_one_node(service, deployment);

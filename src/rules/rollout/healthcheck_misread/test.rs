@@ -90,6 +90,8 @@ fn check_line(test: &Text, found: &mut Findings) {
     } else if let Some(list) = line.strip_prefix('[').and_then(|it| it.strip_suffix(']'))
         && is_kind(list.split(',').next().unwrap_or_default().trim_matches(['"', '\'']))
     {
+        // The value is a list in quotes, such as `'["CMD", "true"]'`. Dropping them is enough only if the source
+        // has no escapes.
         let written = found.text(test.span());
         let between_quotes = written.get(1..written.len().saturating_sub(1));
         let patch = (between_quotes == Some(line)).then(|| Patch::raw(test.span(), line));
@@ -125,6 +127,9 @@ fn check_script(kind: &Text, script: &Text, arguments: &[Text], found: &mut Find
 }
 
 /// Reports shell syntax after `CMD`, which runs no shell.
+///
+/// That is either a whole command in one item, as in `[CMD, "curl -f localhost"]`, or an operator such as `||`
+/// among the `arguments`. `kind` is the item `CMD`.
 fn check_program(kind: &Text, program: &Text, arguments: &[Text], found: &mut Findings) {
     if program.value.trim().contains(' ') {
         let patch = if arguments.is_empty() {
