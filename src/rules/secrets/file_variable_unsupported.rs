@@ -107,6 +107,8 @@ fn is_unsupported(image: &str, name: &str, row: &FileVariable) -> bool {
     known != name && (is_near || row.not == Some(name))
 }
 
+/// Reports a `_FILE` variable that the image doesn't support. `row.name` is the variable that it reads a file from
+/// instead, if it has one.
 fn report(
     service: &Named<Service>,
     image: &str,
@@ -115,23 +117,23 @@ fn report(
     found: &mut Findings,
 ) {
     let name = variable.name.as_str();
-    let stops = row.name.is_none() && row.both == Both::Fails;
-    let what = if stops { "will not start with" } else { "ignores" };
+    let fails_to_start = row.name.is_none() && row.both == Both::Fails;
+    let what = if fails_to_start { "will not start with" } else { "ignores" };
 
     let help = match &row.name {
-        Some(known) => format!("rename the variable to {}", code(known)),
+        Some(supported_name) => format!("rename the variable to {}", code(supported_name)),
         None => "replace the variable with a setting in the application's config file, and store \
              that file as a Docker secret\n\
             or export the plain variable from the file, in a shell that wraps the entrypoint (see `swarm-plan rules \
             secret-in-environment`)"
             .to_owned(),
     };
-    let patch = row.name.as_ref().and_then(|known| rename_variable(found, service, name, known));
+    let patch = row.name.as_ref().and_then(|supported_name| rename_variable(found, service, name, supported_name));
 
     found
         .draft()
         .assuming(unchanged_copy(service))
-        .milder_if(!stops, Severity::Warning)
+        .milder_if(!fails_to_start, Severity::Warning)
         .report(variable.name.place, format!("{} {what} {}", code(image), code(name)))
         .help(help)
         .fix(Patch::risky(patch, "rename the variable"));

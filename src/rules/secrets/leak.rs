@@ -197,6 +197,7 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, source: &str) ->
     let line = source.get(..exposure.span.start()).and_then(|it| it.lines().next_back());
     let separator =
         if line.is_some_and(|it| it.contains(&format!("{name}="))) { "=" } else { ": " };
+    // `Some(None)` means that the image is known to have no such variable, and `None` that we don't know.
     let help = match file_variable(image, name).map(|it| it.name) {
         Some(Some(file)) => format!(
             "{CREATE_SECRET}\nreplace {} with {}",

@@ -1,4 +1,7 @@
 //! Secrets in plain text.
+//!
+//! Start with `leak`, which reports the secrets that the loader has found, for rules such as
+//! `secret_in_environment`. `rotation` adds the advice to replace them. Each of the other modules is one rule.
 
 mod leak;
 

@@ -57,17 +57,19 @@ const NAMES: &[&str] = &["_DATABASE", "_DB", "_DB_NAME", "_USER", "_USERNAME"];
 /// The last words of the names of passwords.
 const PASSWORDS: &[&str] = &["PASS", "PASSWD", "PASSWORD"];
 
+/// Reports a variable for the name of a user or a database that gets a password, as in `DB_USER: ${DB_PASSWORD}` or
+/// `DB_USER_FILE: /run/secrets/db_password`.
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for variable in service.environment.iter().filter(|it| it.env_file.is_none()) {
         let name = variable.name.value.as_str();
-        let plain = name.strip_suffix("_FILE").unwrap_or(name);
-        let is_name = NAMES.iter().any(|it| plain.ends_with(it)) && !plain.contains("PASS");
-        if !is_name {
+        let without_file_suffix = name.strip_suffix("_FILE").unwrap_or(name);
+        let holds_name = NAMES.iter().any(|it| without_file_suffix.ends_with(it)) && !without_file_suffix.contains("PASS");
+        if !holds_name {
             continue;
         }
         let Some(value) = &variable.value else { continue };
 
-        let origin = if plain == name {
+        let origin = if without_file_suffix == name {
             only_variable(found.text(value.span()), name)
         } else {
             value.value.strip_prefix("/run/secrets/")

@@ -128,6 +128,7 @@ fn id_or_root(id: Option<&Text>) -> &str {
     }
 }
 
+/// Reports a mounted `file` whose `mode` keeps the container's `user` from reading it.
 fn report<'f>(
     user: &User,
     file: &FileReference,
@@ -144,6 +145,7 @@ fn report<'f>(
     } else {
         "add `uid` with the number of this user\nor use a mode such as `0444`".to_owned()
     };
+    // `uid` only takes a number, and owning the file only helps if the mode lets the owner read.
     let patch = if user.is_number && file.uid.is_none() && mode.value & OWNER_READS != 0 {
         let uid = New::Inline(format!("\"{name}\""));
         found.site(mode.span()).and_then(|it| it.up()?.insert(&["uid"], uid))
