@@ -72,6 +72,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports each published data port of a database that asks for no password, judging by its command and its
+/// variables.
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some((image, known)) = image(service).zip(known(service)) else { return };
     let command = service.command.iter().flatten().map(|it| it.value.as_str());
@@ -79,6 +81,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let line = commands(service);
     let variables = variables.chain(line.assignments.iter().map(|it| it.text.as_str()));
 
+    // An entrypoint, a mounted configuration file or an unknown value could set a password that we can't see.
     let may_have_password = service.entrypoint.is_some()
         || known.program().open.iter().flat_map(|it| &it.files).any(|it| may_exist(service, it))
         || has_unknown_option(service)

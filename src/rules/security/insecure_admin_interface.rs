@@ -165,7 +165,7 @@ fn is_inner(address: &str) -> bool {
         .any(|start| address.trim_start().starts_with(start))
 }
 
-/// Reports the options that open a page or an API.
+/// Reports the options that open a page or an API without a login, such as `--api.insecure` of Traefik.
 fn check_options(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for (option, written) in &options(service, stack) {
         let (name, value) = option.split_once('=').unwrap_or((option, "true"));
@@ -189,6 +189,8 @@ fn check_options(service: &Named<Service>, stack: &Stack, found: &mut Findings) 
         };
 
         let place = texts::word(written, found);
+        // `TRAEFIK` is the port of the dashboard. Outsiders reach it only if it is published, or if a router leads
+        // to it.
         let is_closed = is_dashboard
             && !is_published(service, TRAEFIK)
             && !is_routed_to(service, TRAEFIK, stack);

@@ -1,4 +1,7 @@
 //! Rules that limit what an attacker can reach.
+//!
+//! Each module is one rule, and its header is its page in the manual. Start with a short one, such as
+//! `runs_as_root`.
 
 pub(super) mod certificates_unchecked;
 pub(super) mod curl_pipe_shell;

@@ -85,6 +85,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports the routes that lose their authentication, their IP address filter or TLS in a change, unless another
+/// finding already explains that.
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let change = found.change();
     for routes in unexplained(&change.routes, |it| it != RouteEvent::Goes) {
@@ -99,6 +101,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             .draft()
             .about(FindingSubject::named(&first.name))
             .giving_up(routes.iter().map(|it| it.loss()));
+        // Unlike `report`, `report_known_part` keeps a finding that points at a value with an unknown variable.
         let finding = if first.is_at_new_address() || first.certain {
             draft.report_known_part(span, message(&routes))
         } else {
