@@ -167,6 +167,7 @@ impl<'a> Mentions<'a> {
             .flat_map(|service| settings(service).map(move |text| (service, text)));
         let mut found = Self::default();
         for (number, (service, text)) in texts.enumerate() {
+            // A value such as `PEERS=etcd1,etcd2` ties its services together, whichever service has it.
             let is_list = text.contains(',');
             for named in words(text).filter_map(key) {
                 if named != service.name.value {

@@ -133,7 +133,7 @@ pub(crate) fn report(diff: &Diff, stack: &Stack, found: &mut Findings) {
     let unconfirmed = new_names.iter().take(MAX_SEARCHED).filter_map(|(name, uses)| {
         let first_user = Namespace(diff.name).name_of(&uses[0].entry.service);
         let old = old_labels_by_service.get(first_user.as_str());
-        check(name, uses, old.map_or(&[], |it| &it[..]), &working_names, stack)
+        fault_if_suspect(name, uses, old.map_or(&[], |it| &it[..]), &working_names, stack)
     });
     report_among(&unconfirmed.collect::<Vec<_>>(), FaultTopic::Unconfirmed, stack, found);
 }
@@ -181,7 +181,7 @@ fn replaced(NewUse { entry, node }: &NewUse, old: &[TraefikLabels]) -> Vec<Name>
 /// `websecur` in place of `websecure`.
 ///
 /// `old_labels` has the earlier labels of the first service that uses it, and `working_names` the names that have worked.
-fn check(
+fn fault_if_suspect(
     name: &Name,
     uses: &[NewUse],
     old_labels: &[TraefikLabels],
