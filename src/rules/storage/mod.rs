@@ -1,4 +1,7 @@
 //! Rules for where data is stored and whether the next task finds it.
+//!
+//! Each module is one rule. Start with `local_volume_unpinned`, which shows the basic problem: a task can move, but
+//! its volume can't. `data_left_behind/` finds the deploys that separate a service from its data.
 
 pub(super) mod anonymous_volume;
 pub(super) mod bind_mount_unpinned;

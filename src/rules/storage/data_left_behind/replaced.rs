@@ -145,7 +145,7 @@ fn replaced_mounts<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Vec<Loss<'a>>
     let old_directory = DataDirectory::of(old);
     let new_directory = DataDirectory::of(new);
     let keeps_location =
-        old_directory.as_ref().zip(new_directory.as_ref()).is_some_and(|(old_directory, new_directory)| old_directory.location() == new_directory.location());
+        old_directory.as_ref().zip(new_directory.as_ref()).is_some_and(|(from, to)| from.location() == to.location());
 
     let mut losses = Vec::new();
     for before in data_mounts(old) {
