@@ -1,4 +1,6 @@
 //! Rules for team conventions and readability.
+//!
+//! Each module is one rule, and its header is its page in the manual.
 
 pub(super) mod key_order;
 pub(super) mod missing_label;
