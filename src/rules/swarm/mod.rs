@@ -1,4 +1,7 @@
 //! Rules for parts of a deploy that the swarm refuses.
+//!
+//! Each module is one rule, except `content` and `rename_fix`, which have the check and the fix for a config or a
+//! secret whose content has changed. Start with `service_mode_changed`.
 
 pub(super) mod change_ignored;
 pub(super) mod config_content_changed;

@@ -95,6 +95,7 @@ impl NeighborKey for Use {
     }
 }
 
+/// Reports an external volume `uploads` if another stack, such as `blog`, creates it as `blog_uploads`.
 fn check(stack: &Stack, found: &mut Findings) {
     let stack_that = |key: Use| stack.neighborhood().stacks(key).next().map(|(other, _)| other);
     for volume in
@@ -110,6 +111,8 @@ fn check(stack: &Stack, found: &mut Findings) {
 
         let mounts = stack.services.iter().flat_map(|it| &it.volumes);
         let mut mounts = mounts.filter(|it| text(it.source.as_ref()) == key);
+        // Unrelated stacks often both have a `data`. Such a name counts only with a read-only mount, which needs
+        // someone else to write the files.
         let is_common = COMMON.iter().any(|it| name.contains(it));
         let expects_its_data = mounts.any(|it| !is_common || is_true(&it.read_only));
         // If other stacks expect the same name, someone creates it by hand.
@@ -118,11 +121,11 @@ fn check(stack: &Stack, found: &mut Findings) {
         }
 
         let file = code(&other.file);
-        let real = Namespace(&other.name).name_of(name);
-        let message = format!("{file} creates {}, not {}", code(&real), code(name));
+        let prefixed_name = Namespace(&other.name).name_of(name);
+        let message = format!("{file} creates {}, not {}", code(&prefixed_name), code(name));
         found
             .report(volume.name.place, message)
             .note("Docker does not check this. A node without the volume creates an empty one.")
-            .help(SuggestedAction::SwitchVolume.in_help(format!("use `name: {real}`")));
+            .help(SuggestedAction::SwitchVolume.in_help(format!("use `name: {prefixed_name}`")));
     }
 }

@@ -63,6 +63,7 @@ fn taken_ports<'a>(deployment: &Deployment<'a>) -> FxHashMap<(u32, &'a str), Por
     taken
 }
 
+/// Reports a `port` that `other`, a running service from the inventory, already publishes.
 fn report(
     service: &Named<Service>,
     port: &PortConfig,
@@ -80,6 +81,8 @@ fn report(
     finding.service = Some(service.name.value.clone());
     finding.related(other.name.place.span, "the running service");
 
+    // A service with this stack's prefix is probably left over, unless another file is deployed under the same
+    // name.
     let is_orphan = Namespace(deployment.name).is_prefix_of(name);
     finding.help(if is_orphan && deployment.stack.unknown.namesake.is_none() {
         SuggestedAction::Remove(&other.spec, deployment.all).in_help(format!(

@@ -6,6 +6,8 @@ use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::{Deployment, Findings, Stops};
 
+/// Reports a port that a running service still has when the deploy gives it to another. Even moving a port from
+/// `web` to `proxy` in one deploy can fail, because Docker may update `proxy` first.
 pub(super) fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     for change in diff.changes() {
         let freed = change.remarks.iter().find_map(|remark| match remark {
