@@ -75,11 +75,14 @@ const QUOTE: &str = "put the value in quotes";
 const SOURCE: &str =
     "load the file with `set -a; . FILE; set +a`, and quote values that have spaces";
 
+/// Reports the lines of an env file that the deploy script reads differently than they look, if that affects a
+/// variable of the stack or can stop the script.
 fn check(stack: &Stack, found: &mut Findings) {
     if stack.tool.misread_lines.is_empty() {
         return;
     }
 
+    // Besides `${NAME}`, a bare `NAME` under `environment` also takes its value from the deploy.
     let variables = stack.services.iter().flat_map(|it| &it.environment);
     let passed =
         variables.filter(|it| it.from_shell || it.value.is_none()).map(|it| &it.name.value);

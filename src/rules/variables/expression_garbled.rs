@@ -55,6 +55,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports an invalid expression that Docker accepts, because a later variable in the same value makes it discard
+/// the error. `${SITE:+https://${SITE:-example.org}}` then becomes `{SITE:+https://example.org}`.
 fn check(stack: &Stack, found: &mut Findings) {
     if !texts::hold(stack, b'$', found) {
         return;
@@ -72,14 +74,14 @@ fn check(stack: &Stack, found: &mut Findings) {
             matches!(error.kind, ErrorKind::Format { .. })
                 && text[error.range.start..].starts_with("${")
         });
-        let Some(lost) = garbled else { return };
+        let Some(discarded_error) = garbled else { return };
 
-        let name_start = lost.range.start + "${".len();
+        let name_start = discarded_error.range.start + "${".len();
         let name = text[name_start..]
             .split(|it: char| !it.is_ascii_alphanumeric() && it != '_')
             .next()
             .unwrap_or_default();
-        let span = found.part(text, &(lost.range.start..name_start + name.len()), node.place);
+        let span = found.part(text, &(discarded_error.range.start..name_start + name.len()), node.place);
         let message = format!(
             "Docker does not know this expression, so the value has the text {}",
             code(&format!("{{{name}…}}"))

@@ -1,4 +1,7 @@
 //! Rules for variables and their values.
+//!
+//! Each module is one rule. Start with `unset_variable`, which reads the uses that the loader has recorded. Rules
+//! such as `expression_garbled` read the text before interpolation instead, through `rules/shared/texts.rs`.
 
 pub(super) mod dotenv_not_loaded;
 pub(super) mod env_file_literal;

@@ -56,7 +56,9 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a `$` that Docker reads as a variable, although it is part of a password or is meant for the container.
 fn check(stack: &Stack, found: &mut Findings) {
+    // A hash such as `$apr1$salt$digest` looks like several variables, and both loops can find it.
     let mut reported = FxHashSet::default();
     for exposure in &stack.exposures {
         let stray = exposure.stray_variables(found.whole_text(exposure.span));

@@ -110,12 +110,12 @@ fn unset_uses<'a>(stack: &'a Stack, found: &Findings) -> BTreeMap<&'a str, Vec<&
 fn report(name: &str, uses: &[&VariableUse], stack: &Stack, found: &mut Findings) {
     // Point at a use that makes Docker refuse the stack, or else at the first use.
     let refused = uses.iter().find_map(|used| Some((*used, refusal(stack, used)?)));
-    let (refused_use, docker) = refused.unzip();
-    let shown = refused_use.unwrap_or(uses[0]);
-    let place = Place { span: shown.span, ..shown.place };
+    let (refused_use, docker_error) = refused.unzip();
+    let shown_use = refused_use.unwrap_or(uses[0]);
+    let place = Place { span: shown_use.span, ..shown_use.place };
 
     let meant = meant(name, stack);
-    let patch = meant.and_then(|it| found.corrected(shown.place.span, name, it));
+    let patch = meant.and_then(|it| found.corrected(shown_use.place.span, name, it));
     let is_secret = uses.iter().any(|it| may_be_secret(it, found));
     let help = meant.map_or_else(|| how_to_set(name, is_secret).into(), guess);
 
@@ -123,9 +123,9 @@ fn report(name: &str, uses: &[&VariableUse], stack: &Stack, found: &mut Findings
         .draft()
         .about(FindingSubject::named(name))
         .of_typo_if(meant.is_some())
-        .milder_if(docker.is_none(), Severity::Warning)
+        .milder_if(docker_error.is_none(), Severity::Warning)
         .report(place, format!("variable {} is not set and has no default", code(name)));
-    finding.note(match docker {
+    finding.note(match docker_error {
         Some(_) => "Docker will use an empty string instead, and then reject the result.",
         None => "Docker will use an empty string instead, without printing an error.",
     });
@@ -133,10 +133,10 @@ fn report(name: &str, uses: &[&VariableUse], stack: &Stack, found: &mut Findings
 
     // A use in an anchor that several services share is listed once.
     let others: BTreeSet<Span> = uses.iter().map(|it| it.span).collect();
-    for other in others.into_iter().filter(|it| *it != shown.span) {
+    for other in others.into_iter().filter(|it| *it != shown_use.span) {
         finding.related(other, ALSO_HERE);
     }
-    if let Some(error) = docker {
+    if let Some(error) = docker_error {
         found.quote_docker(error.in_one_line().shortened());
     }
 }

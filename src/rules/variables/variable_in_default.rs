@@ -59,11 +59,12 @@ fn check(stack: &Stack, found: &mut Findings) {
     texts::each_variable(stack, found, check_variable);
 }
 
+/// Reports a variable in a default, as in `${A:-${B}}`, which Docker doesn't expand. `text` is the whole value.
 fn check_variable(variable: &VariableUse, text: &str, place: Place, found: &mut Findings) {
     let is_default =
         matches!(variable.operator, Some(Operator::DefaultIfEmpty | Operator::DefaultIfUnset));
-    let begins = variable.argument.find('$').and_then(|at| variable.argument.get(at + 1..));
-    let is_variable = begins.is_some_and(|rest| {
+    let after_dollar = variable.argument.find('$').and_then(|at| variable.argument.get(at + 1..));
+    let is_variable = after_dollar.is_some_and(|rest| {
         rest.starts_with(|c: char| c == '{' || c == '_' || c.is_ascii_alphabetic())
     });
     if !is_default || !is_variable || !variable.braced {

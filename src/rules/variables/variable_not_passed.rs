@@ -97,7 +97,7 @@ fn check(stack: &Stack, found: &mut Findings) {
 
     dropped_by_sudo(&dropped, found);
     dropped_by_sudo_rs(&at_risk, found);
-    not_loaded(stack, &reported, found);
+    report_skipped_env_files(stack, &reported, found);
 }
 
 fn not_exported(lost: &LostVariable, used: &VariableUse, found: &mut Findings) {
@@ -174,6 +174,9 @@ struct SkippingCommands<'a> {
 }
 
 /// Finds the commands that skip the env file of another, by the name of the first variable that they lose.
+///
+/// For example, `deploy.sh` loads `prod.env`, but a CI job deploys the same stack without it. The variables in
+/// `reported` already have a finding.
 fn skipping_commands<'a>(
     stack: &'a Stack,
     reported: &BTreeSet<&str>,
@@ -186,6 +189,8 @@ fn skipping_commands<'a>(
         by_command.entry((&lost.path, lost.line)).or_default().extend(first);
     }
 
+    // Commands that would be reported at the same variable share a finding. It gives the smallest number of further
+    // variables, which holds for all of them.
     let mut by_variable = BTreeMap::new();
     for ((path, line), uses) in by_command {
         let Some(first) = uses.iter().copied().min_by_key(|it| it.span) else { continue };
@@ -201,7 +206,7 @@ fn skipping_commands<'a>(
 }
 
 /// Reports the commands that skip the env file of another, at the first variable that they lose.
-fn not_loaded(stack: &Stack, reported: &BTreeSet<&str>, found: &mut Findings) {
+fn report_skipped_env_files(stack: &Stack, reported: &BTreeSet<&str>, found: &mut Findings) {
     for SkippingCommands { first, others, commands } in
         skipping_commands(stack, reported).into_values()
     {

@@ -18,18 +18,23 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
     texts::each_variable(stack, found, check_variable);
 }
 
+/// Reports a `-` in the message of a required variable, as in `${KEY:?set the api-key}`.
+///
+/// Docker splits the expression at the `-`. It looks up a variable called `KEY:?set the api`, and so always uses
+/// the default `key`.
 fn check_variable(variable: &VariableUse, text: &str, place: Place, found: &mut Findings) {
-    let is_cut = variable.name.len() > variable.written.len();
+    // `name` is what Docker looks up, and `written` is the name that the author meant.
+    let has_longer_name = variable.name.len() > variable.written.len();
     let rest = variable.name.get(variable.written.len()..).unwrap_or_default();
     let has_default =
         matches!(variable.operator, Some(Operator::DefaultIfEmpty | Operator::DefaultIfUnset));
-    if !is_cut || !has_default || !(rest.starts_with('?') || rest.starts_with(":?")) {
+    if !has_longer_name || !has_default || !(rest.starts_with('?') || rest.starts_with(":?")) {
         return;
     }
 
     let range = variable.name_range.end..variable.range.end;
-    let without = text.get(range.clone()).unwrap_or_default().replace('-', " ");
-    let patch = Patch::part(place, &range, &without);
+    let without_dashes = text.get(range.clone()).unwrap_or_default().replace('-', " ");
+    let patch = Patch::part(place, &range, &without_dashes);
     let span = found.part(text, &variable.range, place);
     let name = code(&variable.written);
     let value = if variable.argument.is_empty() {
