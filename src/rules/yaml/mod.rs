@@ -1,4 +1,6 @@
 //! Rules for YAML that Docker's parser reads differently than the author expects.
+//!
+//! Each module is one rule. YAML that Docker rejects is reported in `rules/refusals/`.
 
 pub(super) mod anchor_unused;
 pub(super) mod merged_mapping_replaced;
