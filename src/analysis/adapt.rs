@@ -80,7 +80,8 @@ fn resolve_images(
         let Some(running_service) = running.services.get(&spec.name) else { continue };
 
         // This label has the image as the stack file names it. `--resolve-image changed` compares that.
-        let is_image_edited = running_service.spec.labels.get(IMAGE_LABEL) != spec.labels.get(IMAGE_LABEL);
+        let is_image_edited =
+            running_service.spec.labels.get(IMAGE_LABEL) != spec.labels.get(IMAGE_LABEL);
         if !flags.resolves(is_image_edited) {
             spec.task_template.placement.iter_mut().for_each(|it| it.platforms.clear());
             continue;

@@ -39,7 +39,10 @@ impl<'a> Uncertainty<'a> {
         // The deploy might set the variable of `${PORT:-80}`, or not load the `.env` that we assume.
         let is_unset_or_assumed = |it: &VariableUse| !it.is_set || stack.assumed.contains(&it.name);
         let mut uses: Vec<_> = (stack.variables.iter())
-            .filter(|it| stack.is_unknown(it.place.span) || stack.unknown.variables && is_unset_or_assumed(it))
+            .filter(|it| {
+                stack.is_unknown(it.place.span)
+                    || stack.unknown.variables && is_unset_or_assumed(it)
+            })
             .collect();
         // `uses_at` does a binary search.
         uses.sort_by_key(|it| it.place.span);
@@ -47,8 +50,9 @@ impl<'a> Uncertainty<'a> {
         let mut problems = FxHashMap::default();
         for problem in &stack.problems {
             // The tool that merges the files may be Compose, which understands more keys.
-            let fails_before_merge = problem.refusal.as_ref().is_some_and(|it| it.step < Step::Image)
-                && !rules::is_compose_only(problem);
+            let fails_before_merge =
+                problem.refusal.as_ref().is_some_and(|it| it.step < Step::Image)
+                    && !rules::is_compose_only(problem);
             *problems.entry(problem.span).or_default() |= fails_before_merge;
         }
 

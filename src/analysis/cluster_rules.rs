@@ -232,7 +232,8 @@ impl Runner<'_> {
         self.run(capacity_rules, deployment, Some(&view), &mut found_as_last);
 
         drop_passing_waits(in_swarm, &simulation_as_last, &mut found_as_last);
-        found_as_last.listed
+        found_as_last
+            .listed
             .retain(|new| found.listed.iter().all(|it| (it.rule, it.span) != (new.rule, new.span)));
 
         for finding in &mut found_as_last.listed {

@@ -52,7 +52,8 @@ pub(super) fn confirm_errors(
 ) {
     let is_default = |it: &Assumption| matches!(it, Assumption::Default { .. });
     let errors = findings.iter_mut().filter(|it| it.severity == Severity::Error);
-    let doubted_errors: Vec<_> = errors.filter(|it| it.assumptions.iter().any(is_default)).collect();
+    let doubted_errors: Vec<_> =
+        errors.filter(|it| it.assumptions.iter().any(is_default)).collect();
     if doubted_errors.is_empty() {
         return;
     }
@@ -62,14 +63,17 @@ pub(super) fn confirm_errors(
     levels.run_only(doubted_errors.iter().map(|it| it.rule).collect());
     let context =
         DeployContext { request: Request { levels: &levels, ..context.request }, ..*context };
-    let findings_without_defaults = with_unknown_variables(&variables, sources, &context, |prepared, sources| {
-        judge(prepared, sources, JudgmentScope::default()).report.findings
-    });
+    let findings_without_defaults =
+        with_unknown_variables(&variables, sources, &context, |prepared, sources| {
+            judge(prepared, sources, JudgmentScope::default()).report.findings
+        });
 
     for finding in doubted_errors {
         let is_same =
             |it: &&TrackedFinding| it.rule == finding.rule && overlap(it.span, finding.span);
-        let Some(confirmed) = findings_without_defaults.iter().filter(is_same).find(|it| it.is_certain) else {
+        let Some(confirmed) =
+            findings_without_defaults.iter().filter(is_same).find(|it| it.is_certain)
+        else {
             continue;
         };
         finding.assumptions.retain(|it| !is_default(it));

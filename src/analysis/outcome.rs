@@ -358,16 +358,21 @@ fn status_of_finding(finding: &TrackedFinding, fate: Fate) -> DeployStatus {
     match finding.stops {
         // The deploy starts none of the tasks that have this problem.
         Stops::Tasks if is_old_and_untouched => {
-            let is_serious = is_certain_error || lacks_capacity || doubted_service(finding).is_some();
+            let is_serious =
+                is_certain_error || lacks_capacity || doubted_service(finding).is_some();
             if is_serious { DeployStatus::Risk } else { DeployStatus::Works }
         }
         // If both stacks of a conflict run, they are in different swarms.
-        Stops::Deploy if is_old_and_untouched && !is_certain_error && finding.conflict().is_some() => {
+        Stops::Deploy
+            if is_old_and_untouched && !is_certain_error && finding.conflict().is_some() =>
+        {
             DeployStatus::Works
         }
         Stops::Deploy | Stops::Tasks => DeployStatus::of_problem(is_certain_error),
 
-        Stops::Nothing if lacks_capacity || adds_outage => DeployStatus::of_problem(is_certain_error),
+        Stops::Nothing if lacks_capacity || adds_outage => {
+            DeployStatus::of_problem(is_certain_error)
+        }
         Stops::Nothing if finding.is_new() => DeployStatus::Risk,
         // An old problem also counts if a restart triggers it.
         Stops::Nothing if finding.origin == FindingOrigin::Restart => DeployStatus::Risk,

@@ -51,7 +51,8 @@ impl<'a> ExistingOutage<'a> {
     pub(crate) fn of(diff: &'a Diff) -> Self {
         // A deploy can resume a paused update without changing any field, and is then responsible for the result.
         let resumes_update = |it: &Remark| matches!(it, Remark::Resumes { .. } | Remark::MayResume);
-        let is_left_alone = |it: &&Change| it.fields.is_empty() && !it.remarks.iter().any(resumes_update);
+        let is_left_alone =
+            |it: &&Change| it.fields.is_empty() && !it.remarks.iter().any(resumes_update);
         let is_down = |change: &&Change| {
             diff.running.services.get(&change.name).is_some_and(|service| {
                 service.shortfall_among(None, Some(diff.running)).is_some()

@@ -241,7 +241,8 @@ impl ChangedPaths {
         context: &ChangeContext,
         workspace: &Workspace,
     ) -> ChangeProximity {
-        let mut changed_stack_files = deploy.source.files.iter().filter(|it| self.has(it)).peekable();
+        let mut changed_stack_files =
+            deploy.source.files.iter().filter(|it| self.has(it)).peekable();
         let is_script_changed = match &deploy.source.from {
             Some(Origin::Deployed { path, .. }) if self.counts_any_script_edit => {
                 self.has(&deploy.source.root.join(path))
@@ -251,7 +252,8 @@ impl ChangedPaths {
         // A stack from a pipe cannot be read again to find its inputs, so it counts as touched.
         if changed_stack_files.peek().is_some() || is_script_changed || !deploy.is_repeatable() {
             // `pre-commit run --all-files` passes unchanged files, and expects all their findings.
-            let names_unchanged_file = !self.is_merge && changed_stack_files.any(|it| !self.differs(it));
+            let names_unchanged_file =
+                !self.is_merge && changed_stack_files.any(|it| !self.differs(it));
             return if names_unchanged_file {
                 ChangeProximity::CountsInFull
             } else {
@@ -260,8 +262,13 @@ impl ChangedPaths {
         }
 
         let is_reconfigured = deploy.configuration_files().any(|it| self.has(&it));
-        let by_other_inputs = self.relation_by_reads(deploy, context, &StackReads::of(deploy, workspace));
-        if is_reconfigured { by_other_inputs.max(ChangeProximity::Reconfigured) } else { by_other_inputs }
+        let by_other_inputs =
+            self.relation_by_reads(deploy, context, &StackReads::of(deploy, workspace));
+        if is_reconfigured {
+            by_other_inputs.max(ChangeProximity::Reconfigured)
+        } else {
+            by_other_inputs
+        }
     }
 
     /// Returns how closely the change affects a deploy through its other inputs, such as an env file or the file of a

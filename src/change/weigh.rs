@@ -94,8 +94,11 @@ impl Scale {
         } else {
             ExistingOutage::default()
         };
-        let failed_before =
-            if is_against_swarm { outage.is_only_failure(outcome) } else { has_only_old_failures(outcome) };
+        let failed_before = if is_against_swarm {
+            outage.is_only_failure(outcome)
+        } else {
+            has_only_old_failures(outcome)
+        };
         let blame_if_not_new = self.blame_for_existing(failed_before);
 
         let mut findings = Vec::new();
@@ -110,7 +113,10 @@ impl Scale {
             // old risk does not count unless it affects tasks that this deploy starts.
             if weight.effect() == Effect::Risk && might_stop(finding, diff) {
                 weight = weight.with_effect(Effect::MightStop);
-            } else if weight.effect() == Effect::Risk && !is_against_swarm && is_aside(finding, diff) {
+            } else if weight.effect() == Effect::Risk
+                && !is_against_swarm
+                && is_aside(finding, diff)
+            {
                 weight = weight.with_effect(Effect::None);
             }
             findings.push((finding, weight));
@@ -120,11 +126,15 @@ impl Scale {
         // A service that the deploy leaves alone still makes it fail if its tasks find no node.
         let mut all_findings = outcome.report.findings.iter();
         if failure == Some(Effect::Breaks)
-            && let Some(cause) = all_findings.find(|it| it.fails_deploy() && it.keeps_tasks_pending())
+            && let Some(cause) =
+                all_findings.find(|it| it.fails_deploy() && it.keeps_tasks_pending())
         {
             failure = None;
             findings.retain(|(it, _)| !std::ptr::eq(*it, cause));
-            findings.insert(0, (cause, Weight::in_deploy(cause, DeployStatus::Fails, blame_if_not_new)));
+            findings.insert(
+                0,
+                (cause, Weight::in_deploy(cause, DeployStatus::Fails, blame_if_not_new)),
+            );
         }
         WeighedDeploy {
             findings,
@@ -141,8 +151,9 @@ impl Scale {
                 && (it.fails_deploy()
                     || it.stops == Stops::Deploy && it.severity >= Severity::Warning)
         });
-        let blame_if_not_new = self
-            .blame_for_existing(!adds_reason_to_fail && matches!(self.old_side, OldSide::Revision { .. }));
+        let blame_if_not_new = self.blame_for_existing(
+            !adds_reason_to_fail && matches!(self.old_side, OldSide::Revision { .. }),
+        );
 
         let weigh = |StatusFinding { finding, status }: StatusFinding<'a>| {
             let blame = if finding.is_new() { Blame::Change } else { blame_if_not_new };

@@ -402,7 +402,8 @@ fn write_rules(
     let specs = joint_specs(&all)?;
     let stack = if all.len() == 1 { first.only_stack() } else { None };
     let cluster = first.planned.swarm.whole().cluster();
-    let schedules: Vec<_> = with_real_nodes.iter().map(|it| it.planned.swarm.whole().schedule()).collect();
+    let schedules: Vec<_> =
+        with_real_nodes.iter().map(|it| it.planned.swarm.whole().schedule()).collect();
     let services: Vec<_> = specs.services.values().collect();
     let mut matrix = ports::matrix_of(stack, &specs, cluster, &services, &schedules);
 

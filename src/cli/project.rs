@@ -289,7 +289,8 @@ impl<'a> OpenProjects<'a> {
             }
 
             let Ok(project) = self.around(root, SearchDepth::Whole) else { continue };
-            let indexes = (0..project.stacks.len()).filter(|it| !chosen_ids.contains(project.id(*it)));
+            let indexes =
+                (0..project.stacks.len()).filter(|it| !chosen_ids.contains(project.id(*it)));
             let indexes = indexes.collect();
             others.extend(self.readable_deploys(root, indexes));
         }

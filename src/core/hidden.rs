@@ -190,7 +190,8 @@ impl MaskingClues {
         // flags turn on further searches of the raw text.
         let has_load_errors =
             !stack.incomplete.is_empty() || stack.problems.iter().any(|it| !is_harmless(&it.fact));
-        let has_bad_interpolation = stack.problems.iter().any(|it| matches!(it.fact, Fact::Interpolation { .. }));
+        let has_bad_interpolation =
+            stack.problems.iter().any(|it| matches!(it.fact, Fact::Interpolation { .. }));
 
         let mut files = Vec::new();
         for file in &stack.files {

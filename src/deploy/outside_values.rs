@@ -72,8 +72,11 @@ impl DeployInputs {
                 add_if_restarting(&entry.name.value, &service.name.value, false);
             }
             let image = service.image.as_ref().and_then(|it| text_at(sources, it.span()));
-            for placeholder in
-                stack.unknown.marks.iter().filter(|placeholder| image.is_some_and(|it| it.contains(*placeholder)))
+            for placeholder in stack
+                .unknown
+                .marks
+                .iter()
+                .filter(|placeholder| image.is_some_and(|it| it.contains(*placeholder)))
             {
                 add_if_restarting(placeholder, &service.name.value, true);
             }

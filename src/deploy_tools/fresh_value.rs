@@ -53,14 +53,17 @@ impl FreshValue {
         if program == "date" {
             let prints_time = matches!(arguments[..], [] | ["-u"])
                 || TIME_FORMATS.iter().any(|it| command.contains(it));
-            let prints_other_date = ["-r", "-d", "--date", "--reference"].into_iter().any(has_option);
+            let prints_other_date =
+                ["-r", "-d", "--date", "--reference"].into_iter().any(has_option);
             return (prints_time && !prints_other_date).then_some(Self::Clock);
         }
 
         // A branch, a tag, or the last commit that touched a path can be the same in two releases.
         let prints_commit = match &arguments[..] {
             ["rev-parse", ..] => {
-                arguments.contains(&"HEAD") && !has_option("--abbrev-ref") && !has_option("--symbolic")
+                arguments.contains(&"HEAD")
+                    && !has_option("--abbrev-ref")
+                    && !has_option("--symbolic")
             }
             ["describe", ..] => !has_option("--abbrev=0") && !has_option("--exact-match"),
             ["log", options @ ..] => {

@@ -32,7 +32,8 @@ pub(super) fn place(text: &str, offset: usize) -> Option<CursorContext> {
         let (segments, rest) = segments(line);
         let value = value_start(line, rest);
         if line.get(value..).is_some_and(|it| it.starts_with(['[', '{']))
-            && let Some(place) = context_in_collection(text, start, start + value, offset, &segments)
+            && let Some(place) =
+                context_in_collection(text, start, start + value, offset, &segments)
         {
             return Some(place);
         }

@@ -72,8 +72,10 @@ impl RelatedStacks {
                 let inputs = deploy.clone().read_from(workspace).unwrap_or_default();
                 inputs.findings(&mut inputs.sources.clone()).report.findings
             });
-            let mut counterparts =
-                other_findings.iter().filter(|other| is_same_conflict(other, error)).filter(|other| {
+            let mut counterparts = other_findings
+                .iter()
+                .filter(|other| is_same_conflict(other, error))
+                .filter(|other| {
                     stops_tasks(error, stack.tracked_findings())
                         || stops_tasks(other, other_findings.iter())
                 });

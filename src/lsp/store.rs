@@ -201,7 +201,12 @@ impl Server {
     ///
     /// For example, an unfinished line can break the YAML of the whole file. Without this, the other diagnostics
     /// would vanish and come back while the user types.
-    fn restore_hidden_diagnostics(&self, found: &mut Vec<Diagnostic>, path: &Path, stacks: &[&CheckSnapshot]) {
+    fn restore_hidden_diagnostics(
+        &self,
+        found: &mut Vec<Diagnostic>,
+        path: &Path,
+        stacks: &[&CheckSnapshot],
+    ) {
         fn text<'a>(stack: &'a CheckSnapshot, path: &Path) -> Option<&'a str> {
             Some(&stack.sources.get(stack.source(path)?).text)
         }

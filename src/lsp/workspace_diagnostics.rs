@@ -128,7 +128,8 @@ impl Server {
 
         // A file is done once no remaining stack uses it.
         if request.partial.is_some() {
-            let is_still_needed = |path: &PathBuf| remaining_jobs.iter().any(|it| it.key.files.contains(path));
+            let is_still_needed =
+                |path: &PathBuf| remaining_jobs.iter().any(|it| it.key.files.contains(path));
             let files: Vec<_> = key.files.into_iter().filter(|it| !is_still_needed(it)).collect();
             let items = self.items(request, files);
             self.progress(request.partial.as_ref(), &json!({ "items": items }))?;

@@ -143,7 +143,8 @@ impl Alignment {
                     None => Some(level.indent) == margin && !level.is_item(),
                     // Siblings share a column, and are either all keys or all list items.
                     Some((_, Some(first_child))) => {
-                        first_child.indent == level.indent && first_child.is_item() == level.is_item()
+                        first_child.indent == level.indent
+                            && first_child.is_item() == level.is_item()
                     }
                     // A first child can have any column, but `image: nginx` already has a value and takes no child.
                     Some((parent, first_child)) => {

@@ -141,7 +141,9 @@ impl<'a> SuspectFile<'a> {
             return !is_valid_before_shift || !row.is_open || has_children;
         }
         // There is no reason to indent a key that is valid where it is, or lines that have no fault.
-        if is_valid_before_shift || self.faults.lines.range(shift.lines(&self.rows)).next().is_none() {
+        if is_valid_before_shift
+            || self.faults.lines.range(shift.lines(&self.rows)).next().is_none()
+        {
             return false;
         }
 

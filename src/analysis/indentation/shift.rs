@@ -124,7 +124,8 @@ impl Shift {
         // Find the key above, at the outer of the two levels. It is the new parent after a shift to the right, and
         // the new sibling after a shift to the left.
         let outer_indent = row.indent.min(self.width);
-        let other = rows[..self.first].iter().rfind(|it| it.indent <= outer_indent && !it.is_item())?;
+        let other =
+            rows[..self.first].iter().rfind(|it| it.indent <= outer_indent && !it.is_item())?;
         let other = code(other.key.filter(|_| other.indent == outer_indent)?);
         let (message, help) = if self.is_to_the_right(rows) {
             (
@@ -139,7 +140,8 @@ impl Shift {
         };
 
         // The names say which lines to move only if the keys keep exactly the lines that are under them now.
-        let moves_whole_blocks = rows.get(self.last + 1).is_none_or(|next| next.indent <= outer_indent);
+        let moves_whole_blocks =
+            rows.get(self.last + 1).is_none_or(|next| next.indent <= outer_indent);
         Some((message, if moves_whole_blocks { help } else { self.in_spaces(rows).1 }))
     }
 }

@@ -177,7 +177,8 @@ impl PolicySchema {
                 if self.is_dangling(value) {
                     return Err(UnusableSchema::unresolved());
                 }
-                self.resolve(value).try_for_each(|it| self.check_expansion(it, ancestors, count))?;
+                self.resolve(value)
+                    .try_for_each(|it| self.check_expansion(it, ancestors, count))?;
             } else if !DEFINITIONS.contains(&keyword.as_str()) {
                 for (_, child) in children(keyword, value) {
                     self.check_expansion(child, ancestors, count)?;

@@ -360,10 +360,15 @@ impl StackInSwarm {
         }
 
         // A rival has a task with reservations on a node that the service could use.
-        let eligible_nodes: FxHashSet<u32> = schedule.candidates(service).map(|it| it.node).collect();
+        let eligible_nodes: FxHashSet<u32> =
+            schedule.candidates(service).map(|it| it.node).collect();
         let takes_room = |other: &&Scheduled| {
             plan::reserves(other.spec)
-                && other.tasks.iter().filter_map(|it| it.node).any(|it| eligible_nodes.contains(&it))
+                && other
+                    .tasks
+                    .iter()
+                    .filter_map(|it| it.node)
+                    .any(|it| eligible_nodes.contains(&it))
         };
         let competing_services: FxHashSet<&str> =
             schedule.services.iter().filter(takes_room).map(|it| it.name).collect();

@@ -98,16 +98,18 @@ fn adopt_new_findings(
     silenced: &[Silenced],
 ) {
     for &new_finding in decided.iter().filter(|it| it.is_new()) {
-        let has_more_specific =
-            findings.iter().any(|it| it.origin == FindingOrigin::Change && new_finding.is_covered_by(it))
-                || silenced.iter().any(|it| new_finding.is_covered_by(&it.diagnostic));
+        let has_more_specific = findings
+            .iter()
+            .any(|it| it.origin == FindingOrigin::Change && new_finding.is_covered_by(it))
+            || silenced.iter().any(|it| new_finding.is_covered_by(&it.diagnostic));
         if has_more_specific {
             continue;
         }
 
         // Among identical findings, take one that has not been marked yet.
-        let is_same =
-            |it: &&mut TrackedFinding| it.is_at_place_of(new_finding) && it.subjects == new_finding.subjects;
+        let is_same = |it: &&mut TrackedFinding| {
+            it.is_at_place_of(new_finding) && it.subjects == new_finding.subjects
+        };
         match findings.iter_mut().filter(is_same).min_by_key(|it| it.is_new()) {
             Some(same) if same.highest_level() >= new_finding.severity => {
                 same.settle_age(new_finding.age);

@@ -130,7 +130,8 @@ impl FixApplier {
             unfixed_report = report_of(stacks, Some(change), args, is_quiet);
             let difference = change.compare(stacks, &mut unfixed_report, least);
             if args.new.is_some() {
-                old_findings_by_stack.extend(unfixed_report.stacks.iter().map(|it| (it.index, old_findings(it))));
+                old_findings_by_stack
+                    .extend(unfixed_report.stacks.iter().map(|it| (it.index, old_findings(it))));
             }
             if args.unsafe_fixes {
                 change.add_consequences(stacks, &mut unfixed_report, &difference.facts);
@@ -149,7 +150,14 @@ impl FixApplier {
             }
 
             let compared = unfixed_report.stack(index).filter(|_| args.unsafe_fixes);
-            match self.apply(index, deploy.clone(), old_findings_by_stack.get(&index), compared, &guard, terminal) {
+            match self.apply(
+                index,
+                deploy.clone(),
+                old_findings_by_stack.get(&index),
+                compared,
+                &guard,
+                terminal,
+            ) {
                 Ok(stack) => report.stacks.push(stack),
                 Err(error) => errors.push(error),
             }

@@ -51,7 +51,8 @@ pub(in crate::cli) fn enter(mut args: Arguments) -> Result<Option<Arguments>, Er
     }
 
     // pre-commit splits a long list of files among several processes. The first one checks all of the files.
-    let pre_commit_run = if args.changed && is_run_by_pre_commit() { PreCommitRun::of_parent() } else { None };
+    let pre_commit_run =
+        if args.changed && is_run_by_pre_commit() { PreCommitRun::of_parent() } else { None };
     match pre_commit_run.and_then(|it| it.batch(&root, &args.paths)) {
         Some(BatchPosition::First(all_paths)) => args.paths = all_paths,
         Some(BatchPosition::Later) => return Ok(None),

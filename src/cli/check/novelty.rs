@@ -136,7 +136,8 @@ pub(super) fn mark(
         return None;
     }
 
-    let failures = report.stacks.iter().filter_map(|it| old_failure(it, consequences.get(&it.index)));
+    let failures =
+        report.stacks.iter().filter_map(|it| old_failure(it, consequences.get(&it.index)));
     Some(ChangeOmissions {
         kept: Vec::new(),
         failures: failures.collect(),

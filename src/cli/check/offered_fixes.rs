@@ -105,8 +105,11 @@ fn try_offered_fixes(
     let mut before = match stack.report.analyzed.take().and_then(Arc::into_inner) {
         Some(analyzed) if files.is_empty() => {
             let view = stack.summary_view();
-            let all =
-                view.diagnostics.iter().chain(view.unshown).filter(|it| needed_rules.contains(it.rule));
+            let all = view
+                .diagnostics
+                .iter()
+                .chain(view.unshown)
+                .filter(|it| needed_rules.contains(it.rule));
             Analysis { diagnostics: all.cloned().collect(), ..Analysis::of(analyzed) }
         }
         _ => analyze(&mut inputs.sources.clone()),

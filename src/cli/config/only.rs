@@ -54,7 +54,9 @@ pub(super) fn run(
     let keys = args.only.iter().map(|it| key(it, &whole.stack, &inputs.name));
     let keys = keys.collect::<Result<Vec<_>, _>>()?;
     let text = stack::show_deployable(&whole.stack, &keys);
-    if let Some(reason) = unknown(&whole.stack, &keys).or_else(|| difference_after_reload(&whole, &text, &keys)) {
+    if let Some(reason) =
+        unknown(&whole.stack, &keys).or_else(|| difference_after_reload(&whole, &text, &keys))
+    {
         terminal::complain(&format!("the stack is not ready to deploy: {reason}"));
         return Ok(Outcome::Findings);
     }
@@ -178,13 +180,18 @@ fn difference_after_reload(whole: &PreparedDeploy, text: &str, keys: &[&str]) ->
 
     let printed_specs = &part.specs;
     let original_specs = &whole.specs;
-    let has_same_objects = (&printed_specs.secrets, &printed_specs.configs) == (&original_specs.secrets, &original_specs.configs)
-        && printed_specs.networks.iter().all(|(name, it)| original_specs.networks.get(name) == Some(it));
+    let has_same_objects = (&printed_specs.secrets, &printed_specs.configs)
+        == (&original_specs.secrets, &original_specs.configs)
+        && printed_specs
+            .networks
+            .iter()
+            .all(|(name, it)| original_specs.networks.get(name) == Some(it));
     let is_sound = has_same_objects && part.verdict.iter().all(|it| it.step >= Step::Manager);
 
     // A problem outside the services is reported for the first of them.
-    let key =
-        keys.iter().find(|it| !is_sound || printed_specs.services.get(**it) != original_specs.services.get(**it))?;
+    let key = keys.iter().find(|it| {
+        !is_sound || printed_specs.services.get(**it) != original_specs.services.get(**it)
+    })?;
     Some(format!(
         "deploying `{key}` from a separate file would change its spec; deploy the whole stack"
     ))

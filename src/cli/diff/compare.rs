@@ -193,7 +193,9 @@ impl<'a> Comparer<'a> {
             with_calls: is_shown,
             is_brief,
         };
-        match compare::unchanged(inputs, unchanged_options, options, |it| self.describe(it, new, false)) {
+        match compare::unchanged(inputs, unchanged_options, options, |it| {
+            self.describe(it, new, false)
+        }) {
             Some(compared) => Some(compared),
             // `None` means that the stack has a problem that the shortcut cannot describe.
             None if self.args.changed => bare_result(),

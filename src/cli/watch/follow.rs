@@ -85,8 +85,9 @@ pub(super) fn follow(
                 // result of a rollback decides how to undo the deploy.
                 let has_failure = latest.iter().any(|it| it.state.is_bad());
                 failed_at = if has_failure { failed_at.or(Some(now)) } else { None };
-                let is_failure_final = failed_at
-                    .is_some_and(|since| has_timed_out || now.saturating_sub(since) >= grace(&latest));
+                let is_failure_final = failed_at.is_some_and(|since| {
+                    has_timed_out || now.saturating_sub(since) >= grace(&latest)
+                });
                 if is_failure_final {
                     return Ok((WatchEnd::Failed(latest), now));
                 }
@@ -281,7 +282,9 @@ impl<'a> ManagerSession<'a> {
 
         let mut tasks = self.session.need(List::TasksOf(&existing_ids))?;
         // The error of a task can quote a secret from its service's spec.
-        swarm_plan_core::cluster::hide::in_task_errors(&raw_services, &mut tasks, |_| "***".to_owned());
+        swarm_plan_core::cluster::hide::in_task_errors(&raw_services, &mut tasks, |_| {
+            "***".to_owned()
+        });
         let current = self.session.need(List::CurrentTasksOf(&existing_ids))?;
 
         self.remember_specs(&raw_services);

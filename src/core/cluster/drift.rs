@@ -127,8 +127,9 @@ fn compare_nodes(file: &Cluster, live: &Cluster, top: Span, report: &mut impl Fn
     for entry in &file.nodes {
         // If the inventory gives no matching ID, match by hostname.
         let listed_node = &entry.value;
-        let live_node =
-            ids.get(listed_node.id.value.as_str()).or_else(|| hosts.get(listed_node.hostname.value.as_str()));
+        let live_node = ids
+            .get(listed_node.id.value.as_str())
+            .or_else(|| hosts.get(listed_node.hostname.value.as_str()));
         let Some(live_node) = live_node else {
             let node = entry.name.value.clone();
             report(Drift::NodeGone { node }, entry.name.place.span);

@@ -154,7 +154,9 @@ fn collect_secrets(value: &Value, key: &str, parent: &str, depth: usize, found: 
                 add(item.as_str().unwrap_or_default(), ranges);
             }
         }
-        Value::Array(items) => items.iter().for_each(|it| collect_secrets(it, key, parent, depth, found)),
+        Value::Array(items) => {
+            items.iter().for_each(|it| collect_secrets(it, key, parent, depth, found))
+        }
         Value::Object(entries) => {
             entries.iter().for_each(|(name, it)| collect_secrets(it, name, key, depth, found));
         }
@@ -184,7 +186,9 @@ fn hide_in_value(value: &mut Value, key: &str, parent: &str, depth: usize, known
             items.iter_mut().filter_map(as_text).for_each(variable);
         }
         Value::Array(items) if COMMANDS.contains(&key) => words(items, known),
-        Value::Array(items) => items.iter_mut().for_each(|it| hide_in_value(it, key, parent, depth, known)),
+        Value::Array(items) => {
+            items.iter_mut().for_each(|it| hide_in_value(it, key, parent, depth, known))
+        }
         Value::Object(entries) => {
             if is_spec {
                 content(entries);

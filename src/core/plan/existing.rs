@@ -122,7 +122,11 @@ fn changed_keys(old: &ServiceSpec, new: &ServiceSpec) -> Vec<&'static str> {
         ("labels", old_container.labels != new_container.labels),
         ("hostname", old_container.hostname != new_container.hostname),
         ("working_dir", old_container.dir != new_container.dir),
-        ("user", old_container.user != new_container.user || old_container.groups != new_container.groups),
+        (
+            "user",
+            old_container.user != new_container.user
+                || old_container.groups != new_container.groups,
+        ),
         ("volumes", old_container.mounts != new_container.mounts),
         ("secrets", old_container.secrets != new_container.secrets),
         ("configs", old_container.configs != new_container.configs),

@@ -337,7 +337,8 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
             let Some(from) = task.node else { continue };
             let successor = task.slot.and_then(|slot| successors.get(&(index, slot)));
             let is_down = down.contains(&from);
-            let Some(mut outcome) = outcome(&service.spec.mode, failure.has_quorum, is_down, successor)
+            let Some(mut outcome) =
+                outcome(&service.spec.mode, failure.has_quorum, is_down, successor)
             else {
                 continue;
             };
@@ -370,7 +371,8 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
         // Sum up how many tasks run right after the loss, and how many once the others have moved.
         if lost_count > 0 {
             let at_once = before - lost_count;
-            let back_after = (moved_count > 0).then(|| self.back_after(service.spec, !down.is_empty()));
+            let back_after =
+                (moved_count > 0).then(|| self.back_after(service.spec, !down.is_empty()));
             let after = at_once + moved_count;
             failure.hits.push(Hit { service: index, before: *before, at_once, after, back_after });
         }

@@ -62,7 +62,8 @@ fn simulate_job(
         Containers { services: [(service.name.to_owned(), times)].into(), ..Containers::default() };
     let timeline = settled.create(service.spec, containers);
 
-    let index_in_timeline = timeline.services.iter().position(|it| it.service == service.name)? as u32;
+    let index_in_timeline =
+        timeline.services.iter().position(|it| it.service == service.name)? as u32;
     let completion_times: Vec<u64> = timeline
         .events
         .iter()
@@ -71,6 +72,7 @@ fn simulate_job(
         .map(|event| event.at)
         .collect();
     let completed = completion_times.len() as u64;
-    let done_at = (completed >= total).then(|| completion_times.last().copied().unwrap_or_default());
+    let done_at =
+        (completed >= total).then(|| completion_times.last().copied().unwrap_or_default());
     Some(Job { service: index, at_once, total, completed, done_at })
 }

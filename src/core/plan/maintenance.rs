@@ -205,7 +205,8 @@ impl Swarm<'_> {
             |it: &&mut Move| matches!(it.outcome, Outcome::To(_) | Outcome::Pending(..));
         for task in drain.moves.iter_mut().filter(is_restart) {
             let policy = self.services[task.service].spec.task_template.restart_policy.as_ref();
-            let Some(attempt_limit) = policy.and_then(|it| it.max_attempts).filter(|it| *it > 0) else {
+            let Some(attempt_limit) = policy.and_then(|it| it.max_attempts).filter(|it| *it > 0)
+            else {
                 continue;
             };
             limited.push(task.service);

@@ -108,8 +108,16 @@ pub(super) fn remedies(
         set: |it, to| it.memory_bytes = to,
     };
     let service = affected;
-    add_remedy(fixes.reserve(affected, &cpus).map(|(now, most)| Fix::CpusOf { service, now, most }));
-    add_remedy(fixes.reserve(affected, &memory).map(|(now, most)| Fix::MemoryOf { service, now, most }));
+    add_remedy(fixes.reserve(affected, &cpus).map(|(now, most)| Fix::CpusOf {
+        service,
+        now,
+        most,
+    }));
+    add_remedy(fixes.reserve(affected, &memory).map(|(now, most)| Fix::MemoryOf {
+        service,
+        now,
+        most,
+    }));
 
     if fixes.is_safe_first(affected) {
         add_remedy(Some(Fix::DeployFirst { service: affected }));

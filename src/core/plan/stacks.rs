@@ -66,7 +66,8 @@ impl Plan<'_> {
             clear_results(service);
         }
 
-        let shown_services_reserve = self.services.iter().any(|it| it.key.is_some() && reserves(it.spec));
+        let shown_services_reserve =
+            self.services.iter().any(|it| it.key.is_some() && reserves(it.spec));
         for failure in self.failures.iter_mut().chain(&mut self.what_if) {
             drop_hidden_moves(failure, &hidden, shown_services_reserve);
         }

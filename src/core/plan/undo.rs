@@ -94,7 +94,8 @@ impl<'a> UndoTarget<'a> {
         };
 
         // A task survives new constraints that its node meets, so it can have older ones than its spec had.
-        let mut spec = ServiceSpec { task_template: working_version.clone(), ..service.spec.clone() };
+        let mut spec =
+            ServiceSpec { task_template: working_version.clone(), ..service.spec.clone() };
         let working_nodes = service.versions().nodes_of(working_version);
         let is_placed_alike = |other: &ServiceSpec| {
             constraints(other) == constraints(&spec)

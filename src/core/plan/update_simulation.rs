@@ -158,7 +158,8 @@ impl UpdateSimulator<'_> {
         if existing.effect != Effect::Replace {
             // The deploy only resumes an unfinished update, so the service's current image crashes.
             let image = &service.spec.task_template.container_spec.image;
-            let has_other_image = |it: &&ServiceSpec| it.task_template.container_spec.image != *image;
+            let has_other_image =
+                |it: &&ServiceSpec| it.task_template.container_spec.image != *image;
             let old_specs: Vec<&ServiceSpec> = outdated.filter(has_other_image).collect();
             if old_specs.is_empty() {
                 return Crash::default();

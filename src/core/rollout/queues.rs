@@ -49,8 +49,11 @@ impl<'a> PendingQueues<'a> {
         // A service with a limit per node can leave capacity to later ones, so it gets its own
         // queue.
         let is_limited = (1..replicas).contains(&demand.max_replicas);
-        let queue_index =
-            if is_limited { new_queue } else { *self.places.entry(demand.fingerprint()).or_insert(new_queue) };
+        let queue_index = if is_limited {
+            new_queue
+        } else {
+            *self.places.entry(demand.fingerprint()).or_insert(new_queue)
+        };
 
         // Equal fingerprints don't prove that the requirements are equal.
         if let Some(queue) =

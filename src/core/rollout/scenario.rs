@@ -77,8 +77,9 @@ impl<'a> Scenario<'a> {
         let is_job_by_name: FxHashMap<&str, bool> =
             running.iter().map(|it| (it.name.as_str(), it.mode.is_job())).collect();
         let is_job = |name: &str| is_job_by_name.get(name) == Some(&true);
-        let (mut tasks, others): (Vec<_>, Vec<_>) =
-            listed_as(cluster, is_job).into_iter().partition(|it| is_job_by_name.contains_key(it.service));
+        let (mut tasks, others): (Vec<_>, Vec<_>) = listed_as(cluster, is_job)
+            .into_iter()
+            .partition(|it| is_job_by_name.contains_key(it.service));
         mark_ended_tasks(&mut tasks, cluster);
 
         // Tasks of services without a known spec are not simulated, but add to the load of their nodes.

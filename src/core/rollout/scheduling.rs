@@ -161,7 +161,8 @@ impl RolloutRun<'_> {
 
             // The messages of other services are never read, and one change is enough to wake the
             // scheduler.
-            let first_explained = if is_bystander { tasks.last().copied().unwrap_or_default() } else { 0 };
+            let first_explained =
+                if is_bystander { tasks.last().copied().unwrap_or_default() } else { 0 };
             for &task in tasks.range(first_explained..) {
                 world.explain(task, message);
             }

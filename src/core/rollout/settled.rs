@@ -190,7 +190,9 @@ impl<'a> Settled<'a> {
         choice: Choice,
         run_loop: impl FnOnce(&mut RolloutRun),
     ) -> Timeline {
-        let Some(&service_index) = self.places.get(spec.name.as_str()) else { return Timeline::default() };
+        let Some(&service_index) = self.places.get(spec.name.as_str()) else {
+            return Timeline::default();
+        };
         // The scenario lists no services or tasks, because `from_settled` takes them from `self`.
         let scenario = Scenario {
             cluster: self.cluster,
@@ -203,8 +205,10 @@ impl<'a> Settled<'a> {
             steps: vec![Step { at: 0, action }],
         };
 
-        let mut run =
-            RolloutRun::new(&scenario, RolloutState::from_settled(&scenario, self, service_index, &choice));
+        let mut run = RolloutRun::new(
+            &scenario,
+            RolloutState::from_settled(&scenario, self, service_index, &choice),
+        );
         run.choice = choice;
         run_loop(&mut run);
         run.finish()

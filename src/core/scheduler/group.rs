@@ -112,7 +112,8 @@ pub(crate) fn place<'a>(
 
     // Swarm avoids a node only after the service has failed there repeatedly.
     let failures = failures.iter().map(|(&node, &count)| (node, count));
-    let failing_nodes: Vec<(u32, u32)> = failures.filter(|&(_, count)| count >= MANY_FAILURES).collect();
+    let failing_nodes: Vec<(u32, u32)> =
+        failures.filter(|&(_, count)| count >= MANY_FAILURES).collect();
     // Fast path: a single task needs only the best node, not a ranking of all.
     if count == 1
         && !counts_ties

@@ -52,8 +52,9 @@ impl<'a> State<'a> {
         let facts = |node: u32| self.nodes[node as usize].node.facts();
         let identity_constraints: Vec<_> =
             demand.constraints.iter().filter(|it| is_identity_constraint(it)).collect();
-        let are_alike =
-            |a, b| identity_constraints.iter().all(|it| it.matches(&facts(a)) == it.matches(&facts(b)));
+        let are_alike = |a, b| {
+            identity_constraints.iter().all(|it| it.matches(&facts(a)) == it.matches(&facts(b)))
+        };
 
         let mut groups: Vec<(u32, usize)> = Vec::new();
         // The index of the most recent group of each kind. It is out of range until there is one.

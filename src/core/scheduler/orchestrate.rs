@@ -152,7 +152,8 @@ fn nodes_lacking_task(
 ) -> Vec<u32> {
     // A task that has ended and is not restarted, as with `condition: none`, still covers its node.
     let is_done = |it: &ExistingTask| !it.occupies() && !is_restarted(spec, it.state);
-    let covers_node = |it: &&ExistingTask| it.live || (is_done(it) && it.desired != TaskState::Remove);
+    let covers_node =
+        |it: &&ExistingTask| it.live || (is_done(it) && it.desired != TaskState::Remove);
     let covered: FxHashSet<u32> = old.iter().filter(covers_node).map(|it| it.node).collect();
 
     // A task that was already pending for a paused node stays pending.

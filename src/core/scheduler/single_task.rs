@@ -36,7 +36,8 @@ impl<'a> State<'a> {
 
         let filter_results = &*self.filter_results(demand);
         // The tree of the placement preferences, such as one branch per zone.
-        let preference_tree = (!demand.preferences.is_empty()).then(|| self.shape(&demand.preferences));
+        let preference_tree =
+            (!demand.preferences.is_empty()).then(|| self.shape(&demand.preferences));
         // If the cache knows that only a few nodes have room, no others need a visit.
         let admitted_nodes = if preference_tree.is_none() {
             self.admitted_nodes(demand, self.nodes.len() / DENSE)

@@ -46,7 +46,8 @@ pub(super) fn is_stray(text: &str, at: usize) -> bool {
     let before = word_before(text, at);
     let word_through_dollar = &text[at - before.len()..=at];
     // The `$` starts a hash such as `$apr1$salt$digest`, or separates its fields.
-    if HASH_PREFIXES.iter().any(|it| text[at..].starts_with(it) || word_through_dollar.contains(it)) {
+    if HASH_PREFIXES.iter().any(|it| text[at..].starts_with(it) || word_through_dollar.contains(it))
+    {
         return true;
     }
 

@@ -33,7 +33,8 @@ pub(super) fn find(
         (words(text), min_pairs),
     ];
 
-    let mut attempts = splittings.into_iter().map(|(pieces, min_pairs)| credible_pairs(text, pieces, min_pairs));
+    let mut attempts =
+        splittings.into_iter().map(|(pieces, min_pairs)| credible_pairs(text, pieces, min_pairs));
     let Some(pairs) = attempts.find(|it| !it.is_empty()) else { return };
 
     for (name, value) in pairs {

@@ -195,7 +195,8 @@ impl<'w> DeployArguments<'w> {
             name => SWITCHES.iter().any(|(it, _)| *it == name) && boolean(value).is_none(),
         };
         // An empty value is usually a variable that another path through the script sets.
-        let mut known_options = self.options.iter().filter(|(_, it)| is_known(it) && !it.is_empty());
+        let mut known_options =
+            self.options.iter().filter(|(_, it)| is_known(it) && !it.is_empty());
         if let Some((name, _)) = known_options.find(has_invalid_value) {
             return Some(CommandRefusal::InvalidValue(name));
         }

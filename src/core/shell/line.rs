@@ -147,7 +147,9 @@ impl Reader {
         let unwrapped = without_wrappers(&words);
         let is_export = words.first().is_some_and(|it| it.text == "export");
         let possible_assignments = if is_export { &words[..] } else { &words[..unwrapped.start] };
-        self.line.assignments.extend(possible_assignments.iter().filter(|it| is_assignment(&it.text)).cloned());
+        self.line
+            .assignments
+            .extend(possible_assignments.iter().filter(|it| is_assignment(&it.text)).cloned());
         words.drain(..unwrapped.start);
 
         if unwrapped.target == WrapperTarget::Script {

@@ -231,7 +231,11 @@ fn read_problems(document: &Document, release: Release, problems: &mut Vec<Probl
         let fact =
             Fact::DuplicateKey { key: duplicate.key.clone(), first: duplicate.first, answer };
         let problem = Problem::at(fact, duplicate.again);
-        problems.push(if has_docker_error { problem.refused(release, Step::Read) } else { problem });
+        problems.push(if has_docker_error {
+            problem.refused(release, Step::Read)
+        } else {
+            problem
+        });
     }
 
     if let Some(span) = document.second_document {

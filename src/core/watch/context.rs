@@ -225,7 +225,8 @@ impl AllowedDelays {
     fn read(service: &Value) -> Self {
         let number = |path: &str| service.pointer(path)?.as_u64().filter(|it| *it > 0);
         let millis = |path: &str| number(path).map(|nanoseconds| nanoseconds / 1_000_000);
-        let container_millis = |key: &str| millis(&format!("/Spec/TaskTemplate/ContainerSpec/{key}"));
+        let container_millis =
+            |key: &str| millis(&format!("/Spec/TaskTemplate/ContainerSpec/{key}"));
 
         let stop_grace_period = container_millis("StopGracePeriod").unwrap_or(STOP_GRACE_PERIOD);
         let health_attempt = container_millis("Healthcheck/Interval").unwrap_or(HEALTH_INTERVAL)

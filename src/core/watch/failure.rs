@@ -121,7 +121,8 @@ impl ServiceObservations {
 
         // If Swarm has given up on a slot, its last failure is still the reason why no task runs.
         let is_earlier = |task: &&Task| {
-            let is_superseded = at_start.contains(&task.id) && retried.contains(&slot(service, task));
+            let is_superseded =
+                at_start.contains(&task.id) && retried.contains(&slot(service, task));
             context.predates_deploy(task) && (is_superseded || !is_current(task))
         };
         self.earlier_failures.extend(failed().filter(is_earlier).map(|it| it.id.clone()));
@@ -158,7 +159,8 @@ impl ServiceObservations {
             self.cause = Some(self.cause_of(service, task));
         }
 
-        let newest_earlier = earlier.into_iter().filter(|it| is_current(it)).max_by_key(|it| &it.created);
+        let newest_earlier =
+            earlier.into_iter().filter(|it| is_current(it)).max_by_key(|it| &it.created);
         self.earlier_cause = newest_earlier.map(|it| self.cause_of(service, it));
     }
 

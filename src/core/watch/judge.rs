@@ -597,7 +597,9 @@ impl<'a> ServiceView<'a> {
             }
             // A server that exited with 0 and is not restarted takes precedence over the recorded failures.
             _ => match self.ended_task(history) {
-                Some(task) => Some(Cause { exit_code: Some(0), ..cause_from_task(task, &task.error) }),
+                Some(task) => {
+                    Some(Cause { exit_code: Some(0), ..cause_from_task(task, &task.error) })
+                }
                 None => history.cause.clone(),
             },
         }

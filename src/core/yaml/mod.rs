@@ -209,7 +209,10 @@ pub fn parse(source: SourceId, text: &str) -> Document {
         let mut empty_graph = NodeGraph::default();
         empty_graph.end = text.len() as u32;
         let guessed = vec![Span::new(source, 0, text.len())];
-        return Document { guessed, ..repaired(source, text, &repair, &end, empty_graph, early_unknown_aliases) };
+        return Document {
+            guessed,
+            ..repaired(source, text, &repair, &end, empty_graph, early_unknown_aliases)
+        };
     }
 
     repair.fix_failure(&end);

@@ -117,7 +117,10 @@ impl MisreadFile {
                 }
                 EnvFileSyntax::Words | EnvFileSyntax::Lines => {
                     let received = environment.get(text[line.name.clone()].trim_end())?;
-                    difference(text[line.value.clone()].trim_start(), received.trim_end_matches('\r'))
+                    difference(
+                        text[line.value.clone()].trim_start(),
+                        received.trim_end_matches('\r'),
+                    )
                 }
                 EnvFileSyntax::Dotenv | EnvFileSyntax::Compose => None,
             };

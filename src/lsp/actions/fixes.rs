@@ -21,7 +21,8 @@ const MAX_FINDINGS: usize = 20;
 pub(super) fn of(context: &ActionContext, guard: &FixSafetyGuard) -> Vec<EditorAction> {
     let snapshot = context.snapshot;
     let findings = snapshot.all_findings();
-    let in_range: Vec<_> = findings.filter(|it| context.touches(it.span)).take(MAX_FINDINGS).collect();
+    let in_range: Vec<_> =
+        findings.filter(|it| context.touches(it.span)).take(MAX_FINDINGS).collect();
     let mut diagnostics: Vec<_> = in_range.iter().map(|it| it.diagnostic.clone()).collect();
     guard.mark_unsafe(snapshot, &snapshot.sources, &snapshot.analysis.stack, &mut diagnostics);
 

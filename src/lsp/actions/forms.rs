@@ -254,7 +254,8 @@ fn to_secret(
     let variable = service_site.child("environment")?.child(&entry.key.text)?;
     let reference = image::secret_reference(image, &file_variable, &name);
     let secret_patch = add_secret(&top, &service_site, &name)?;
-    let patch = variable.rename(&file_variable)?.and(variable.replace(&reference)?)?.and(secret_patch)?;
+    let patch =
+        variable.rename(&file_variable)?.and(variable.replace(&reference)?)?.and(secret_patch)?;
 
     let after = context.after(&patch.edits);
     changes_only_service(&context.snapshot.analysis, &after, &service.key.text).then(|| {

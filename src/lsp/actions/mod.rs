@@ -70,7 +70,10 @@ pub(super) fn actions(server: &mut Server, params: &CodeActionParams) -> Vec<Val
     let listed = diagnostics::of(&path, stacks.iter().map(|it| &**it).collect(), &server.client);
 
     let mut all: Vec<Value> = Vec::new();
-    for action in stacks.iter().filter_map(|it| actions_for_stack(server, it, &path, &listed, params)).flatten()
+    for action in stacks
+        .iter()
+        .filter_map(|it| actions_for_stack(server, it, &path, &listed, params))
+        .flatten()
     {
         // Only quick fixes can differ between the stacks of a file and all be of use.
         let is_duplicate = |known: &Value| {

@@ -68,7 +68,8 @@ fn secret_paths(context: &CompletionInputs, variable: &str) -> Vec<CompletionCan
             list_secret(&service, &name)
         });
         let item = CompletionCandidate::word(&format!("/run/secrets/{name}"));
-        let description = if also.is_some() { "secret; also adds it to the service" } else { "secret" };
+        let description =
+            if also.is_some() { "secret; also adds it to the service" } else { "secret" };
         found.push((
             name,
             CompletionCandidate { also: also.unwrap_or_default(), ..item.detail(description) },
@@ -76,7 +77,8 @@ fn secret_paths(context: &CompletionInputs, variable: &str) -> Vec<CompletionCan
     }
 
     let variable = variable.to_ascii_lowercase();
-    let is_in_variable_name = |name: &str| variable.contains(&name.to_ascii_lowercase().replace('-', "_"));
+    let is_in_variable_name =
+        |name: &str| variable.contains(&name.to_ascii_lowercase().replace('-', "_"));
     found.sort_by_key(|(name, _)| !is_in_variable_name(name));
     found.into_iter().map(|(_, item)| item.of_kind(CompletionItemKind::File)).collect()
 }
@@ -125,7 +127,11 @@ fn scheme_of(protocol: &str) -> Option<&'static str> {
 ///
 /// The name also decides the form: `DB_HOST` gets only the service's name, while `DB_URL` also gets the port of a
 /// well-known image, and its scheme if nothing is typed yet. `variable` is in upper case.
-fn reachable_hosts(context: &CompletionInputs, variable: &str, value: &str) -> Vec<CompletionCandidate> {
+fn reachable_hosts(
+    context: &CompletionInputs,
+    variable: &str,
+    value: &str,
+) -> Vec<CompletionCandidate> {
     let name_has = |words: &[&str]| variable.split(['_', '.']).any(|it| words.contains(&it));
     let is_url = name_has(&URLS) || value.contains("//");
     let wants_port = is_url || name_has(&ADDRESSES);

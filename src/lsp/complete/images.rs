@@ -28,7 +28,8 @@ pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     // If a tag has been started, the name is complete and only its versions are offered.
     let typed_repository = image::tag(context.typed()).map(|_| image::repository(context.typed()));
     let today = Some(clock::today());
-    let offered = if let Some(name) = typed_repository { vec![name] } else { ranked_names(context) };
+    let offered =
+        if let Some(name) = typed_repository { vec![name] } else { ranked_names(context) };
     for name in offered {
         let versions = image::versions(name, today);
         let count = if typed_repository.is_some() { versions.len() } else { 1 };

@@ -204,6 +204,10 @@ fn add_hosts(
     }
 
     (!unedited_places.is_empty()).then(|| {
-        format!("Check the hosts that still have the name `{}`: {}", service.name, few(&unedited_places))
+        format!(
+            "Check the hosts that still have the name `{}`: {}",
+            service.name,
+            few(&unedited_places)
+        )
     })
 }

@@ -56,7 +56,10 @@ impl Rename<'_> {
         }
 
         let is_accepted = |it: &Analysis| verdict(&it.stack.problems).is_none();
-        let deploys_the_same = || is_accepted(after) && self.comparable_spec_lines(before) == self.comparable_spec_lines(after);
+        let deploys_the_same = || {
+            is_accepted(after)
+                && self.comparable_spec_lines(before) == self.comparable_spec_lines(after)
+        };
         if is_accepted(before) && !deploys_the_same() {
             return Err(format!(
                 "more than the name would change in the stack {label}, so nothing is renamed"

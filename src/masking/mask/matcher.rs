@@ -164,7 +164,11 @@ impl SecretMatcher {
             }
         }
 
-        hidden_word_indexes.into_iter().map(range_of_word).filter(|it| !is_json_number(text, it)).collect()
+        hidden_word_indexes
+            .into_iter()
+            .map(range_of_word)
+            .filter(|it| !is_json_number(text, it))
+            .collect()
     }
 
     fn has_word(&self, word: &str) -> bool {

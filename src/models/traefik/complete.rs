@@ -96,7 +96,8 @@ fn check_has_service(
         None => "its port".to_owned(),
     };
     // Suggest the service that the router already names, unless it has a provider, as in `api@internal`.
-    let name = router_or_middleware.text_at("service").filter(|it| !it.is_empty() && !it.contains('@'));
+    let name =
+        router_or_middleware.text_at("service").filter(|it| !it.is_empty() && !it.contains('@'));
     let help = port_help(protocol, name, entry, stack);
     Some(no_port(router_or_middleware, entry, what, &port).help(help))
 }

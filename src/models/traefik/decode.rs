@@ -160,7 +160,9 @@ impl Decoder {
         self.path.push(key.name);
         match key.kind {
             TraefikKeyType::Items => self.items(node, key),
-            TraefikKeyType::Section if node.children.is_empty() => self.check_empty_section(node, key),
+            TraefikKeyType::Section if node.children.is_empty() => {
+                self.check_empty_section(node, key)
+            }
             TraefikKeyType::Section | TraefikKeyType::Switch => self.children(node, key),
             // Traefik ignores what is below a list or below the name of a header.
             _ if key.kind == TraefikKeyType::List || key.name == "*" => {}
@@ -342,7 +344,8 @@ impl Decoder {
         let is_misspelled = meant.is_some() || is_rest_of_name || takes_no_keys;
         let looks_like_typo = is_misspelled || resembles_a_key(node, &names);
         // A later release does not add a key that looks like a typo.
-        let is_certain_typo = if self.version.is_newer_patch() { is_misspelled } else { looks_like_typo };
+        let is_certain_typo =
+            if self.version.is_newer_patch() { is_misspelled } else { looks_like_typo };
         if self.version.is_known() && is_certain_typo {
             return fault;
         }
@@ -386,7 +389,8 @@ impl Decoder {
 
         let no_start_message =
             format!("Traefik {} does not start with {path}", self.version.major().unwrap_or(3));
-        let too_new_message = format!("this version of Traefik does not have the option {path} yet");
+        let too_new_message =
+            format!("this version of Traefik does not have the option {path} yet");
         // Each of the two versions refuses the option of the other.
         let shared_file_hint = |major: u32| match node.name_at.file() {
             Some(_) => format!("; if a Traefik {major} shares this file, edit a copy"),
@@ -413,9 +417,10 @@ impl Decoder {
             (_, Some(_)) if key.is_start_vague => {
                 (too_new_message, "update Traefik, or remove the option".to_owned())
             }
-            (_, Some(added_in)) => {
-                (too_new_message, format!("update Traefik to {} or newer, or remove the option", shown(added_in)))
-            }
+            (_, Some(added_in)) => (
+                too_new_message,
+                format!("update Traefik to {} or newer, or remove the option", shown(added_in)),
+            ),
             (_, None) => {
                 let last = key.releases.last().map(|&[_, last]| shown(last)).unwrap_or_default();
                 (

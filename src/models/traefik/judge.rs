@@ -66,7 +66,10 @@ fn faults_of_view(view: &ProxyView, stack: &Stack) -> (Vec<TraefikFault>, Vec<Tr
     };
     // A broken middleware or service disables only the routers that use it, so an unused one has a milder fault.
     let used_by_routers = LazyCell::new(|| {
-        view.routers().flat_map(|it| view.parts(it).known).map(definition_key).collect::<FxHashSet<_>>()
+        view.routers()
+            .flat_map(|it| view.parts(it).known)
+            .map(definition_key)
+            .collect::<FxHashSet<_>>()
     });
     for definition in view.definitions() {
         // What other stacks define is reported there.
@@ -79,7 +82,9 @@ fn faults_of_view(view: &ProxyView, stack: &Stack) -> (Vec<TraefikFault>, Vec<Tr
         let is_report = true;
         let conflict = merge::check(definition, view, stack, is_report);
         for mut fault in check(definition, view, stack).into_iter().chain(conflict) {
-            if fault.effect == FaultEffect::DisablesRouter && !used_by_routers.contains(&definition_key(definition)) {
+            if fault.effect == FaultEffect::DisablesRouter
+                && !used_by_routers.contains(&definition_key(definition))
+            {
                 fault = of_unused(fault, definition);
             }
             faults.push(fault.of(service));

@@ -273,8 +273,10 @@ impl<'a> Judge<'a> {
 
         // Traefik 2 accepts several hosts in one `Host`. Traefik 3 needs a matcher for each, joined with `||`.
         if self.syntax == Some(3) && values.len() > most {
-            let single_matchers = values.chunks(most).map(|it| format!("{name}(`{}`)", it.join("`, `")));
-            let help = format!("write {}", advice(&single_matchers.collect::<Vec<_>>().join(" || ")));
+            let single_matchers =
+                values.chunks(most).map(|it| format!("{name}(`{}`)", it.join("`, `")));
+            let help =
+                format!("write {}", advice(&single_matchers.collect::<Vec<_>>().join(" || ")));
             let help = if most == 1 { help } else { "use one matcher for each name".to_owned() };
             let fault = self
                 .disables(format!("Traefik 3 does not accept {} values in `{name}`", values.len()));

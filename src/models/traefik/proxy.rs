@@ -388,7 +388,8 @@ impl TraefikProxy {
         let mut directory_note = None;
         if directory.is_some() {
             let listing = container.list(&path);
-            directory_note = Some(format!("Traefik loads no file of the directory {}.", code(&path)));
+            directory_note =
+                Some(format!("Traefik loads no file of the directory {}.", code(&path)));
             if listing.is_open || !self.shows_all_files_of(&option) {
                 self.unread.push(path);
             }

@@ -316,7 +316,12 @@ impl ProxyView {
             may_lead_away,
             router: object.name().to_owned(),
             owner: entry.map(|it| it.id(stack_name)),
-            suppliers: parts.known.iter().filter_map(|it| it.entry).map(|it| it.id(stack_name)).collect(),
+            suppliers: parts
+                .known
+                .iter()
+                .filter_map(|it| it.entry)
+                .map(|it| it.id(stack_name))
+                .collect(),
             proxy: self.proxy_id(stack_name),
             ports: points.iter().filter_map(|it| Some(it.address?.port)).collect(),
             uses_file,

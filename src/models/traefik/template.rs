@@ -48,7 +48,8 @@ pub(super) fn check(content: &str) -> Result<TemplateInfluence, TemplateMistake>
 
         // The dashes of `{{- end -}}` only trim white space.
         let code = action.trim_matches('-').trim();
-        let first_word = code.split(|it: char| !it.is_alphanumeric() && it != '_').next().unwrap_or("");
+        let first_word =
+            code.split(|it: char| !it.is_alphanumeric() && it != '_').next().unwrap_or("");
         let always_runs = open_blocks.is_empty();
         if let Some(problem) = check_words(code, always_runs, has_variables) {
             return Err(mistake(problem));

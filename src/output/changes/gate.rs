@@ -220,7 +220,13 @@ impl GateReport {
             writeln!(out, "{title}")?;
             ReportFormat::Short.print(&other_findings_report, out)?;
             let is_folded = change.listed_elsewhere.is_empty();
-            check::markdown::add_findings(&other_findings_report, &title, is_folded, links.top, &mut comment);
+            check::markdown::add_findings(
+                &other_findings_report,
+                &title,
+                is_folded,
+                links.top,
+                &mut comment,
+            );
         }
         printer.ending(&report)?;
         Ok(comment.into_text())

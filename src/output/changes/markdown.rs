@@ -101,7 +101,8 @@ fn add_details(stack: &ComparedStack, is_one_of_several: bool, comment: &mut Mar
     }
 
     if let Some(table) = &details.placement {
-        let stack_suffix = if is_one_of_several { format!(" of {}", stack.label) } else { String::new() };
+        let stack_suffix =
+            if is_one_of_several { format!(" of {}", stack.label) } else { String::new() };
         let title = format!("After the deploy{stack_suffix}");
         let mut text = Vec::new();
         let is_added = markdown_table(table, &mut text).is_ok()

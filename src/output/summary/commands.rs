@@ -35,7 +35,10 @@ pub(in crate::output) fn suggested_commands(report: &CheckReport) -> Vec<String>
         let (safe_fixes, fixes_to_review) = fixable(printed(report).map(ListedFinding::unmasked));
         let narrowed = for_fixes(again, report);
         if safe_fixes > 0 {
-            offer(narrowed.with(&["--fix"]), &format!("to fix {}", plural::count(safe_fixes, "problem")));
+            offer(
+                narrowed.with(&["--fix"]),
+                &format!("to fix {}", plural::count(safe_fixes, "problem")),
+            );
         }
 
         let errors = report.findings().filter(|it| it.severity == Severity::Error).count();

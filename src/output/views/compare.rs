@@ -80,8 +80,12 @@ pub(crate) fn compare<T>(
             make_names_relative(&mut display_sources);
         }
 
-        let comparison =
-            Comparison { diff, plan: outcome.plan.as_ref(), sources: &display_sources, hidden: secrets };
+        let comparison = Comparison {
+            diff,
+            plan: outcome.plan.as_ref(),
+            sources: &display_sources,
+            hidden: secrets,
+        };
         let new = NewSide { inputs, prepared, outcome, sources, hidden: &hidden };
         let mut review = review(new, old, comparison, options);
         if diff.succeeds() && !inputs.in_editor {

@@ -47,9 +47,9 @@ pub(super) fn describe(
 ) -> Vec<CaptionedLines> {
     let keys_by_name: FxHashMap<&str, &str> =
         diff.specs.services.iter().map(|(key, it)| (&*it.name, &**key)).collect();
-    let updates = steps
-        .iter()
-        .map(|step| Step::Deploy(step.iter().filter_map(|it| keys_by_name.get(it).copied()).collect()));
+    let updates = steps.iter().map(|step| {
+        Step::Deploy(step.iter().filter_map(|it| keys_by_name.get(it).copied()).collect())
+    });
     let steps: Vec<Step> = removal(diff).into_iter().chain(updates).collect();
 
     let deploy = &inputs.deploy;
@@ -142,7 +142,8 @@ fn for_terminal(
         match step {
             Step::Remove { names, wait } => {
                 let wait = wait.map(|it| format!(" && sleep {it}")).unwrap_or_default();
-                lines.push(format!("{}{wait}{separator}", remove_part(deploy, names, guessed_name)));
+                lines
+                    .push(format!("{}{wait}{separator}", remove_part(deploy, names, guessed_name)));
             }
             Step::Deploy(keys) => {
                 lines.push(format!(

@@ -76,7 +76,9 @@ impl<'a> ImageRepository<'a> {
         let with_login = match self.log_in() {
             Ok(true) => self.digest(&path),
             // The registry asks for no login, so it does not hide the repository either.
-            Ok(false) if anonymous_failure == RegistryError::NoRepository && self.challenge.is_none() => {
+            Ok(false)
+                if anonymous_failure == RegistryError::NoRepository && self.challenge.is_none() =>
+            {
                 return Err(RegistryError::Missing);
             }
             Ok(false) => return Err(anonymous_failure),

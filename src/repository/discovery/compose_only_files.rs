@@ -34,7 +34,9 @@ pub(super) fn take(
     let mut compose_only: BTreeSet<String> = stacks
         .iter()
         .filter_map(guessed_file)
-        .filter(|it| has_clear_stack && !is_clearly_stack(it) || has_likely_stack && !is_for_swarm(it))
+        .filter(|it| {
+            has_clear_stack && !is_clearly_stack(it) || has_likely_stack && !is_for_swarm(it)
+        })
         .filter(|it| needs_compose(world, it))
         .cloned()
         .collect();

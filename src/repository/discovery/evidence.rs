@@ -140,7 +140,11 @@ pub(super) fn add(
 }
 
 /// Gives a stack without a name the name and the variables of weaker evidence for the same files.
-fn supply_missing_name(chosen: &mut [DiscoveredStack], weaker: &Deployment, explained: &mut Explained) {
+fn supply_missing_name(
+    chosen: &mut [DiscoveredStack],
+    weaker: &Deployment,
+    explained: &mut Explained,
+) {
     let Some(name) = weaker.name.as_ref().filter(|it| !explained.names.contains(*it)) else {
         return;
     };

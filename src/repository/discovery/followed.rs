@@ -154,8 +154,11 @@ pub(super) fn follow(
 
     // The previous search on this thread has results that can be reused.
     let mut last_search = LAST.take();
-    let unaffected =
-        last_search.unaffected(&DiscoveryFiles::new(world.tree, outlines(world), world.scripts.clone()));
+    let unaffected = last_search.unaffected(&DiscoveryFiles::new(
+        world.tree,
+        outlines(world),
+        world.scripts.clone(),
+    ));
 
     // This copy of the world records what each script reads, for the next search.
     let recording = RecordingFiles::new(world.tree.texts, last_search.answers);
@@ -189,7 +192,8 @@ pub(super) fn follow(
         results.push(followed);
     }
 
-    let is_all_reused = results.iter().map(Rc::as_ptr).eq(last_search.scripts.iter().map(Rc::as_ptr));
+    let is_all_reused =
+        results.iter().map(Rc::as_ptr).eq(last_search.scripts.iter().map(Rc::as_ptr));
     let facts = if is_all_reused {
         last_search.facts
     } else {

@@ -63,7 +63,9 @@ fn compare_commands(world: &DiscoveryFiles, found: &mut DiscoveredStack) {
         for &name in &used_variables {
             let env_file = loaded.get(name).map(|(file, _)| file);
             // A command has a variable if any way to it does, as after `[ -f .env ] && . .env`.
-            if is_always_set(name, path) || ways_to_command.clone().any(|it| it.may_have(name, env_file)) {
+            if is_always_set(name, path)
+                || ways_to_command.clone().any(|it| it.may_have(name, env_file))
+            {
                 continue;
             }
 

@@ -88,7 +88,11 @@ pub(super) fn describe(
         }
 
         if best.is_empty() {
-            deploys.push(infer_from_other_deploys(tree, entry, with_same_files.iter().map(|at| &found[*at])));
+            deploys.push(infer_from_other_deploys(
+                tree,
+                entry,
+                with_same_files.iter().map(|at| &found[*at]),
+            ));
         }
         deploys.extend(best.iter().map(|at| with_command(entry, &found[*at])));
         matched.extend(best);
@@ -129,8 +133,10 @@ fn best_matches(
         }
 
         let command_variables = &command.facts.method.variables;
-        let agreeing = variables.clone().filter(|(name, value)| command_variables.get(*name) == Some(*value));
-        let shared_env_files = entry.stack.env_files.iter().filter(|it| command.stack.env_files.contains(it));
+        let agreeing =
+            variables.clone().filter(|(name, value)| command_variables.get(*name) == Some(*value));
+        let shared_env_files =
+            entry.stack.env_files.iter().filter(|it| command.stack.env_files.contains(it));
         let score = Score {
             has_name: command.stack.name.is_some(),
             env_files: shared_env_files.count(),

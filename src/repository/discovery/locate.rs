@@ -53,8 +53,8 @@ pub(super) fn find(
     let has_known_directory = has_own_directory(&deploy.path, &script)
         && placeholder::is_known(wanted)
         && source.folders.iter().all(|it| world.has_folder(it));
-    let is_certainly_local =
-        is_local && (has_known_directory || world.tree.texts.is_ignored(&world.tree.path(&literal_path)));
+    let is_certainly_local = is_local
+        && (has_known_directory || world.tree.texts.is_ignored(&world.tree.path(&literal_path)));
     if !is_certainly_local && !world.has_folder(path::folder(&literal_path)) {
         return found;
     }
@@ -62,7 +62,8 @@ pub(super) fn find(
     let downloads = |line: &str| is_download(line) && line.contains(path::name(&literal_path));
     let is_fetched = || !deploy.is_document && script.lines().any(downloads);
     // In these cases the script means exactly this path, so another file counts only if it is copied or downloaded.
-    let means_literal_path = is_certainly_local || is_generated(world, &literal_path) || is_fetched();
+    let means_literal_path =
+        is_certainly_local || is_generated(world, &literal_path) || is_fetched();
 
     found.retain(|file| {
         is_transferred(&script, &file.path, downloads)

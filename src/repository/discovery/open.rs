@@ -169,7 +169,8 @@ impl Project {
             }
 
             if stack.files.iter().any(|file| self.declarations.exclude(file)) {
-                let as_excluded = |path: &String| LeftOut { path: path.clone(), reason: Reason::Excluded };
+                let as_excluded =
+                    |path: &String| LeftOut { path: path.clone(), reason: Reason::Excluded };
                 self.left_out.extend(stack.files.iter().map(as_excluded));
             } else {
                 self.stacks.push(stack);

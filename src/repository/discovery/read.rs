@@ -111,7 +111,8 @@ fn classify(tree: &Tree, path: &str, kind: ScriptFormat) -> Option<FileClass> {
     let has_shell_ending = kind == ScriptFormat::Shell && path::name(path).contains('.');
     let is_script = has_shell_ending || matches!(kind, ScriptFormat::Make | ScriptFormat::Just);
     if !is_script && tree.texts.size(&tree.path(path)).is_ok_and(|it| it > MAX_SCRIPT as u64) {
-        return large_stack_file(tree, path, kind_by_name?).map(|it| FileClass::StackFile(it, None));
+        return large_stack_file(tree, path, kind_by_name?)
+            .map(|it| FileClass::StackFile(it, None));
     }
 
     // YAML can be a stack file, or else a script such as a workflow or a playbook.

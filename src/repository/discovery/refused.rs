@@ -34,7 +34,8 @@ pub(super) fn record(tree: &Tree, facts: &ScriptFacts, stacks: &mut [DiscoveredS
         };
         let refused_for_stack =
             refused.iter().filter(|(_, ways)| facts.routes.iter().any(|it| leads_to(it, ways)));
-        facts.method.refused.commands = refused_for_stack.map(|(command, _)| command.clone()).collect();
+        facts.method.refused.commands =
+            refused_for_stack.map(|(command, _)| command.clone()).collect();
 
         let works = |route: &DeployRoute| refused.iter().all(|(_, ways)| !leads_to(route, ways));
         facts.method.refused.has_alternative =

@@ -118,7 +118,12 @@ impl Resolver<'_, '_> {
     }
 
     /// Extends `reading` with each file that a path can mean, or records that the file is missing.
-    fn extend_with_path(&self, mut reading: Reading, source: &ScriptPath, depth: usize) -> Vec<Reading> {
+    fn extend_with_path(
+        &self,
+        mut reading: Reading,
+        source: &ScriptPath,
+        depth: usize,
+    ) -> Vec<Reading> {
         // In `-c $APP/base.yml -c $APP/prod.yml`, the match for the first file has already decided `APP`.
         let wanted = placeholder::bind(&source.path, &reading.values);
 

@@ -95,8 +95,10 @@ impl<'f> UnreadSteps<'f> {
         files: &[String],
         processing: &OutputProcessing,
     ) -> Vec<String> {
-        let steps_with_name_of = |path: &str| self.by_name.get(path::name(path)).into_iter().flatten().copied();
-        let mut steps: Vec<_> = processing.saved_as.iter().flat_map(|it| steps_with_name_of(it)).collect();
+        let steps_with_name_of =
+            |path: &str| self.by_name.get(path::name(path)).into_iter().flatten().copied();
+        let mut steps: Vec<_> =
+            processing.saved_as.iter().flat_map(|it| steps_with_name_of(it)).collect();
 
         // A step can get the file itself, or its directory.
         for file in files {
@@ -106,7 +108,9 @@ impl<'f> UnreadSteps<'f> {
                     .iter()
                     .any(|it| path::join(it, &argument.path) == path::folder(file))
             };
-            let on_folder = steps_with_name_of(path::folder(file)).chain(steps_with_name_of(".")).filter(gets_folder);
+            let on_folder = steps_with_name_of(path::folder(file))
+                .chain(steps_with_name_of("."))
+                .filter(gets_folder);
             steps.extend(self.by_file.of(file).chain(on_folder));
         }
         // A path that names no particular file, such as `$FILE`, is compared as written.

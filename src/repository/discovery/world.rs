@@ -410,7 +410,12 @@ impl<'t> DiscoveryFiles<'t> {
 
     /// Matches ever shorter suffixes of a path. For `/srv/app/web/stack.yml`, it tries
     /// `web/stack.yml` before `stack.yml`.
-    fn search_by_suffix(&self, folders: &[String], wanted: &str, among: SearchAmong) -> Vec<PathMatch> {
+    fn search_by_suffix(
+        &self,
+        folders: &[String],
+        wanted: &str,
+        among: SearchAmong,
+    ) -> Vec<PathMatch> {
         let joined = path::join(folders.first().map_or("", String::as_str), wanted);
         if disk::is_left_out(&self.tree.path(&joined)) {
             return Vec::new();

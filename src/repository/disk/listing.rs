@@ -166,7 +166,9 @@ impl TreeChanges {
         }
 
         for (content, name) in added {
-            changes.renamed.extend(removed_by_content.remove(&content).map(|old_name| (name, old_name)));
+            changes
+                .renamed
+                .extend(removed_by_content.remove(&content).map(|old_name| (name, old_name)));
         }
         changes
     }

@@ -170,5 +170,7 @@ pub(crate) fn misspelled_label<'a>(
     let labels = cluster.nodes.iter().flat_map(|it| &it.labels);
     let names =
         labels.filter(|(_, own)| own.eq_ignore_ascii_case(value)).map(|(name, _)| name.as_str());
-    nearest(name, names).filter(|it| without_digits(it) != without_digits(name)).map(|it| (it, value))
+    nearest(name, names)
+        .filter(|it| without_digits(it) != without_digits(name))
+        .map(|it| (it, value))
 }

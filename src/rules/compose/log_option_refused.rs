@@ -371,7 +371,12 @@ fn is_size(value: &str) -> bool {
 }
 
 /// Reports missing options that the driver or another option requires.
-fn check_required_options(name: &Text, options: &[Named<Text>], driver: &Driver, found: &mut Findings) {
+fn check_required_options(
+    name: &Text,
+    options: &[Named<Text>],
+    driver: &Driver,
+    found: &mut Findings,
+) {
     let option = |name: &str| options.iter().find(|it| it.name.value == name);
     let value = |name: &str| text(option(name).map(|it| &it.value));
     let mut report = |at: &Text, what: &str, help: &str| {

@@ -42,12 +42,14 @@ pub(crate) fn first_holders<'a>(
     findings.sort_by_key(|(_, (_, _, is_other_side))| *is_other_side);
 
     let mut holders = vec![0; findings.len()];
-    let mut occurrences_in_stack = FxHashMap::with_capacity_and_hasher(holders.len(), FxBuildHasher);
+    let mut occurrences_in_stack =
+        FxHashMap::with_capacity_and_hasher(holders.len(), FxBuildHasher);
     let mut first_in_file = FxHashMap::with_capacity_and_hasher(holders.len(), FxBuildHasher);
     let mut first_of_conflict = FxHashMap::default();
     for (index, (stack, copies, _)) in findings {
         // The second equal finding of a stack is a copy of the second in another.
-        let occurrence: &mut usize = occurrences_in_stack.entry((stack, &copies.in_file)).or_default();
+        let occurrence: &mut usize =
+            occurrences_in_stack.entry((stack, &copies.in_file)).or_default();
         *occurrence += 1;
         let first = *first_in_file.entry((&copies.in_file, *occurrence)).or_insert(index);
         if first != index {
@@ -58,7 +60,8 @@ pub(crate) fn first_holders<'a>(
         // A finding holds itself, unless another stack has already reported its conflict.
         holders[index] = index;
         if let Some(conflict) = &copies.conflict {
-            let (reporting_stack, first) = *first_of_conflict.entry(conflict).or_insert((stack, index));
+            let (reporting_stack, first) =
+                *first_of_conflict.entry(conflict).or_insert((stack, index));
             if reporting_stack != stack {
                 holders[index] = first;
             }

@@ -63,7 +63,8 @@ impl FindingIdentity {
     /// `app`, a finding about one of its mounts therefore keeps its `content`. [`step`] adds a text to a hash.
     pub(crate) fn of(subject: &FindingSubject, marked: MarkedText) -> Self {
         // A name can be a part of a password that Docker takes for a variable.
-        let name_privacy = if marked.is_secret { IdentityPrivacy::All } else { IdentityPrivacy::None };
+        let name_privacy =
+            if marked.is_secret { IdentityPrivacy::All } else { IdentityPrivacy::None };
         let identity_of_name = |subject, content| Self {
             subject,
             value: None,

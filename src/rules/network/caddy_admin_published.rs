@@ -69,7 +69,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let in_file = caddyfiles.find_map(|file| Some((admin_address(file)?, file.place)));
     let in_variable = || variable(service, "CADDY_ADMIN").map(|it| (it.as_str(), it.place));
     let Some((address, place)) = in_file.or_else(in_variable) else { return };
-    let Some((host, admin_port)) = address.trim_start_matches("tcp/").rsplit_once(':') else { return };
+    let Some((host, admin_port)) = address.trim_start_matches("tcp/").rsplit_once(':') else {
+        return;
+    };
     let listens_everywhere = matches!(host, "" | "0.0.0.0" | "[::]");
     if !listens_everywhere {
         return;

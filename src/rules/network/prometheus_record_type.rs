@@ -79,7 +79,8 @@ fn check(stack: &Stack, found: &mut Findings) {
         let Some(content) = stack.surroundings.config_contents.get(&file.path) else { continue };
         // A call only knows its position in the file, so find the item around it. Each file is scanned once.
         let types = types_by_file.entry(&file.path).or_insert_with(|| record_types(content));
-        let Some((_, record_type)) = types.iter().find(|(range, _)| range.contains(&file.range.start))
+        let Some((_, record_type)) =
+            types.iter().find(|(range, _)| range.contains(&file.range.start))
         else {
             continue;
         };

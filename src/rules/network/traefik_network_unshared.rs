@@ -121,8 +121,15 @@ fn faults(stack: &Stack) -> Vec<(&Named<Service>, Fault)> {
             .iter()
             .filter(|view| view.entry(&service.name).is_some_and(|it| it.selection.may_be_read()));
         let is_surely_read = readers.clone().all(|view| view.reads(&service.name));
-        let fault_with =
-            |view| connection_fault(peer_of(view, &peers)?, view.proxy()?.provider()?, service, labels, stack);
+        let fault_with = |view| {
+            connection_fault(
+                peer_of(view, &peers)?,
+                view.proxy()?.provider()?,
+                service,
+                labels,
+                stack,
+            )
+        };
         // One proxy that can connect is enough.
         let Some(faults) = readers.map(fault_with).collect::<Option<Vec<_>>>() else { continue };
         let Some(first) = faults.into_iter().next() else {
@@ -165,7 +172,8 @@ fn connection_fault(
 ) -> Option<Fault> {
     let router = labels.router()?.name_at.place;
     let network_keys = networks(service);
-    let shared: Vec<_> = network_keys.iter().copied().filter(|it| proxy.may_be_on(it, stack)).collect();
+    let shared: Vec<_> =
+        network_keys.iter().copied().filter(|it| proxy.may_be_on(it, stack)).collect();
 
     if shared.is_empty() {
         let name = named(service);

@@ -79,10 +79,12 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
         let target = format!("port {number} of {}", named(service));
         let scheme = balancer.node.text_at("loadbalancer.server.scheme");
-        let sends_plain_http = scheme == Some("http") || !balancer.may_have("loadbalancer.server.scheme");
+        let sends_plain_http =
+            scheme == Some("http") || !balancer.may_have("loadbalancer.server.scheme");
         // TLS can be configured, so trust the table of programs only for the original image, and only if the
         // service's own settings don't mention the port.
-        let has_default_setup = known.is_some_and(|it| !it.is_copy()) && !may_name_port(service, number);
+        let has_default_setup =
+            known.is_some_and(|it| !it.is_copy()) && !may_name_port(service, number);
         let label = format!("traefik.http.services.{}.loadbalancer.server.scheme", balancer.name());
 
         let speaks_only_http = || has_default_setup && !may_use_tls(service, server);

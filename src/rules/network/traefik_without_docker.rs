@@ -189,7 +189,8 @@ fn check_socket_proxy(
     found: &mut Findings,
 ) {
     let Some(socket_proxy) = socket_proxy_at(endpoint, proxy, stack, found) else { return };
-    let denied: Vec<_> = needs(proxy).iter().copied().filter(|it| denies(socket_proxy, it)).collect();
+    let denied: Vec<_> =
+        needs(proxy).iter().copied().filter(|it| denies(socket_proxy, it)).collect();
     if denied.is_empty() {
         return;
     }

@@ -102,7 +102,9 @@ fn check_proxy(proxy: &TraefikProxy, stack: &Stack, found: &mut Findings) {
             (provider, "Traefik reads only the labels of containers, and ignores `deploy.labels`")
         }
         // Without a port, it is probably behind another proxy, which the labels are for.
-        (None, Some(first_option)) if is_certain && proxy.starts() && !proxy.service.ports.is_empty() => {
+        (None, Some(first_option))
+            if is_certain && proxy.starts() && !proxy.service.ports.is_empty() =>
+        {
             (first_option, "Traefik has no Swarm provider, and ignores `deploy.labels`")
         }
         _ => return,

@@ -123,8 +123,10 @@ fn report(
         cpus_named(small.limit)
     );
 
-    let finding =
-        found.draft().assuming_if(small.has_others, Assumption::Likely).report(written_limit, message);
+    let finding = found
+        .draft()
+        .assuming_if(small.has_others, Assumption::Likely)
+        .report(written_limit, message);
     finding
         .note(
             "Swarm ignores limits when it chooses a node. The node then rejects the task, and \

@@ -96,8 +96,10 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     let message =
         format!("{} is a separate volume on each of {} nodes", code(&volume.value), nodes.len());
     // Only the data directory of a known program is certain to hold something worth keeping.
-    let finding =
-        found.draft().assuming_if(known_data_mount.is_none(), Assumption::Possible).report(volume, message);
+    let finding = found
+        .draft()
+        .assuming_if(known_data_mount.is_none(), Assumption::Possible)
+        .report(volume, message);
     finding.note(format!("The constraints allow {names}.")).help(
         SuggestedAction::Move(Workload::of(service, deployment.stack))
             .in_help("add a constraint that only the node with the data meets"),

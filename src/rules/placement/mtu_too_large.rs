@@ -76,7 +76,9 @@ const DEFAULT_MTU: u32 = 1500;
 fn check(deployment: &Deployment, found: &mut Findings) {
     let cluster = deployment.cluster;
     let nodes_with_mtu = cluster.nodes.iter().filter_map(|it| Some((it, it.mtu.as_ref()?)));
-    let Some((node, smallest_mtu)) = nodes_with_mtu.min_by_key(|(_, mtu)| mtu.value) else { return };
+    let Some((node, smallest_mtu)) = nodes_with_mtu.min_by_key(|(_, mtu)| mtu.value) else {
+        return;
+    };
     let node = code(&node.name.value);
     // A deploy does not change an existing network.
     let exists = |name: &str| cluster.networks.iter().flatten().any(|it| it.name.value == name);
@@ -89,7 +91,8 @@ fn check(deployment: &Deployment, found: &mut Findings) {
         };
         if network_mtu > smallest_mtu.value {
             let place = option.map_or(network.name.place, |it| it.value.place);
-            let finding = found.report(place, message(&network.name, network_mtu, &node, smallest_mtu.value));
+            let finding =
+                found.report(place, message(&network.name, network_mtu, &node, smallest_mtu.value));
             add_advice(finding, smallest_mtu);
         }
     }
@@ -99,7 +102,10 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     let is_implicit = overlays().all(|it| it.name.value != "default")
         && deployment.specs.networks.contains_key(&name);
     if is_implicit && !exists(&name) && smallest_mtu.value < DEFAULT_MTU {
-        add_advice(found.report(smallest_mtu, message(&name, DEFAULT_MTU, &node, smallest_mtu.value)), smallest_mtu);
+        add_advice(
+            found.report(smallest_mtu, message(&name, DEFAULT_MTU, &node, smallest_mtu.value)),
+            smallest_mtu,
+        );
     }
 }
 

@@ -94,7 +94,8 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     // In other cases, Swarm chooses among the eligible nodes, so none is certain to get a task.
     let uses_every_eligible_node = nodes.len() == 1
         || service.mode().may_be(|it| ServiceMode::parse(it) == Some(ServiceMode::Global));
-    let surely_has_task = |name: &str| uses_every_eligible_node && nodes.iter().any(|it| it.name.value == name);
+    let surely_has_task =
+        |name: &str| uses_every_eligible_node && nodes.iter().any(|it| it.name.value == name);
     let proxy_nodes = eligible(proxy, deployment.cluster);
     if let Some(node) = proxy_nodes.iter().find(|it| !surely_has_task(&it.name.value)) {
         let node = code(&node.name.value);

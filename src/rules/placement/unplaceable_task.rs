@@ -133,7 +133,8 @@ fn report(
     let common_reason = shared(&verdicts).map_or(String::new(), |it| format!(": {it}"));
 
     // The tasks of a job end and free their room, so if one has a node, the others get their turn.
-    let has_placed_task = scheduled.tasks.iter().any(|it| matches!(it.fate, Fate::Placed | Fate::Kept));
+    let has_placed_task =
+        scheduled.tasks.iter().any(|it| matches!(it.fate, Fate::Placed | Fate::Kept));
     let only_waits = scheduled.spec.mode.is_job() && has_placed_task;
     let coverage = found.simulation.and_then(|it| it.search().coverage());
     // If the earlier files did not fit either, it is unknown which of their services was left waiting. The shortage is
@@ -177,7 +178,8 @@ fn pending_tasks(service: &Named<Service>, scheduled: &Scheduled) -> String {
 fn note_reasons(finding: &mut Finding, verdicts: &[Reason], deployment: &Deployment) {
     let mut reasons: BTreeMap<String, Vec<u32>> = BTreeMap::new();
     for verdict in verdicts {
-        let words: Vec<_> = verdict.refusals.iter().flat_map(|it| &it.lacks).map(describe_lack).collect();
+        let words: Vec<_> =
+            verdict.refusals.iter().flat_map(|it| &it.lacks).map(describe_lack).collect();
         reasons.entry(words.join("; ")).or_default().extend(&verdict.nodes);
     }
 

@@ -104,7 +104,8 @@ fn check_lost_names(diff: &Diff, stack: &Stack, found: &mut Findings) {
     }
 
     let hosts: BTreeSet<&str> = names.iter().map(|it| it.name).collect();
-    let calls_from_other_stacks: Vec<_> = hosts.into_iter().flat_map(|it| incoming::anywhere(stack, it)).collect();
+    let calls_from_other_stacks: Vec<_> =
+        hosts.into_iter().flat_map(|it| incoming::anywhere(stack, it)).collect();
     let own_calls = found.calls();
     let mut reported = FxHashSet::default();
     for (index, call) in own_calls.iter().chain(&calls_from_other_stacks).enumerate() {

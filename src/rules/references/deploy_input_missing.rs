@@ -117,7 +117,9 @@ fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
         }
     }
 
-    if let Some(first) = stack.variables.iter().find(|it| lost_variables.contains(&it.name.as_str())) {
+    if let Some(first) =
+        stack.variables.iter().find(|it| lost_variables.contains(&it.name.as_str()))
+    {
         let message = format!("the deploy no longer sets {}", together(lost_variables));
         found
             .report_known_part(first.place, message)

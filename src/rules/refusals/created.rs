@@ -54,7 +54,9 @@ fn report(stack: &Stack, found: &mut Findings) {
         if created.clone().any(|it| may_equal(it, wanted)) {
             continue;
         }
-        let Some(similar_name) = created.clone().find(|it| is_typo(it, wanted) && is_undeclared(it)) else {
+        let Some(similar_name) =
+            created.clone().find(|it| is_typo(it, wanted) && is_undeclared(it))
+        else {
             continue;
         };
 

@@ -266,8 +266,11 @@ fn describe_wrong_type(
         }
         _ => types::quoting(span, text, expected, actual_type),
     };
-    words(format!("{key} must be {}, not {}", types::listed(expected), types::article(actual_type)), help)
-        .fix(fix)
+    words(
+        format!("{key} must be {}, not {}", types::listed(expected), types::article(actual_type)),
+        help,
+    )
+    .fix(fix)
 }
 
 /// Describes lines such as `replicas:2` or `-80:80`, which YAML reads as one string.

@@ -124,7 +124,10 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, found: &mut Fin
         let draft = found.draft().about(FindingSubject::named(&first.path));
         draft
             .with_doubt(ChangeDoubt::UncheckedFiles(unfollowed.clone()))
-            .report_known_part(mention(&first.path, stack).unwrap_or(fallback_span), has_changed(&unfollowed))
+            .report_known_part(
+                mention(&first.path, stack).unwrap_or(fallback_span),
+                has_changed(&unfollowed),
+            )
             .help(BY_HAND);
     }
 

@@ -138,7 +138,8 @@ fn report_stopped_task(
     let is_likely_fixed = prospect.as_ref().is_some_and(|it| it.is_likely_fix);
     let partial_release = PartialRelease::of(diff, deployment.stack, found);
     let help = help_for_down_callee(change, diff, found).unwrap_or_else(|| {
-        let last_good_version = diff.running.services.get(&change.name).and_then(|it| it.versions().last_good());
+        let last_good_version =
+            diff.running.services.get(&change.name).and_then(|it| it.versions().last_good());
         help(last_good_version.map(|it| it.container_spec.image.as_str()))
     });
 
@@ -176,7 +177,9 @@ fn check_previous_spec(
 ) {
     let running = diff.running.services.get(&change.name).filter(|_| keeps_version(change));
     let service_in_file = change.key.as_ref().and_then(|it| deployment.stack.service(it));
-    let (Some(service), Some(service_in_file), Some(span)) = (running, service_in_file, change.span) else {
+    let (Some(service), Some(service_in_file), Some(span)) =
+        (running, service_in_file, change.span)
+    else {
         return;
     };
     if !service.versions().has_never_worked() {
@@ -185,8 +188,8 @@ fn check_previous_spec(
 
     let Ok(target) = UndoTarget::find(service, diff.running, deployment.cluster) else { return };
     // Nobody rolls a migration back, and whoever stops the service has seen that it fails.
-    let needs_no_rollback =
-        Lifetime::of_spec(&service.spec, []) == Lifetime::OneShot || replicas(service_in_file) == Some(0);
+    let needs_no_rollback = Lifetime::of_spec(&service.spec, []) == Lifetime::OneShot
+        || replicas(service_in_file) == Some(0);
     let prospect = RecoveryProspect::find(change, diff, found);
     let has_other_cause = prospect.as_ref().is_some_and(|it| it.is_likely_fix)
         || help_for_down_callee(change, diff, found).is_some();

@@ -148,7 +148,9 @@ fn check_ipv6(
     }
 
     let base = stack.images.config(service).and_then(|it| it.base.as_deref());
-    let Some(image_name) = base.or(services::image(service).map(|it| it.value.as_str())) else { return };
+    let Some(image_name) = base.or(services::image(service).map(|it| it.value.as_str())) else {
+        return;
+    };
     let is_alpine = image::tag(image_name).is_some_and(|it| it.contains("alpine"));
     let is_other_program =
         || image::known(image_name).is_some_and(|it| !it.program().is(Role::Ipv4Runtime));

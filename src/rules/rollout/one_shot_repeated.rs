@@ -73,7 +73,8 @@ fn check_repeated(service: &Named<Service>, is_awaited: bool, stack: &Stack, fou
     let ending = ending_word(service, || is_called(service, stack, found));
     let ending_command = ending.and_then(|index| command_line(service).nth(index));
     // With a policy, another rule reports that `restart` has no effect.
-    let restart_no = service.restart.as_ref().filter(|it| it.value == "no" && policy(service).is_none());
+    let restart_no =
+        service.restart.as_ref().filter(|it| it.value == "no" && policy(service).is_none());
     let evidence = restart_no.or(ending_command).map(|it| it.place);
     let Some(place) = evidence.or(is_awaited.then_some(service.name.place)) else { return };
 

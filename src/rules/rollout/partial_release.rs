@@ -58,10 +58,14 @@ impl PartialRelease {
         let deploy =
             SuggestedCommand::deploy(&found.swarm(), flags(stack)).text("-c -").argument(diff.name);
 
-        let variable_names: BTreeSet<&str> = stack.variables.iter().map(|it| it.name.as_str()).collect();
+        let variable_names: BTreeSet<&str> =
+            stack.variables.iter().map(|it| it.name.as_str()).collect();
         // Without this, the command would silently deploy the default of a variable that a script sets.
-        let export =
-            if variable_names.is_empty() { String::new() } else { format!("export {} and ", listed(variable_names)) };
+        let export = if variable_names.is_empty() {
+            String::new()
+        } else {
+            format!("export {} and ", listed(variable_names))
+        };
         let help = format!(
             "to release only the other services, {export}run `{print} | {watch} -- {deploy}`"
         );

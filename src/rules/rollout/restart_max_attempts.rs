@@ -116,7 +116,9 @@ fn report<'f>(
     let finding = found.draft().mild_unless_added_if(is_mild).report(attempts, message);
     finding.service = Some(service.name.value.clone());
     finding.fix(Patch::risky(patch, "count only the restarts of the last 2m"));
-    finding.help(format!("remove `{key_to_remove}`\nor add `window: 2m` to count only recent restarts"));
+    finding.help(format!(
+        "remove `{key_to_remove}`\nor add `window: 2m` to count only recent restarts"
+    ));
     finding.note(if service.is_global() {
         "Swarm counts all restarts since the service was last changed."
     } else {

@@ -89,7 +89,8 @@ fn check_program(service: &Named<Service>, stack: &Stack, found: &mut Findings) 
 
     let has_active_check = stack.images.health_check(service).is_some()
         && !service.disables_healthcheck().may_be(|it| *it);
-    let trigger = if has_active_check { "after it fails its health check" } else { "if it exits with 0" };
+    let trigger =
+        if has_active_check { "after it fails its health check" } else { "if it exits with 0" };
     let note = if stops_cleanly(service) {
         "Its process exits with 0 when it is stopped, which does not count as a failure."
     } else {

@@ -108,7 +108,8 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
             continue;
         }
 
-        let trouble = trouble_of_new_tasks(change, found).or_else(|| trouble_of_kept_tasks(change, diff, found));
+        let trouble = trouble_of_new_tasks(change, found)
+            .or_else(|| trouble_of_kept_tasks(change, diff, found));
         let Some((Trouble { message, help, is_retried }, span)) = trouble.zip(change.span) else {
             continue;
         };

@@ -128,7 +128,10 @@ fn report(
             secret-in-environment`)"
             .to_owned(),
     };
-    let patch = row.name.as_ref().and_then(|supported_name| rename_variable(found, service, name, supported_name));
+    let patch = row
+        .name
+        .as_ref()
+        .and_then(|supported_name| rename_variable(found, service, name, supported_name));
 
     found
         .draft()

@@ -63,7 +63,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for variable in service.environment.iter().filter(|it| it.env_file.is_none()) {
         let name = variable.name.value.as_str();
         let without_file_suffix = name.strip_suffix("_FILE").unwrap_or(name);
-        let holds_name = NAMES.iter().any(|it| without_file_suffix.ends_with(it)) && !without_file_suffix.contains("PASS");
+        let holds_name = NAMES.iter().any(|it| without_file_suffix.ends_with(it))
+            && !without_file_suffix.contains("PASS");
         if !holds_name {
             continue;
         }

@@ -74,7 +74,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         return;
     }
 
-    let may_predate_requirement = known.product.speaks == "PostgreSQL" && may_predate_password(service, image);
+    let may_predate_requirement =
+        known.product.speaks == "PostgreSQL" && may_predate_password(service, image);
     let has_password =
         service.environment.iter().any(|set| enough.iter().any(|pattern| may_match(set, pattern)));
     // An env file that could not be read may set the password.

@@ -76,7 +76,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let nodes = &stack.surroundings.nodes;
     let can_move = nodes.let_move(service);
     // `local-volume-on-several-nodes` names the nodes that constraints allow.
-    let is_left_to_other_rule = matches!(nodes, SwarmNodes::Known { .. }) && !service.constraints().is_empty();
+    let is_left_to_other_rule =
+        matches!(nodes, SwarmNodes::Known { .. }) && !service.constraints().is_empty();
     if can_move == HoldsOnNodes::No || is_left_to_other_rule {
         return;
     }

@@ -81,7 +81,8 @@ fn check(stack: &Stack, found: &mut Findings) {
             .split(|it: char| !it.is_ascii_alphanumeric() && it != '_')
             .next()
             .unwrap_or_default();
-        let span = found.part(text, &(discarded_error.range.start..name_start + name.len()), node.place);
+        let span =
+            found.part(text, &(discarded_error.range.start..name_start + name.len()), node.place);
         let message = format!(
             "Docker does not know this expression, so the value has the text {}",
             code(&format!("{{{name}…}}"))

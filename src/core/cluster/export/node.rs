@@ -74,7 +74,11 @@ fn lines(node: &Node, name: &str, address: &str) -> Vec<String> {
     add_unless_default("hostname", &node.hostname.value, name);
     let role = if node.role.value == Role::Manager { "manager" } else { "worker" };
     add_unless_default("role", role, "");
-    add_unless_default("availability", node.availability.value.as_str(), Availability::Active.as_str());
+    add_unless_default(
+        "availability",
+        node.availability.value.as_str(),
+        Availability::Active.as_str(),
+    );
     add_unless_default("state", node.state.value.as_str(), NodeStatus::Ready.as_str());
     add_unless_default("address", address, "");
     add_unless_default("os", &platform.os, "linux");

@@ -122,7 +122,8 @@ impl InventoryDocuments {
                 continue;
             }
 
-            let Some(earlier_entry) = map.entries.iter_mut().find(|it| it.key.span == first_span) else {
+            let Some(earlier_entry) = map.entries.iter_mut().find(|it| it.key.span == first_span)
+            else {
                 continue;
             };
             // At the top level, a collection can be continued, and any other key repeated unchanged.

@@ -370,7 +370,10 @@ fn template(value: &Value, names: &Names) -> Option<TaskSpec> {
 /// Groups the tasks by the id of their service, the oldest first. Skips the ended tasks of earlier runs of a job.
 ///
 /// Returns `None` if the snapshot has no list of tasks.
-fn tasks_by_service(snapshot: &Snapshot, names: &Names) -> Option<BTreeMap<String, Vec<RunningTask>>> {
+fn tasks_by_service(
+    snapshot: &Snapshot,
+    names: &Names,
+) -> Option<BTreeMap<String, Vec<RunningTask>>> {
     let down_nodes = activity::down_nodes(snapshot.nodes.as_deref().unwrap_or_default());
     let iteration = |value: &Value, path: &str| value.pointer(path).and_then(Value::as_u64);
     let current_job_runs: FxHashMap<String, u64> = (snapshot.services.iter().flatten())

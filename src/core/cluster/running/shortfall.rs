@@ -104,7 +104,8 @@ impl RunningService {
         let (filled, missing): (Vec<_>, Vec<_>) = slots.into_iter().partition(is_filled);
         let running = filled.len() as u64;
         // Errors from before a slot last served don't explain why it is empty now.
-        let recent_tasks: Vec<_> = missing.iter().map(|tasks| self.since_last_served(tasks)).collect();
+        let recent_tasks: Vec<_> =
+            missing.iter().map(|tasks| self.since_last_served(tasks)).collect();
         let error = most_common_error(recent_tasks.iter().flat_map(|tasks| explaining(tasks)));
         // A server that keeps exiting with 0 leaves no error message.
         let error = error.or_else(|| {

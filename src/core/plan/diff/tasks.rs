@@ -132,10 +132,13 @@ pub(super) fn started_and_stopped(pair: &ServicePair) -> Option<(u64, u64)> {
 pub(super) fn replaced(pair: &ServicePair) -> Option<u64> {
     let after = normal::service(pair.new, pair.new);
     let effect_on_service = effect(pair, None, &after);
-    let Some(tasks) = current_tasks(pair) else { return replaced_by_replicas(pair, effect_on_service) };
+    let Some(tasks) = current_tasks(pair) else {
+        return replaced_by_replicas(pair, effect_on_service);
+    };
 
     let constraints = pair.constraints();
-    if effect_on_service == Effect::KeepWhereAllowed && depends_on_guessed_nodes(pair, &constraints) {
+    if effect_on_service == Effect::KeepWhereAllowed && depends_on_guessed_nodes(pair, &constraints)
+    {
         return None;
     }
 

@@ -126,7 +126,9 @@ impl<'a> SearchSpace<'a> {
             trial,
         };
         let mut search = PlacementSearch::new(self.positions);
-        search.extend(self.trials_by_name(affordable_trials.clamp(MIN_ORDERS, MAX_ORDERS)).map(run_trial));
+        search.extend(
+            self.trials_by_name(affordable_trials.clamp(MIN_ORDERS, MAX_ORDERS)).map(run_trial),
+        );
 
         let has_both_outcomes = self.is_optimal(&search) && self.has_enough_failures(&search);
         if !has_both_outcomes {
@@ -134,7 +136,9 @@ impl<'a> SearchSpace<'a> {
             match self.all_outcomes() {
                 Some(outcomes) => search.complete_with(outcomes),
                 None => {
-                    search.extend(self.random_trials(affordable_trials.min(MAX_RANDOM_TRIALS)).map(run_trial));
+                    search.extend(
+                        self.random_trials(affordable_trials.min(MAX_RANDOM_TRIALS)).map(run_trial),
+                    );
                 }
             }
         }
@@ -182,7 +186,9 @@ impl<'a> SearchSpace<'a> {
 
         let mut search = PlacementSearch::new(self.positions);
         let trials: Vec<SchedulingTrial> = if affordable_rollouts >= MIN_ORDERS {
-            self.trials_by_name(affordable_rollouts).chain(self.random_trials(affordable_rollouts)).collect()
+            self.trials_by_name(affordable_rollouts)
+                .chain(self.random_trials(affordable_rollouts))
+                .collect()
         } else {
             // On a large swarm, add only the order that is most likely to end differently.
             let pending = default_pending.clone();

@@ -150,7 +150,8 @@ impl StackDecoder<'_> {
 
         // The old syntax is `external: {name: …}`.
         let legacy_name = of.get("external").and_then(|it| it.get("name"));
-        let legacy_name = legacy_name.and_then(|it| self.node_text(it, || "External.Name".to_owned()));
+        let legacy_name =
+            legacy_name.and_then(|it| self.node_text(it, || "External.Name".to_owned()));
         let legacy_name = legacy_name.filter(|it| !it.value.is_empty());
 
         // If the name depends on an unset variable, keep it marked as unknown even if it is empty.

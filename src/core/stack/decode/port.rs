@@ -67,7 +67,8 @@ impl StackDecoder<'_> {
             Ok(number) => Spanned::new(number, known_place),
             Err(_) => Spanned::new(1, place),
         };
-        let protocol_place = if is_one_variable || placeholders.are_in(protocol) { place } else { known_place };
+        let protocol_place =
+            if is_one_variable || placeholders.are_in(protocol) { place } else { known_place };
         let protocol = placeholder::replace(protocol, "tcp").to_ascii_lowercase();
 
         Port {

@@ -315,13 +315,15 @@ impl<'a> Walk<'a> {
         let lacks_cmd_prefix = section == Section::Healthcheck && !first_word.starts_with("CMD");
         // A program name with spaces was meant as a command line, so parse it as one.
         let is_command_line = |item: &Node| {
-            (items.len() == 1 || lacks_cmd_prefix) && item.as_text().is_some_and(|it| it.contains(' '))
+            (items.len() == 1 || lacks_cmd_prefix)
+                && item.as_text().is_some_and(|it| it.contains(' '))
         };
         items.iter().filter(|it| is_command_line(it)).for_each(|it| self.scalar(None, it, section));
 
         // Items that were searched above become empty words, which keeps the indexes. The image's own program
         // goes first, if it is known, because it decides what an option such as `-p` means.
-        let arguments = items.iter().map(|item| if is_command_line(item) { None } else { item.as_text() });
+        let arguments =
+            items.iter().map(|item| if is_command_line(item) { None } else { item.as_text() });
         let words: Vec<&str> =
             self.entrypoint.into_iter().chain(arguments.map(Option::unwrap_or_default)).collect();
         let first_item = words.len() - items.len();

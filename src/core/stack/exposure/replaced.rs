@@ -29,7 +29,9 @@ pub(super) fn remove(
         let source = exposure.span.source;
         let range = exposure.span.range();
         let text = &sources.get(source).text;
-        let marks = marks_by_source.entry(source).or_insert_with(|| marks::find(text, &stack.unknown.marks));
+        let marks = marks_by_source
+            .entry(source)
+            .or_insert_with(|| marks::find(text, &stack.unknown.marks));
         let is_marked = is_filled_in(text, &range, marks);
 
         let value = text.get(range).unwrap_or_default();

@@ -50,7 +50,8 @@ fn shape(source: &'static Shape, minor: u8, cast: bool) -> Map<String, Value> {
         Shape::Map(source) => map(source, minor, cast),
         Shape::Record(source) => record(source, minor, cast),
         Shape::OneOf(alternatives) => {
-            let alternatives: Vec<_> = alternatives.iter().map(|it| shape(it, minor, cast)).collect();
+            let alternatives: Vec<_> =
+                alternatives.iter().map(|it| shape(it, minor, cast)).collect();
             json!({ "oneOf": alternatives })
         }
         Shape::Changed { before, since, after } => {

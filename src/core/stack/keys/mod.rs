@@ -109,9 +109,17 @@ fn collect_paths_of_key(
     match shape {
         Shape::List { item, .. } => enter("*", false, item),
         Shape::Map(map) => enter("*", false, map.value),
-        Shape::OneOf(choices) => choices.iter().for_each(|it| collect_paths_of_key(it, key, minor, path, found)),
+        Shape::OneOf(choices) => {
+            choices.iter().for_each(|it| collect_paths_of_key(it, key, minor, path, found))
+        }
         Shape::Changed { before, since, after } => {
-            collect_paths_of_key(if minor < *since { before } else { after }, key, minor, path, found);
+            collect_paths_of_key(
+                if minor < *since { before } else { after },
+                key,
+                minor,
+                path,
+                found,
+            );
         }
         Shape::Record(record) => {
             record.known(minor).for_each(|it| enter(it.name, it.name == key, it.shape));

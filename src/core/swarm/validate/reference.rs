@@ -55,7 +55,10 @@ pub(crate) fn all(container: &ContainerSpec) -> Vec<Refusal> {
 }
 
 /// Refuses each reference that is incomplete, or whose target an earlier one has taken.
-fn check_references<'a>(kind: &ReferenceKind, references: impl Iterator<Item = Reference<'a>>) -> Vec<Refusal> {
+fn check_references<'a>(
+    kind: &ReferenceKind,
+    references: impl Iterator<Item = Reference<'a>>,
+) -> Vec<Refusal> {
     // The index and the name of the first reference to each target.
     let mut taken = FxHashMap::default();
     let object = kind.object;

@@ -96,7 +96,8 @@ fn unclosed_delimiter_repairs(
     if let Some(start) = quote {
         let opening_line = RecoveryLine::at(text, start);
         let mut repairs = close_quote(text, start);
-        repairs.push(RepairCandidate::blank_line(&opening_line, SyntaxErrorCause::OpenQuote(start)));
+        repairs
+            .push(RepairCandidate::blank_line(&opening_line, SyntaxErrorCause::OpenQuote(start)));
         return (repairs, opening_line.below().next().unwrap_or(opening_line).end);
     }
 

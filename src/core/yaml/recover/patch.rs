@@ -98,7 +98,9 @@ impl PatchedText {
             from = *end;
         }
 
-        changes.extend(earlier_changes.map(|it| ResizedRange { start: text.len() + it.start - from, ..*it }));
+        changes.extend(
+            earlier_changes.map(|it| ResizedRange { start: text.len() + it.start - from, ..*it }),
+        );
         text.push_str(self.text.get(from..).unwrap_or_default());
         self.text = text;
         self.changes = changes;

@@ -106,7 +106,8 @@ pub(super) fn close_bracket(
     let mut repairs = Vec::new();
     let mut close = |end: usize, with: &str| {
         let edits = vec![RepairEdit::insert(end, with)];
-        repairs.push(RepairCandidate { edits, cause: SyntaxErrorCause::OpenBracket { start, end } });
+        repairs
+            .push(RepairCandidate { edits, cause: SyntaxErrorCause::OpenBracket { start, end } });
     };
 
     if !missing_closers.is_empty() {

@@ -66,7 +66,12 @@ impl ComposeConverter<'_, '_> {
             let is_optional =
                 item.get("required").is_some_and(|it| self.value(Some(it)) == "false");
             if is_optional && !self.exists(&path) {
-                self.decide("env_file", item.span(), path_node.as_text().unwrap_or_default(), ABSENT);
+                self.decide(
+                    "env_file",
+                    item.span(),
+                    path_node.as_text().unwrap_or_default(),
+                    ABSENT,
+                );
                 continue;
             }
 
@@ -203,7 +208,11 @@ impl ComposeConverter<'_, '_> {
                 if has_variables {
                     self.decide("env_file", line.span, &line.name, FILLED_IN);
                 }
-                docker_lines.push(format!("{}={}", line.name, without_templates(&self.expand(text))));
+                docker_lines.push(format!(
+                    "{}={}",
+                    line.name,
+                    without_templates(&self.expand(text))
+                ));
             }
         }
 

@@ -205,8 +205,10 @@ impl ComposeConverter<'_, '_> {
             self.labels(service)?;
             self.ports(service)?;
 
-            let aliases =
-                links.iter().filter(|(linked, _)| *linked == name_span).map(|(_, alias)| alias.clone());
+            let aliases = links
+                .iter()
+                .filter(|(linked, _)| *linked == name_span)
+                .map(|(_, alias)| alias.clone());
             self.attachments(service, aliases.collect(), root)?;
             self.mounts(service, root)?;
             self.image_volumes(service, built);

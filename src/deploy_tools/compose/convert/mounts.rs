@@ -97,7 +97,9 @@ impl ComposeConverter<'_, '_> {
             let mount = self.read_mount(&item);
             let span = item.span();
             targets.push(self.expand(&mount.target));
-            if mount.kind == Some(MountType::Bind) && self.replace_with_config_or_secret(&mount, span, service, root) {
+            if mount.kind == Some(MountType::Bind)
+                && self.replace_with_config_or_secret(&mount, span, service, root)
+            {
                 continue;
             }
 

@@ -107,7 +107,9 @@ impl ComposeConverter<'_, '_> {
                     self.remark("file", file.span(), IMMUTABLE);
                 }
 
-                let Some((span, topic)) = self.replace_inline_content(word, object) else { continue };
+                let Some((span, topic)) = self.replace_inline_content(word, object) else {
+                    continue;
+                };
 
                 // The decision is noted at each service that uses the object, or else at the object.
                 let mut object_users = users.iter().filter(|(used, _)| *used == name).peekable();
@@ -150,7 +152,11 @@ impl ComposeConverter<'_, '_> {
     ///
     /// Fixed text moves to a file. If a variable supplies the content, its value is not written anywhere: the
     /// object becomes external, and the user creates it.
-    fn replace_inline_content(&mut self, word: &str, object: &mut Entry) -> Option<(Span, ConversionTopic)> {
+    fn replace_inline_content(
+        &mut self,
+        word: &str,
+        object: &mut Entry,
+    ) -> Option<(Span, ConversionTopic)> {
         let entry = tree::remove(&mut object.node, "content")
             .or_else(|| tree::remove(&mut object.node, "environment"))?;
         let span = entry.key.span;

@@ -136,7 +136,9 @@ impl ComposeConverter<'_, '_> {
             is_active
         });
 
-        if let Some(unknown) = self.request.profiles.iter().find(|it| !declared_profiles.contains(*it)) {
+        if let Some(unknown) =
+            self.request.profiles.iter().find(|it| !declared_profiles.contains(*it))
+        {
             let message = format!("no service has the profile `{unknown}`");
             return Err(InvalidProject { span: None, message });
         }

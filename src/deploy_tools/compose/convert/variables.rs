@@ -160,12 +160,17 @@ impl<'t> Writer<'_, 't> {
         }
 
         // Docker takes a default as it is, up to the first `}`. A value of `.env` must not get into it.
-        let has_no_outside_value = nested_names.iter().all(|it| *it == PROJECT || !self.variables.contains_key(*it));
+        let has_no_outside_value =
+            nested_names.iter().all(|it| *it == PROJECT || !self.variables.contains_key(*it));
         let is_valid_default = |default: &str| {
             !default.contains('}') && (*operator == ":-" || !default.contains(":-"))
         };
         match template::evaluate(argument, self.variables) {
-            Ok(default) if operator.ends_with('-') && has_no_outside_value && is_valid_default(&default) => {
+            Ok(default)
+                if operator.ends_with('-')
+                    && has_no_outside_value
+                    && is_valid_default(&default) =>
+            {
                 self.lost.extend(nested_names.into_iter().filter(|it| *it != PROJECT));
                 format!("${{{name}{operator}{default}}}")
             }

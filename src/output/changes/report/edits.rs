@@ -118,7 +118,8 @@ impl<'a> EditWriter<'a> {
             && variable_count > MAX_FROM_ENV_FILE
             && !self.shows_locations
         {
-            line.remarks.push(format!("changes {}; -v lists them", count(variable_count, "variable")));
+            line.remarks
+                .push(format!("changes {}; -v lists them", count(variable_count, "variable")));
             unexplained_fields.retain(|(_, it)| !is_variable(it));
         }
 

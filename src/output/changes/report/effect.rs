@@ -265,7 +265,9 @@ impl ReviewedComparison<'_> {
                 UpdateEffect::Reruns(_) => Effect::new(EffectKind::RunsAgain, "{will} run again"),
                 UpdateEffect::Loses(downtime) => effect_of_downtime(downtime),
                 UpdateEffect::Seamless => restart_with(" without downtime"),
-                UpdateEffect::Rolling if forecast.starts_first => restart_with(self.readiness(spec)),
+                UpdateEffect::Rolling if forecast.starts_first => {
+                    restart_with(self.readiness(spec))
+                }
                 UpdateEffect::Rolling => restart_with(&pace(spec, change)),
             },
         };

@@ -136,7 +136,8 @@ fn heading(stacks: &[&ComparedStack], all: &[ComparedStack], shows_all: bool) ->
     let are_variants = stacks.iter().all(|it| it.about.name == first.name && !it.is_hypothetical);
     let common_file =
         first.files.iter().find(|file| stacks.iter().all(|it| it.about.files.contains(file)));
-    if let Some(file) = common_file.filter(|_| are_variants && stacks.len() > MAX_HEADINGS && !shows_all)
+    if let Some(file) =
+        common_file.filter(|_| are_variants && stacks.len() > MAX_HEADINGS && !shows_all)
     {
         return format!("{} ({} deploys of {file})", first.name, stacks.len());
     }

@@ -308,7 +308,8 @@ impl ComparedStack {
     fn add_notes(&mut self, reviewed: &ReviewedComparison, mask: &Mask, view: View) {
         let diff = reviewed.diff;
         // Docker does not undo the part of a deploy that it has applied.
-        let applied_before_error = diff.halt.map(|it| words::changed_before(diff, it)).unwrap_or_default();
+        let applied_before_error =
+            diff.halt.map(|it| words::changed_before(diff, it)).unwrap_or_default();
         let is_partial = diff.reach(Stage::Services) == Reach::Part
             || diff.changes().any(|it| it.outcome == Outcome::Delete);
         if is_partial && !applied_before_error.is_empty() && !diff.running.services.is_empty() {

@@ -290,7 +290,11 @@ fn effect_clauses(stacks: &[&ComparedStack], will: &str) -> Vec<String> {
         [(all, text)] if all == restarts => format!(" {text}"),
         _ => format!(
             " ({})",
-            disruptions.iter().map(|(it, text)| format!("{it} {text}")).collect::<Vec<_>>().join(", ")
+            disruptions
+                .iter()
+                .map(|(it, text)| format!("{it} {text}"))
+                .collect::<Vec<_>>()
+                .join(", ")
         ),
     };
 

@@ -114,11 +114,17 @@ pub(super) fn write(
 
     let omitted_services = matrix.services.len().saturating_sub(MOST);
     if omitted_services > 0 {
-        page.line(0, &format!("and {} (use --format json)", count(omitted_services, "more service")))?;
+        page.line(
+            0,
+            &format!("and {} (use --format json)", count(omitted_services, "more service")),
+        )?;
     }
     let omitted_failures = rows.len().saturating_sub(MOST) + plan.failures_left_out;
     if omitted_failures > 0 {
-        page.line(0, &format!("and {} (use --format json)", count(omitted_failures, "more failure")))?;
+        page.line(
+            0,
+            &format!("and {} (use --format json)", count(omitted_failures, "more failure")),
+        )?;
     }
 
     explain(&listed_failures, page)?;

@@ -45,13 +45,16 @@ pub(in crate::output::plan) fn hit(plan: &Plan, failure: &Failure, hit: &Hit) ->
     // The running tasks before the failure, right after it, and once Swarm has replaced what it can.
     let Hit { before, at_once, after, .. } = *hit;
     let running = |tasks: usize| format!("{tasks} of {} will run", count(before, "task"));
-    let duration_suffix = hit.back_after.map(|it| format!(" for about {}", time(it))).unwrap_or_default();
+    let duration_suffix =
+        hit.back_after.map(|it| format!(" for about {}", time(it))).unwrap_or_default();
     let moves = failure.moves_of(hit.service);
     let gets_empty_volume = moves.iter().any(starts_with_empty_volume);
 
     let text = match (at_once, after) {
         (0, 0) => "will stay down".to_owned(),
-        (0, _) if after < before => format!("will be down{duration_suffix}, then {}", running(after)),
+        (0, _) if after < before => {
+            format!("will be down{duration_suffix}, then {}", running(after))
+        }
         (0, _) if gets_empty_volume => format!("will be down{duration_suffix}, then start"),
         (0, _) => format!("will be down{duration_suffix}, then run again"),
         _ if after == at_once => running(at_once),

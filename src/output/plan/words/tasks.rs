@@ -98,7 +98,7 @@ fn tasks_per_node(nodes: impl Iterator<Item = u32>) -> BTreeMap<u32, usize> {
     counts
 }
 
-/// Returns `w2 ×2` for several tasks. The no-break space keeps the count on the same line as the name.
+/// Returns `w2 ×2` for several tasks.
 pub(in crate::output::plan) fn times(name: &str, tasks: usize) -> String {
     if tasks == 1 { name.to_owned() } else { format!("{name} ×{tasks}") }
 }

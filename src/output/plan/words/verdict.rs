@@ -120,7 +120,8 @@ fn headline(planned: &SwarmPlan, causes: &[(Cause, String)]) -> String {
     let fatal_count = causes.iter().filter(|(cause, _)| cause.is_fatal()).count();
     let runs_nowhere = tasks(plan) == 0 && plan.without_node().next().is_some();
     let what_works = success(&[planned]);
-    let deploy_stops_text = || format!("the deploy will stop; `{}` shows where", diff_command(selection));
+    let deploy_stops_text =
+        || format!("the deploy will stop; `{}` shows where", diff_command(selection));
 
     let Some((cause, text)) = causes.first() else {
         return match status {

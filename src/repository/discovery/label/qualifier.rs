@@ -49,7 +49,8 @@ fn candidates(stack: &Deployment, facts: &DeployFacts) -> Vec<Qualifier> {
     let file_words = telling_words(&stack.files);
     let settings = distinguishing_names(stack, facts);
 
-    let mut descriptions = Vec::from_iter(environment_name([&file_words].into_iter().chain(&settings)));
+    let mut descriptions =
+        Vec::from_iter(environment_name([&file_words].into_iter().chain(&settings)));
     // A base file is the last file of only one deploy, even if others add to it.
     descriptions.extend(stack.files.last().into_iter().flat_map(|it| path_endings(it)));
 

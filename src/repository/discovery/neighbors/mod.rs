@@ -162,8 +162,9 @@ pub(crate) fn related_stacks(
         left_out,
         Box::new(move |one, other| ties.relation(one, other)),
     );
-    let neighborhood_of =
-        |index| if needs_neighbors[index] { directory.around(index) } else { Neighborhood::default() };
+    let neighborhood_of = |index| {
+        if needs_neighbors[index] { directory.around(index) } else { Neighborhood::default() }
+    };
     Relations { neighbors: (0..chosen).map(neighborhood_of).collect(), swarms }
 }
 
@@ -320,13 +321,16 @@ impl Ties {
             Some(tie) if self.are_variants(index, other_index, tie) => !are_alternatives(),
             // Unrelated commands that need the same port must have different targets.
             Some(_)
-                if weaker_evidence == DeployEvidence::Deployed && !self.have_bond(index, other_index) =>
+                if weaker_evidence == DeployEvidence::Deployed
+                    && !self.have_bond(index, other_index) =>
             {
                 !shares_port()
             }
             Some(_) => true,
             // A guessed name does not say that two files are one stack.
-            None if weaker_evidence == DeployEvidence::Resembles => !(are_alternatives() || are_apart()),
+            None if weaker_evidence == DeployEvidence::Resembles => {
+                !(are_alternatives() || are_apart())
+            }
             // Entries with one name are parts of one stack, unless they have a service in common.
             None if one.is_declared && other.is_declared => !(replaces() || are_apart()),
             None => one.adds_to(other),
@@ -376,7 +380,8 @@ fn swarms(
     for newcomer in order {
         let can_run_beside = |at: &usize| {
             runs[newcomer] == runs[*at]
-                || members[newcomer].home.nodes == members[*at].home.nodes && can_meet(newcomer, *at)
+                || members[newcomer].home.nodes == members[*at].home.nodes
+                    && can_meet(newcomer, *at)
         };
         match swarms.iter_mut().find(|all| all.iter().all(can_run_beside)) {
             Some(swarm) => swarm.push(newcomer),

@@ -216,7 +216,8 @@ fn find_plain_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut S
     let is_new = |new: &&DeployCommand| {
         new.name.is_some() && !found.iter().any(|it| it.line == new.line && it.path == new.path)
     };
-    let from_single_lines: Vec<DeployCommand> = from_single_lines.iter().filter(is_new).cloned().collect();
+    let from_single_lines: Vec<DeployCommand> =
+        from_single_lines.iter().filter(is_new).cloned().collect();
     facts.deploys.splice(earlier_count.., from_single_lines);
 }
 

@@ -56,11 +56,13 @@ pub(super) fn with_inputs(
 
         // The caller can be a reusable workflow itself.
         let caller = yaml::parse(SourceId::default(), &text).root;
-        let caller_states = with_inputs(world, &[chain, &[file.as_str()]].concat(), &caller, start, budget);
+        let caller_states =
+            with_inputs(world, &[chain, &[file.as_str()]].concat(), &caller, start, budget);
 
         for levels in calls(&caller, uses_path) {
             let passed_inputs = levels.last().and_then(|it| it.get("with"));
-            let turns = caller_states.iter().flat_map(|state| turns_within(&levels, state, world, budget));
+            let turns =
+                caller_states.iter().flat_map(|state| turns_within(&levels, state, world, budget));
             for turn in turns.take(MAX_CALLS - states.len()) {
                 // Only an action inherits the variables of its caller.
                 let mut state = if is_action { turn.clone() } else { defaults.clone() };

@@ -168,7 +168,8 @@ impl ShellInterpreter<'_, '_> {
                 && placeholder::settled(word).is_some_and(|it| it.starts_with('-'))
         };
         let arguments = DeployArguments::read(argument_words.iter().map(String::as_str));
-        let refusal = arguments.refusal(placeholder::is_known).filter(|_| runs_docker(command_words));
+        let refusal =
+            arguments.refusal(placeholder::is_known).filter(|_| runs_docker(command_words));
 
         let mut paths = arguments.files();
         // Find the files that a mistaken command was meant to deploy, so that the mistake is reported for their
@@ -210,7 +211,9 @@ impl ShellInterpreter<'_, '_> {
         let machine = client.machine();
         let docker_state = behind_wrappers(client.aimed(), command_words);
         let name = name.map(str::to_owned);
-        if let Some(deploy) = self.facts.deploy(self.place, self.at, &docker_state, name, files, method) {
+        if let Some(deploy) =
+            self.facts.deploy(self.place, self.at, &docker_state, name, files, method)
+        {
             deploy.refusal = refusal;
             limit_logins(&mut deploy.method.logins, machine.as_deref());
         }
@@ -238,7 +241,8 @@ impl ShellInterpreter<'_, '_> {
         // An unknown word, as in `env $SETTINGS docker …`, might pass any variable.
         let has_unknown_word = words.iter().any(|it| may_pass_variables(it));
         let kept_by_sudo_option = kept_only_by_option(state, words);
-        let count = state.unexported.len() + state.dropped_by_sudo.len() + kept_by_sudo_option.len();
+        let count =
+            state.unexported.len() + state.dropped_by_sudo.len() + kept_by_sudo_option.len();
         if self.facts.is_example || has_unknown_word || count == 0 {
             return Vec::new();
         }

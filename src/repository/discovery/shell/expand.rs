@@ -259,7 +259,8 @@ impl ShellInterpreter<'_, '_> {
             return placeholder::unknown();
         }
 
-        let current_value = state.variables.get(&name).filter(|it| self.facts.budget.spend(it.len()));
+        let current_value =
+            state.variables.get(&name).filter(|it| self.facts.budget.spend(it.len()));
         if operation.is_empty() {
             return self.read(state, &name);
         }

@@ -164,7 +164,9 @@ impl ShellInterpreter<'_, '_> {
         let has_targets = matches!(ProgramAction::of(program), ProgramAction::RunsTargets(_));
         let is_current_directory = |word: &str| matches!(word, "." | "./");
         let directory = match words.last() {
-            Some(last) if is_current_directory(last) && asks_to_write(words) => Some("./".to_owned()),
+            Some(last) if is_current_directory(last) && asks_to_write(words) => {
+                Some("./".to_owned())
+            }
             Some(last) if !has_targets && !last.contains('.') => Some(format!("{last}/")),
             _ => None,
         };

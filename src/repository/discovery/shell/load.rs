@@ -121,7 +121,8 @@ impl ShellInterpreter<'_, '_> {
         let outer_source = state.value("BASH_SOURCE");
         state.variables.insert("BASH_SOURCE", &path::rooted(&file.path));
 
-        let outer_env_file = std::mem::replace(&mut self.env_file, is_env_file.then(|| file.path.clone()));
+        let outer_env_file =
+            std::mem::replace(&mut self.env_file, is_env_file.then(|| file.path.clone()));
         let (mut states, unread_at) = self.run_sourced(state, &parsed.commands);
         self.env_file = outer_env_file;
         if is_env_file && let Some(at) = unread_at {

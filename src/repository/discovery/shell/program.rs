@@ -281,7 +281,8 @@ impl ShellInterpreter<'_, '_> {
         if !has_loader && output.is_none() {
             return None;
         }
-        let receiver_index = words.iter().position(|it| self.takes_variables(it)).unwrap_or_default();
+        let receiver_index =
+            words.iter().position(|it| self.takes_variables(it)).unwrap_or_default();
 
         // Env files can be arguments of a wrapper, as in `sudo $(xargs < .env) docker …`.
         if let Some((at, output)) = output

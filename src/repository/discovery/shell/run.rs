@@ -404,7 +404,9 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         let mut remaining = vec![state];
         let mut end_states_by_arm = Vec::new();
         for (head, body) in arms {
-            self.facts.budget.spend(remaining.iter().map(|it| it.copied_size(it.addresses())).sum());
+            self.facts
+                .budget
+                .spend(remaining.iter().map(|it| it.copied_size(it.addresses())).sum());
             let (taken, not_taken) = self.split_by_condition(remaining, head);
             let taken = if head.is_empty() { taken } else { self.list(taken, head) };
             end_states_by_arm.push(self.list(taken, body));

@@ -38,7 +38,8 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
     let is_minor = is_harmless || is_replaced || has_only_security_options(is_unconfined);
     // A stack that evidently runs as it is does without these options, so only the change that adds them gets the
     // full level.
-    let is_dispensable = found.is_established() && has_only_security_options(|it| hardens(it) || is_unconfined(it));
+    let is_dispensable =
+        found.is_established() && has_only_security_options(|it| hardens(it) || is_unconfined(it));
 
     let help = match value {
         Some(links) if key == "links" && !is_harmless => as_alias(links).map(Help::from),

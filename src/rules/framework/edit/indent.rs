@@ -27,7 +27,8 @@ impl Site<'_> {
 
         // `start..end` has the lines that move, and `own_end` is the end of this whole entry.
         let start = layout::line_start(self.text, first_key);
-        let moved_lines = self.lines_of_entries(start, entries.last()?.key.span.start(), moved_column);
+        let moved_lines =
+            self.lines_of_entries(start, entries.last()?.key.span.start(), moved_column);
         let end = layout::next_line(self.text, *moved_lines.last()?);
         let own_start = layout::line_start(self.text, own_key);
         let own_lines = self.lines_of_entries(own_start, own_key, own_column);

@@ -159,7 +159,8 @@ impl Site<'_> {
         match &node.value {
             Value::Map(_) if self.is_flow(node) => {
                 let last_entry = own_entries(node).last();
-                let last_entry = last_entry.map(|it| written(&it.node).end().max(it.key.span.end()));
+                let last_entry =
+                    last_entry.map(|it| written(&it.node).end().max(it.key.span.end()));
                 // The entry goes between the braces that are already there, so it drops its own.
                 let text = entry.flow();
                 let text = text.strip_prefix('{')?.strip_suffix('}')?;

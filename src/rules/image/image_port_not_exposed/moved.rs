@@ -58,8 +58,10 @@ pub(super) fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) 
                 continue;
             }
 
-            let message =
-                format!("{} moves from port {port} to {added_port}, but {usage_clause} {port}", named(service));
+            let message = format!(
+                "{} moves from port {port} to {added_port}, but {usage_clause} {port}",
+                named(service)
+            );
             let finding = found.report(place, message);
             finding.service = Some(service.name.value.clone());
             finding.help(format!("use port {added_port} here too")).at_least(Severity::Warning);

@@ -77,7 +77,9 @@ pub(super) fn check_calls(service: &Named<Service>, stack: &Stack, found: &mut F
             ("http", Some(Protocol::Https)) if has_default_setup => {
                 (format!("port {port} of {name} speaks only TLS"), "use `https://`".to_owned())
             }
-            ("https", Some(Protocol::Http)) if has_default_setup && !may_use_tls(server, program) => {
+            ("https", Some(Protocol::Http))
+                if has_default_setup && !may_use_tls(server, program) =>
+            {
                 (format!("port {port} of {name} speaks plain HTTP"), "use `http://`".to_owned())
             }
             _ if lacks_port(server, program, port) => {

@@ -21,7 +21,8 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
     let Some(first) = service.labels.iter().find(|it| is_label(&it.name)) else { return };
     let table = table(stack);
     let labels = TraefikLabels::read(&service.labels, ReleaseRange::default());
-    let service_labels = table.views.iter().find_map(|it| it.entry(&service.name)).map(|it| &*it.labels);
+    let service_labels =
+        table.views.iter().find_map(|it| it.entry(&service.name)).map(|it| &*it.labels);
     if may_be_unneeded(&labels, service_labels) || may_read_containers(stack) {
         return;
     }
@@ -35,8 +36,11 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
 
     if surely_uses_swarm_provider {
         // The fix creates `deploy.labels`, and can't merge two sets of labels.
-        let patch =
-            if service_labels.is_none() { labels_to_deploy(found, service, is_label) } else { None };
+        let patch = if service_labels.is_none() {
+            labels_to_deploy(found, service, is_label)
+        } else {
+            None
+        };
         let finding = found
             .draft()
             .of_route_faults([fault])

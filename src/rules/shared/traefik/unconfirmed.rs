@@ -111,7 +111,8 @@ pub(crate) fn report(diff: &Diff, stack: &Stack, found: &mut Findings) {
     // A name has worked if a running service or another stack has it.
     let neighbors = stack.neighborhood();
     let old_labels_by_service = running_labels(diff);
-    let mut working_names: BTreeSet<_> = old_labels_by_service.values().flatten().flat_map(Name::all_in).collect();
+    let mut working_names: BTreeSet<_> =
+        old_labels_by_service.values().flatten().flat_map(Name::all_in).collect();
     new_names.retain(|name, _| {
         !working_names.contains(name)
             && neighbors.services(name.clone()).next().is_none()
@@ -202,7 +203,8 @@ fn fault_if_suspect(
 
     // The name that was meant is one that this label had before, or a known one that is spelled alike.
     let replaced = replaced(first_use, old_labels);
-    let mut others = working_names.iter().filter(|it| it.kind == name.kind).map(|it| it.text.as_str());
+    let mut others =
+        working_names.iter().filter(|it| it.kind == name.kind).map(|it| it.text.as_str());
     let meant = if replaced.is_empty() {
         others.find(|it| is_misspelling(it, text) && !CUSTOMARY.contains(&text))
     } else {

@@ -144,8 +144,10 @@ fn replaced_mounts<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Vec<Loss<'a>>
     let mounts = &new.task_template.container_spec.mounts;
     let old_directory = DataDirectory::of(old);
     let new_directory = DataDirectory::of(new);
-    let keeps_location =
-        old_directory.as_ref().zip(new_directory.as_ref()).is_some_and(|(from, to)| from.location() == to.location());
+    let keeps_location = old_directory
+        .as_ref()
+        .zip(new_directory.as_ref())
+        .is_some_and(|(from, to)| from.location() == to.location());
 
     let mut losses = Vec::new();
     for before in data_mounts(old) {
@@ -248,7 +250,13 @@ fn moved_directory<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Option<Loss<'
     };
 
     let storage = old_directory.location().unwrap_or_else(|| old_directory.path.to_owned());
-    Some(Loss { storage, after: new_directory.mount, destination: new_directory.location(), reason, help })
+    Some(Loss {
+        storage,
+        after: new_directory.mount,
+        destination: new_directory.location(),
+        reason,
+        help,
+    })
 }
 
 /// Whether the image has another program, or only a new version. Other rules report what that alone does to the data.

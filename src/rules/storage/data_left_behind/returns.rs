@@ -45,7 +45,8 @@ pub(super) fn to_earlier_node(
     let finding = found.draft().giving_up([name(target)]).report(service.name.place, message);
     finding.service = Some(service.name.value.clone());
     finding.note(format!("What it has written since it moved stays on {current_node}."));
-    finding
-        .help(format!("save what you need from {current_node}, but do not overwrite the volume on {earlier_node}"));
+    finding.help(format!(
+        "save what you need from {current_node}, but do not overwrite the volume on {earlier_node}"
+    ));
     true
 }

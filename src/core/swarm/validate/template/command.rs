@@ -55,8 +55,10 @@ pub(super) fn outcome<'w>(
             // Cut this command out of the pipeline, so that an error can quote the whole call.
             let end = arguments.last().and_then(|it| it.words.last()).unwrap_or(only).end();
             let word_index_at = |offset: usize| pipeline.words.partition_point(|it| it.at < offset);
-            let command =
-                ActionLocation { at: only.at, words: &pipeline.words[word_index_at(only.at)..word_index_at(end)] };
+            let command = ActionLocation {
+                at: only.at,
+                words: &pipeline.words[word_index_at(only.at)..word_index_at(end)],
+            };
             call(only.text, command, arguments, piped, scope)
         }
         [.., last] if last.class == TemplateWordKind::Field => match value {

@@ -75,7 +75,13 @@ impl<'a> YamlEditor<'a> {
     ///
     /// Editing in place keeps the user's comments and layout. `old` is the value that the text in `region` has, and
     /// `new` the one that it should get. A merge key is a line such as `<<: *defaults`.
-    fn edit_mapping(&mut self, old: &Node, new: &Node, region: &Lines, path: &[&str]) -> Option<()> {
+    fn edit_mapping(
+        &mut self,
+        old: &Node,
+        new: &Node,
+        region: &Lines,
+        path: &[&str],
+    ) -> Option<()> {
         let written: Vec<&Entry> =
             tree::entries(old).iter().filter(|it| it.key.via.is_none()).collect();
         let first = written.first().map_or(old.span(), |it| it.key.span).start();
@@ -175,9 +181,12 @@ impl<'a> YamlEditor<'a> {
             && !self.text[start..].starts_with(['[', '{']);
 
         match (&old.node.value, &new.value) {
-            (Value::Map(_), Value::Map(map)) if is_block && !map.is_empty() => {
-                self.edit_mapping(&old.node, new, &body, &[parent, &[old.key.text.as_str()]].concat())
-            }
+            (Value::Map(_), Value::Map(map)) if is_block && !map.is_empty() => self.edit_mapping(
+                &old.node,
+                new,
+                &body,
+                &[parent, &[old.key.text.as_str()]].concat(),
+            ),
             (Value::List(old), Value::List(new)) if is_block && !new.is_empty() => {
                 self.edit_list(old, new, &body)
             }

@@ -134,7 +134,8 @@ impl MakeScope<'_, '_> {
         let budget: &ScriptBudget = self.budget;
         let each = |list: &str, change: &dyn Fn(&str) -> String| each(list, change, budget);
         let parts: Vec<&str> = words.splitn(3, ',').collect();
-        let mut expanded_argument = |at: usize| parts.get(at).map_or(String::new(), |it| self.expand(it, depth));
+        let mut expanded_argument =
+            |at: usize| parts.get(at).map_or(String::new(), |it| self.expand(it, depth));
 
         match (function, parts.len()) {
             ("wildcard", _) => self.wildcard(words, depth),

@@ -233,7 +233,9 @@ impl<'s, 't> MakeScope<'s, 't> {
         let mut are_prerequisites_idle = true;
         facts.calls.push(target.to_owned());
         // A `|` only separates the order-only prerequisites from the others.
-        for prerequisite in prerequisite_list.split_whitespace().filter(|it| *it != "|").take(TARGETS) {
+        for prerequisite in
+            prerequisite_list.split_whitespace().filter(|it| *it != "|").take(TARGETS)
+        {
             self.build(prerequisite, depth + 1, facts);
             are_prerequisites_idle &= self.idle.contains(prerequisite);
         }
