@@ -26,7 +26,13 @@ fn anchors(page: &str) -> impl Iterator<Item = String> {
 }
 
 fn documents() -> Vec<PathBuf> {
-    let others = ["README.md", "CHANGELOG.md", ".github/CONTRIBUTING.md", "src/rules/README.md"];
+    let others = [
+        "README.md",
+        "CHANGELOG.md",
+        ".github/CONTRIBUTING.md",
+        ".github/RELEASING.md",
+        "src/rules/README.md",
+    ];
     let editors = fs::read_dir(root().join("editors")).unwrap();
     let editors = editors.map(|it| it.unwrap().path().join("README.md")).filter(|it| it.exists());
     pages().into_iter().chain(others.map(|it| root().join(it))).chain(editors).collect()
