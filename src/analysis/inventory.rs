@@ -140,6 +140,7 @@ pub(crate) fn is_misspelled(kind: &Kind) -> bool {
 ///
 /// Their helps change the swarm, as `docker secret create` does. The hook only reads the file, so without this note it
 /// would keep failing for no visible reason.
+#[expect(clippy::disallowed_methods, reason = "paths are relative to where the user is")]
 pub(super) fn name_file<'a>(
     findings: impl Iterator<Item = &'a mut Finding>,
     context: &DeployContext,

@@ -374,7 +374,7 @@ fn status_of_finding(finding: &TrackedFinding, fate: Fate) -> DeployStatus {
             DeployStatus::of_problem(is_certain_error)
         }
         Stops::Nothing if finding.is_new() => DeployStatus::Risk,
-        // An old problem also counts if a restart triggers it.
+        // Any restart would bring this problem, so it isn't new. It is still a risk, because this deploy causes one.
         Stops::Nothing if finding.origin == FindingOrigin::Restart => DeployStatus::Risk,
         Stops::Nothing
             if fate == Fate::Restarts && rules::definition(finding.rule).is_of_restart =>

@@ -117,6 +117,7 @@ pub(crate) struct PreparedDeploy<'a> {
 
 /// Loads and converts a stack, and adapts its specs to the tool and the swarm. Env files are added to
 /// `sources`.
+#[expect(clippy::large_types_passed_by_value, reason = "the result keeps the context")]
 pub(crate) fn prepare<'a>(sources: &mut Sources, context: DeployContext<'a>) -> PreparedDeploy<'a> {
     let request = &context.request;
     let loaded = context.loaded.and_then(|it| it.lock().ok()?.take());

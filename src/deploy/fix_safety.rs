@@ -89,8 +89,9 @@ impl<'a> FixSafetyGuard<'a> {
         let fixes = findings.iter().filter(|it| has_safe_fix(it)).flat_map(|it| &it.fix);
         let edited: BTreeSet<_> = fixes.flat_map(|it| &it.edits).map(|it| it.span.source).collect();
 
-        let files = stack_files(inputs).filter(|(_, file)| edited.contains(file));
-        let indexes: BTreeSet<_> = files.flat_map(|(path, _)| self.users_of(&path)).collect();
+        let edited_files = stack_files(inputs).filter(|(_, file)| edited.contains(file));
+        let indexes: BTreeSet<_> =
+            edited_files.flat_map(|(path, _)| self.users_of(&path)).collect();
 
         let own = &inputs.deploy.source;
         let deploys = indexes.into_iter().map(|it| self.deploys[*it]);

@@ -106,7 +106,7 @@ impl TableCell {
             let in_parentheses = format!(" ({detail})");
             match lines.last_mut() {
                 Some(last) if last.width() + in_parentheses.width() <= width => {
-                    last.dimmed = in_parentheses
+                    last.dimmed = in_parentheses;
                 }
                 _ => lines.extend(styled(detail, Style::Dim)),
             }

@@ -121,7 +121,7 @@ const tests = {
       const [text, facts] = [plan(folder, "html"), JSON.parse(plan(folder, "json"))];
       const { page, done } = await open(story, text);
       await openAll(page);
-      assert.equal(await page.locator("h1").innerText(), `${facts.stack}: ${facts.summary.text.replaceAll("`", "")}`);
+      assert.equal(await page.locator("h1").innerText(), plan(join(stories, story), "human").trimEnd().split("\n").at(-1).slice(2).replace(/; (updates interrupt|a node failure can leave) .*|`/g, ""));
       assert.doesNotMatch(await page.locator("main").innerText(), /`|\b(undefined|NaN)\b/, story);
       assert.equal(await page.locator(".node").count(), facts.nodes.length, story);
       assert.equal(await page.locator("[data-update]").count(), facts.update.length, story);
@@ -160,7 +160,7 @@ const tests = {
       const { page, done } = await open("change", spawnSync(program, ["diff", "HEAD", ...stacks, "--format", "html"], { cwd, encoding: "utf8" }).stdout);
       assert.match(await page.locator(".verdict").innerText(), /1 error will break shop/);
       assert.match(await page.locator(".problem").first().innerText(), /PostgreSQL 17[^]*dump the data/);
-      assert.deepEqual(await page.locator(".change", { hasText: "postgres:16" }).locator("del, ins").allInnerTexts(), ["postgres:16", "17"]);
+      assert.deepEqual(await page.locator(".change", { hasText: "postgres:16" }).locator("del, ins").allInnerTexts(), ["16", "17"]);
       assert.deepEqual(await page.locator("[data-update]:visible").evaluateAll((them) => them.map((it) => it.dataset.update)), drawn);
       assert.doesNotMatch(await page.locator("main").innerText(), /`/);
       assert.equal(await page.locator("ins b").count(), 0);
@@ -282,7 +282,7 @@ const tests = {
     // Step through the events with the buttons, then drag across the chart.
     await card.locator("input").evaluate((it) => { it.value = 0; it.dispatchEvent(new Event("input")); });
     await card.getByText("event ▸").click();
-    assert.match(await said(), /3 of 4 running · shop_api\.1: the old task has stopped/);
+    assert.match(await said(), /3 of 4 running · 1st: the old task has stopped/);
     await card.getByText("◂ event").click();
     assert.match(await said(), /^after 0s: 4 of 4 running/);
     const curve = await card.locator(".curve").boundingBox();
@@ -496,7 +496,7 @@ const tests = {
     await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
     assert.equal(await page.locator("details:not([open])").count(), 0);
     await page.evaluate(() => dispatchEvent(new Event("afterprint")));
-    assert.deepEqual(await openSections(page), ["map", "services", "nodes"]);
+    assert.deepEqual(await openSections(page), ["map", "services", "nodes", "load"]);
     await done();
   },
 
@@ -535,7 +535,7 @@ const tests = {
     assert.deepEqual(await texts('[data-node="m1"] .chips > *'), ["web", "49 tasks of other stacks"]);
     assert.match(await page.locator("[data-lost]").innerText(), /^✗ Without w1, for app[^]*not replaced: db\n/);
     assert.match(await page.locator("#losses").textContent(), /no quorum; not replaced: proxy_traefik, web/);
-    assert.deepEqual(await texts(".folded > summary"), ["1 finding in other stacks"]);
+    assert.deepEqual(await texts(".folded > summary"), ["3 findings in other stacks"]);
     await page.goBack();
     await page.locator('[data-stack="app_8"]').click();
     // The finding of the chosen stack comes before the problem of the whole swarm.

@@ -155,7 +155,9 @@ fn collect_secrets(value: &Value, key: &str, parent: &str, depth: usize, found: 
             }
         }
         Value::Array(items) => {
-            items.iter().for_each(|it| collect_secrets(it, key, parent, depth, found))
+            for it in items {
+                collect_secrets(it, key, parent, depth, found);
+            }
         }
         Value::Object(entries) => {
             entries.iter().for_each(|(name, it)| collect_secrets(it, name, key, depth, found));
@@ -187,7 +189,9 @@ fn hide_in_value(value: &mut Value, key: &str, parent: &str, depth: usize, known
         }
         Value::Array(items) if COMMANDS.contains(&key) => words(items, known),
         Value::Array(items) => {
-            items.iter_mut().for_each(|it| hide_in_value(it, key, parent, depth, known))
+            for it in items {
+                hide_in_value(it, key, parent, depth, known);
+            }
         }
         Value::Object(entries) => {
             if is_spec {

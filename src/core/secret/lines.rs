@@ -65,7 +65,7 @@ fn find_by_line(context: Context, written: &InterpolatedText, found: &mut LeakCo
         let cron_command = if context == Context::Config { scheduled(line) } else { None };
         match cron_command {
             Some(cron_command) => {
-                command::find(&(range.end - cron_command.len()..range.end), written, found)
+                command::find(&(range.end - cron_command.len()..range.end), written, found);
             }
             None if is_comment(line) => continue,
             None => {}

@@ -56,8 +56,8 @@ impl fmt::Display for Rejection {
 
 /// The first reason why every Linux node rejects the tasks of a service.
 ///
-/// The manager doesn't check these values. With `working_dir: app`, for example, the deploy succeeds, but no
-/// container can be created.
+/// The manager accepts these values, except for a memory limit below 4 MiB. With `working_dir: app`, for example, the
+/// deploy succeeds, but no container can be created.
 pub fn rejection(spec: &ServiceSpec) -> Option<Rejection> {
     let container = &spec.task_template.container_spec;
     if !signal::is_known(&container.stop_signal) {

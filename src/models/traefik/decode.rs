@@ -161,7 +161,7 @@ impl Decoder {
         match key.kind {
             TraefikKeyType::Items => self.items(node, key),
             TraefikKeyType::Section if node.children.is_empty() => {
-                self.check_empty_section(node, key)
+                self.check_empty_section(node, key);
             }
             TraefikKeyType::Section | TraefikKeyType::Switch => self.children(node, key),
             // Traefik ignores what is below a list or below the name of a header.

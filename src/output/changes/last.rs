@@ -227,7 +227,7 @@ impl LastCommits {
             _ => format!("{failed} of {deploys} would have failed"),
         };
         let verb = if risky == 1 { "was" } else { "were" };
-        let risks = match (risky, failed) {
+        let risk_clause = match (risky, failed) {
             (0, _) => String::new(),
             _ if compared.len() == 1 => ", but it was risky".to_owned(),
             (_, 0) => format!(", but {risky} {verb} risky"),
@@ -236,7 +236,7 @@ impl LastCommits {
 
         let inherits_error = compared.iter().any(|it| !it.inherited_failures.is_empty());
         let limit = if inherits_error { "apart from errors of earlier commits, " } else { "" };
-        let result = sentence(&format!("{limit}{failures}{risks}"));
+        let result = sentence(&format!("{limit}{failures}{risk_clause}"));
         let hash = worst.short_hash();
         Some(format!("{result} For details, run `swarm-plan diff {hash}~ {hash}`."))
     }

@@ -94,7 +94,7 @@ impl<'a> Printer<'a> {
     fn row(&mut self, row: &ShownRow) -> io::Result<()> {
         write!(self.out, "{:ROW$}", "")?;
         let color = Style::Sign(if row.fails { Sign::Fails } else { row.symbol });
-        color.write(&format!("{}", row.symbol.sign()), self.out)?;
+        color.write(row.symbol.sign(), self.out)?;
         write!(self.out, " ")?;
 
         let text = self.wrap(&format!("{} {}", row.subject, row.predicate), ROW_TEXT, ROW_TEXT);

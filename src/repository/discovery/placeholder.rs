@@ -136,12 +136,13 @@ pub(super) fn after_shift(text: &str) -> String {
         let name = piece.strip_prefix(DROPPED).unwrap_or(piece);
         let rest = name.trim_start_matches(|it: char| it.is_ascii_digit());
         shifted.push(VARIABLE);
-        shifted += &match name[..name.len() - rest.len()].parse::<u16>().map(u32::from) {
+        let renumbered = match name[..name.len() - rest.len()].parse::<u16>().map(u32::from) {
             Ok(times) if piece.starts_with(DROPPED) => format!("{DROPPED}{}{rest}", times + 1),
             Ok(1) => format!("{DROPPED}1{rest}"),
             Ok(number @ 2..) => format!("{}{rest}", number - 1),
             _ => piece.to_owned(),
         };
+        shifted += &renumbered;
     }
     shifted
 }

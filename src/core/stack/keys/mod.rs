@@ -110,7 +110,7 @@ fn collect_paths_of_key(
         Shape::List { item, .. } => enter("*", false, item),
         Shape::Map(map) => enter("*", false, map.value),
         Shape::OneOf(choices) => {
-            choices.iter().for_each(|it| collect_paths_of_key(it, key, minor, path, found))
+            choices.iter().for_each(|it| collect_paths_of_key(it, key, minor, path, found));
         }
         Shape::Changed { before, since, after } => {
             collect_paths_of_key(

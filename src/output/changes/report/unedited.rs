@@ -33,7 +33,7 @@ pub(super) fn add_fresh_restarts(rows: &mut Vec<Row>, reviewed: &ReviewedCompari
             restart.followed_by(&format!(", because {} is {source}", mask.text(&variable.name)));
         match rows.iter_mut().find(|it| it.is_of_service(&variable.service)) {
             Some(row) if row.effect.kind == EffectKind::Scales => {
-                row.effect = Effect::both(&row.effect, &effect)
+                row.effect = Effect::both(&row.effect, &effect);
             }
             Some(row) => row.effect = effect,
             None => rows.push(Row::new(SERVICE, mask.text(&variable.service), effect)),

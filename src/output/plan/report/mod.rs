@@ -130,9 +130,9 @@ fn relate_to_earlier_swarms(swarms: &mut Swarms<SwarmSummary>) {
     let (mut notes, mut node_lists) = (IndexSet::new(), IndexSet::new());
     for swarm in swarms.0.iter_mut().filter_map(|it| it.content.as_mut()) {
         swarm.service_notes.retain(|it| notes.insert(it.clone()));
-        let nodes: Vec<_> =
+        let node_names: Vec<_> =
             swarm.planned.plan.cluster.nodes.iter().map(|it| it.name.value.clone()).collect();
-        if !node_lists.insert(nodes) && swarm.planned.assumed_nodes.is_none() {
+        if !node_lists.insert(node_names) && swarm.planned.assumed_nodes.is_none() {
             swarm.service_notes.insert(0, "This is a separate plan, because it seems to be an alternative to a stack above, or another environment.".to_owned());
         }
     }

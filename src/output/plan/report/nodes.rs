@@ -75,7 +75,7 @@ pub(super) fn table(planned: &SwarmPlan) -> ColumnTable {
     for rows in grouped(node_rows(planned)) {
         let mut cells = vec![
             names(&rows, planned),
-            range(rows.iter().map(|it| Some(it.load.tasks as i64)), "").into(),
+            range(rows.iter().map(|it| Some(i64::from(it.load.tasks))), "").into(),
         ];
         cells.extend(
             resources
@@ -196,7 +196,7 @@ fn failure_cell(rows: &[NodeRow], planned: &SwarmPlan) -> TableCell {
         NodeFailure::Harmless => return "no outage".into(),
         NodeFailure::NotSimulated => return "not simulated".into(),
         NodeFailure::NoQuorum => {
-            clauses.push("no quorum: Swarm cannot replace tasks or deploy".to_owned())
+            clauses.push("no quorum: Swarm cannot replace tasks or deploy".to_owned());
         }
         NodeFailure::Causes(_) => {}
     }
@@ -216,7 +216,7 @@ fn failure_cell(rows: &[NodeRow], planned: &SwarmPlan) -> TableCell {
     clauses.extend(
         outages
             .into_iter()
-            .map(|(outage, hits)| clause(outage, &Vec::from_iter(hits.into_values()), planned)),
+            .map(|(outage, hits)| clause(outage, &hits.into_values().collect::<Vec<_>>(), planned)),
     );
 
     let text = clauses.join("; ");

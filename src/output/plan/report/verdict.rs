@@ -79,9 +79,9 @@ fn add_accepted_risk(
     };
 
     let with = |services: String| format!("{}; {start} {services}{end}", result.text);
-    let named = with(few(names));
-    let fits = named.len() + result.subject.as_ref().map_or(0, String::len) <= LONGEST_VERDICT;
-    result.text = if fits { named } else { with(count(names.len(), "service")) };
+    let in_full = with(few(names));
+    let fits = in_full.len() + result.subject.as_ref().map_or(0, String::len) <= LONGEST_VERDICT;
+    result.text = if fits { in_full } else { with(count(names.len(), "service")) };
 }
 
 /// Returns the result of one swarm, such as `1 warning; all 3 tasks can run`.
@@ -103,9 +103,9 @@ pub(in crate::output::plan) fn swarm_result(planned: &SwarmPlan) -> String {
     let mut clauses = vec![counted(&findings)];
     match simulated.into_iter().next() {
         Some((_, problem)) if clauses[0].len() + problem.len() <= LONGEST_VERDICT => {
-            clauses.push(problem)
+            clauses.push(problem);
         }
-        Some(_) => {}
+        Some(_) => clauses.push("the table has more problems".to_owned()),
         None => clauses.extend(despite(planned, &findings)),
     }
     with_down_nodes(planned.plan, clauses.join("; "))

@@ -59,11 +59,11 @@ pub(in crate::output::plan) fn placement(plan: &Plan, nodes: impl Iterator<Item 
         return class;
     }
 
-    let named = if counts.len() > MAX_NAMED { NAMED_OF_MANY } else { counts.len() };
+    let shown = if counts.len() > MAX_NAMED { NAMED_OF_MANY } else { counts.len() };
     let mut names: Vec<_> =
-        counts.iter().take(named).map(|(node, tasks)| times(plan.node(*node), *tasks)).collect();
-    if named < counts.len() {
-        names.push(format!("and {}", count(counts.len() - named, "more node")));
+        counts.iter().take(shown).map(|(node, tasks)| times(plan.node(*node), *tasks)).collect();
+    if shown < counts.len() {
+        names.push(format!("and {}", count(counts.len() - shown, "more node")));
     }
     names.join(", ")
 }

@@ -263,14 +263,14 @@ fn pending_clause(plan: &Plan, problems: &[Problem]) -> String {
         services = format!("{} and {} more", names[0], names.len() - 1);
     }
 
-    let clause =
+    let shortage =
         format!("{} of {} cannot run ({services})", plan.waiting(), count(tasks(plan), "task"));
     let mut causes = problems.iter().filter_map(|it| Some(nowhere(plan, plan.pending_of(it.at)?)));
     match causes.next() {
         Some(cause) if cause.len() <= LONGEST_CLAUSE && causes.all(|it| it == cause) => {
-            format!("{clause}: {cause}")
+            format!("{shortage}: {cause}")
         }
-        _ => clause,
+        _ => shortage,
     }
 }
 

@@ -130,7 +130,7 @@ impl ShellInterpreter<'_, '_> {
             let from =
                 ProgramOutput { sources: vec![state.source(source)], ..ProgramOutput::default() };
             let name = path::name(source.rsplit(':').next().unwrap_or_default());
-            let in_folder = if target.is_empty() {
+            let below_target = if target.is_empty() {
                 name.to_owned()
             } else {
                 format!("{}/{name}", target.trim_end_matches('/'))
@@ -139,9 +139,9 @@ impl ShellInterpreter<'_, '_> {
             let might_be_folder =
                 !is_local && name.contains('.') && !path::name(target).contains('.');
             if might_be_folder && !is_folder {
-                self.facts.wrote(self.place, state, &in_folder, from.clone());
+                self.facts.wrote(self.place, state, &below_target, from.clone());
             }
-            let copy = if is_folder { in_folder } else { target.to_owned() };
+            let copy = if is_folder { below_target } else { target.to_owned() };
             self.facts.wrote(self.place, state, &copy, from);
         }
     }
