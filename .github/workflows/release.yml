@@ -1,7 +1,7 @@
 # Publishes a release from a tag such as `v0.1.0`. The program is compiled once per platform, for its archive, wheel,
 # npm package, VS Code extension and image. Each job skips what is already published, so a failed run can be repeated.
 # Nothing is published before all tests have passed. A manual run builds and tests, and publishes nothing.
-# CONTRIBUTING.md describes the setup before the first release.
+# RELEASING.md describes the setup before the first release.
 name: release
 on:
   push:
