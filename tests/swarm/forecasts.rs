@@ -60,7 +60,9 @@ fn an_internal_service_is_down_while_its_task_stops() {
     user.sees("shop_client", 1, "lab/busybox:1");
     let client = user.swarm.on("n1", &["ps", "--quiet", "--filter", "name=shop_client"]).unwrap();
     let served_version = || {
-        let request = ["exec", client.trim(), "timeout", "2", "wget", "-qO-", "http://api/"];
+        let script = "address=$(busybox nslookup -type=a api | busybox awk '/^Address/ && !/127.0.0.11/ {print $2; exit}'); \
+                      [ -n \"$address\" ] && busybox timeout 2 wget -qO- http://$address/";
+        let request = ["exec", client.trim(), "sh", "-c", script];
         user.swarm.on("n1", &request).unwrap_or_default().trim().to_owned()
     };
     eventually("the old version answers", || served_version() == "1");

@@ -16,6 +16,7 @@ use crate::output::status_symbols::Sign;
 use crate::output::table::TableCell;
 use crate::output::text::few;
 use crate::rules;
+use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Group, Stops};
 
 /// One service of a planned stack.
@@ -52,7 +53,9 @@ impl<'a> ServiceRow<'a> {
 pub(super) fn rows<'a>(planned: &SwarmPlan<'a>) -> Vec<ServiceRow<'a>> {
     let mut findings: BTreeMap<String, Vec<&ReportedFinding>> = BTreeMap::new();
     for (stack, own) in planned.findings_by_stack {
-        for (key, finding) in own.iter().filter_map(|it| Some((it.service.as_ref()?, it))) {
+        // An info-level finding can be good news, such as a return to the old volume.
+        let problems = own.iter().filter(|it| it.severity >= Severity::Warning);
+        for (key, finding) in problems.filter_map(|it| Some((it.service.as_ref()?, it))) {
             findings.entry(Namespace(stack).name_of(key)).or_default().push(finding);
         }
     }

@@ -188,7 +188,7 @@ fn despite(planned: &SwarmPlan, findings: &[&ReportedFinding]) -> Option<String>
 
 /// Returns a clause such as `, but the data of db is at risk`, or an empty string.
 fn data_at_risk(findings: &[&ReportedFinding]) -> String {
-    let about_data = findings.iter().filter(|it| {
+    let about_data = findings.iter().filter(|it| it.severity >= Severity::Warning).filter(|it| {
         rules::definition(it.rule).group == Group::Storage
             || it.rule == rules::id::LOCAL_VOLUME_ON_SEVERAL_NODES
     });
