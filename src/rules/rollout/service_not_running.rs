@@ -142,10 +142,11 @@ fn trouble_of_new_tasks(change: &Change, found: &Findings) -> Option<Trouble> {
     let message = match change.retry()? {
         RetryKind::RolledBack => format!("this version of {name} was rolled back before"),
         RetryKind::RolledBackByHand => {
+            let message = format!(
+                "this version of {name} was rolled back before, with `docker service rollback`"
+            );
             return Some(Trouble {
-                message: format!(
-                    "this version of {name} was rolled back before, with `docker service rollback`"
-                ),
+                message,
                 help: format!("deploy a fix, or the version that is running now\n{IF_FIXED}"),
                 is_retried: false,
             });
