@@ -538,8 +538,9 @@ const tests = {
     assert.deepEqual(await texts(".folded > summary"), ["3 findings in other stacks"]);
     await page.goBack();
     await page.locator('[data-stack="app_8"]').click();
-    // The finding of the chosen stack comes before the problem of the whole swarm.
-    assert.deepEqual((await texts(".finding:visible")).map((it) => it.match(/(app_\d+\.yml):\d+/)[1]), ["app_8.yml", "app_7.yml"]);
+    // The findings of the chosen stack are shown, and the pending task of another is folded.
+    assert.deepEqual((await texts(".finding:visible")).map((it) => it.match(/(app_\d+\.yml):\d+/)[1]), ["app_8.yml", "app_8.yml"]);
+    assert.match(await page.locator("#problems .folded").textContent(), /app_7\.yml/);
     // The menu has the focus, and keeps it.
     await page.keyboard.type("app_47");
     assert.deepEqual(await texts("#services tbody th"), ["app_47_db", "app_47_web"]);
