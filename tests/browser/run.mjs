@@ -542,7 +542,8 @@ const tests = {
     assert.deepEqual((await texts(".finding:visible")).map((it) => it.match(/(app_\d+\.yml):\d+/)[1]), ["app_8.yml", "app_8.yml"]);
     assert.match(await page.locator("#problems .folded").textContent(), /app_7\.yml/);
     // The menu has the focus, and keeps it.
-    await page.keyboard.type("app_47");
+    // Typing the name would fail on a busy machine, because a pause between two keys starts a new search.
+    await page.locator("#stack:focus").selectOption("app_47");
     assert.deepEqual(await texts("#services tbody th"), ["app_47_db", "app_47_web"]);
     await page.keyboard.press("End");
     await page.reload();

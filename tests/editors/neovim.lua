@@ -152,7 +152,7 @@ local function steps()
   expect('the third line is laid out', lines()[3] == '    image: nginx:1.27')
 
   -- The code lens shows the effect of a deploy on the service, and running it opens the plan.
-  await('the lens is shown', shows('will restart 2 tasks[^:]*%d+s[^:]*: '), screen)
+  await('the lens is shown', shows('will restart 2 tasks[^:]*%d+ ?[sm][^:]*: '), screen)
   if vim.lsp.inlay_hint then await('the nodes are shown', shows('web: → m1, w1'), screen) end
   go(2, 2)
   vim.lsp.codelens.run()

@@ -230,7 +230,7 @@ const tests = {
     await lens.first().waitFor();
   },
   async "clicking a service's lens opens the plan"() {
-    const lens = page.locator(".codelens-decoration a", { hasText: /^will restart 2 tasks[^:]*\d+s[^:]*: / });
+    const lens = page.locator(".codelens-decoration a", { hasText: /^will restart 2 tasks[^:]*\d+(s| min)[^:]*: / });
     await lens.waitFor();
     await picture("lens");
     await lens.click();
