@@ -237,7 +237,7 @@ fn blame(service: &Named<Service>, verdicts: &[Reason]) -> Blame {
                 port.mode.as_ref().is_some_and(|it| it.value.eq_ignore_ascii_case("host"))
             };
             let port = service.ports.iter().find(is_host).map(|it| it.place);
-            at(port, "run fewer replicas, or publish the port through the routing mesh")
+            at(port, "publish a different port, or run fewer replicas")
         }
         Some("max-replicas") => {
             let limit = deploy.and_then(|it| it.placement.max_replicas_per_node.as_ref());

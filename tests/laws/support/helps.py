@@ -7,10 +7,10 @@ from support.trial import Broken
 from support.world import Tree, World, merged
 
 
-def deploy_of(world: World, service: str) -> Tree:
-    """The `deploy` of a service, by its key or its name in the swarm. Keys are unique among the stacks."""
+def keys_of(world: World, service: str) -> Tree:
+    """The settings of a service, by its key or its name in the swarm. Keys are unique among the stacks."""
     key = service.rpartition("_")[2]
-    found: Tree = next(it["services"][key]["deploy"] for it in world.documents.values() if key in it["services"])
+    found: Tree = next(it["services"][key] for it in world.documents.values() if key in it["services"])
     return found
 
 
@@ -36,7 +36,7 @@ def follow(world: World, action: str, service: str) -> None:
     nodes = world.others["nodes.yml"]
     if edit := edit_of_deploy(action):
         other = re.search(r"(?:task|replicas?) of (\w+) instead", action)
-        deploy = deploy_of(world, other[1] if other else service)
+        deploy = keys_of(world, other[1] if other else service)["deploy"]
         deploy |= merged(deploy, edit)
     elif found := re.match(r"add (\d+) nodes? like (\w+)", action):
         model = nodes.partition(f"  {found[2]}: ")[2].partition("\n")[0]
@@ -44,6 +44,8 @@ def follow(world: World, action: str, service: str) -> None:
     elif labels := re.findall(r"docker node update --label-add (\w+)=(\w+) (\w+)", action.replace("NODE", "m1")):
         for name, value, node in labels:
             nodes = re.sub(rf"(  {node}: .*labels: {{)", rf"\1{name}: {value}, ", nodes)
+    elif action == "publish a different port":
+        keys_of(world, service)["ports"][0]["published"] = 7900
     else:
         raise Broken(f"the help for {service} is not an edit that can be applied: {action}")
     world.others["nodes.yml"] = nodes
