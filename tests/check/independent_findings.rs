@@ -66,6 +66,10 @@ fn an_unrelated_error_does_not_hide_findings() {
         // The fault is in the base too. That was then never deployed, so no task has an old file.
         before.retain(|(rule, _)| rule != "mounted-config-changed");
         let fault = dice.of(&FAULTS);
+        // A manual change is only known from a commit that can be parsed.
+        if !fault.starts_with(' ') {
+            before.retain(|(rule, _)| rule != "manual-change-overwritten");
+        }
         let Some(changed) = with_fault(&text, fault) else { continue };
         let mut other = case.clone();
         other.put(&name, changed.into_bytes());

@@ -35,7 +35,10 @@ fn with_unknown(case: &Case, unknown: Unknown) -> Case {
 fn scalars(node: &Node, spans: &mut BTreeSet<Span>) {
     match &node.value {
         Value::Map(map) => {
-            let entries = map.entries.iter().filter(|it| it.key.text != "version");
+            // Docker does not convert the text of a variable for the last four, and so rejects it whatever its value is.
+            let literal_only = ["version", "init", "pids", "size", "value"];
+            let entries =
+                map.entries.iter().filter(|it| literal_only.iter().all(|key| it.key.text != *key));
             entries.for_each(|it| scalars(&it.node, spans));
         }
         Value::List(items) => items.iter().for_each(|it| scalars(it, spans)),
