@@ -39,6 +39,10 @@ fn scalars(node: &Node, spans: &mut BTreeSet<Span>) {
             let literal_only = ["version", "init", "pids", "size", "value"];
             let entries =
                 map.entries.iter().filter(|it| literal_only.iter().all(|key| it.key.text != *key));
+            // Nor does it below a name with a dot, as in `routes.yml: {external: true}`.
+            let entries = entries.filter(|it| {
+                !(it.key.text.contains('.') && matches!(it.node.value, Value::Map(_)))
+            });
             entries.for_each(|it| scalars(&it.node, spans));
         }
         Value::List(items) => items.iter().for_each(|it| scalars(it, spans)),
