@@ -269,7 +269,7 @@ impl PreparedDeploy<'_> {
     /// Simulates the deploy on assumed nodes, and passes the plan to `work`. Returns `None` if it is too large,
     /// or if it is not known what runs.
     ///
-    /// This lets a report chart a rolling update although there is no inventory.
+    /// This lets a report draw a rolling update without an inventory.
     pub(crate) fn with_assumed_plan<T>(
         &self,
         sources: &Sources,

@@ -23,7 +23,7 @@ const MAX_PATHSPEC_BYTES: usize = 24_000;
 
 /// A commit that the search has selected.
 pub(crate) enum Candidate {
-    /// It might change a stack, which only a comparison can tell.
+    /// The commit edits an input of a stack, so it has to be compared with its parent.
     ToCompare(CommitChanges),
     /// It only changes a deploy that discovery cannot follow.
     Unchecked,

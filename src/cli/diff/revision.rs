@@ -212,7 +212,7 @@ fn old_side<'a>(
 
     let name = args.git.as_deref().unwrap_or("HEAD");
     let [start, end] = history::split_range(name);
-    // The new side is the work tree (`None`), a commit (`Some(Some(_))`), or a tree that is no commit.
+    // The new side is the work tree (`None`), a commit (`Some(Some(_))`), or any other tree.
     let commits = match new.tree_of(root).map(Revision::commit) {
         None => bases(root, name, global)?,
         // As in Git, `main...topic` starts at the merge base, while `main..topic` starts at `main` itself.
