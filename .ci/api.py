@@ -5,7 +5,8 @@ Usage: api.py [--add] [DIRECTORY]
 
 `released-api.txt` has one promise per line, and each has to hold in the current code. The line of a
 struct or enum lists all fields or variants if a program can rely on there being no others. Items
-marked `#[doc(hidden)]` are not promised, but they can keep an earlier promise.
+marked `#[doc(hidden)]` are not promised, but they can keep an earlier promise. An item that keeps
+its released path through a hidden re-export is listed under that path, and its own name as an alias.
 
 --add adds the current API to the file, which promises it. DIRECTORY has rustdoc's JSON of both crates;
 without it, cargo generates them.
@@ -39,6 +40,7 @@ class Api:
     def __init__(self, directory, with_hidden, released_paths):
         self.crates = {name: json.loads((directory / f"{name}.json").read_text()) for name in CRATES}
         self.with_hidden = with_hidden
+        self.released_paths = released_paths
         # Ids differ between the two files, so the path of the definition connects them.
         self.definitions = {
             (tuple(summary["path"]), summary["kind"]): (name, int(id))
@@ -70,9 +72,12 @@ class Api:
         for id in self.item(module)["inner"]["module"]["items"]:
             key = (module[0], id)
             item = self.item(key)
-            if not self.is_shown(item) or item["visibility"] != "public":
+            if item is None or item["visibility"] != "public":
                 continue
             name, reexport = item["name"], item["inner"].get("use")
+            is_released_name = reexport and "::".join((*path, reexport["name"])) in self.released_paths
+            if not (self.is_shown(item) or is_released_name):
+                continue
             if reexport:
                 name, key = reexport["name"], self.resolve(module[0], reexport["id"])
                 item = self.item(key)

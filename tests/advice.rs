@@ -40,7 +40,7 @@ fn unchecked_advice(source: &str) -> Vec<String> {
 #[test]
 fn plain_help_is_never_destructive() {
     assert_eq!(
-        unchecked_advice(r#"found.report(at, "old").help("run `docker volume rm data`");"#),
+        unchecked_advice(r#"context.report(at, "old").help("run `docker volume rm data`");"#),
         ["volume rm"]
     );
     let mut wrong = Vec::new();

@@ -242,10 +242,11 @@ fn only_the_analysis_builds_a_status() {
 /// A report or a command takes its verdict from `analysis::verdict`, and a finding its severity from its weight.
 #[test]
 fn reports_and_commands_decide_no_verdict() {
-    let sign = r"(verdict|headline)\( *Sign::(Works|Unknown|Risk|Fails)";
-    let weight = r"Weight::(without_finding|in_deploy)\(";
+    let sign = r"(verdict|headline)\( *StatusSymbol::(Works|Unknown|Risk|Fails)";
+    let weight = r"ProblemAssessment::(without_finding|in_deploy)\(";
     let severity = r"\{ Severity::Error \} else \{ Severity::Warning \}";
-    let examples = ["Weight::without_finding(", "{ Severity::Error } else { Severity::Warning }"];
+    let examples =
+        ["ProblemAssessment::without_finding(", "{ Severity::Error } else { Severity::Warning }"];
     let mut found = files_with(&format!("{sign}|{weight}|{severity}"), &examples);
     found.retain(|it| it.starts_with("output/") || it.starts_with("cli/"));
     assert_eq!(found, [""; 0]);

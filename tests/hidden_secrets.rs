@@ -8,7 +8,7 @@ use std::sync::LazyLock;
 
 use swarm_plan::diagnostic::Diagnostic;
 use swarm_plan::hidden::hidden;
-use swarm_plan::output::{CheckFormat, CheckView, Checked};
+use swarm_plan::output::{CheckFormat, CheckView, StackDiagnostics};
 use swarm_plan::rules;
 use swarm_plan::stack::environment::Environment;
 use termcolor::NoColor;
@@ -41,8 +41,8 @@ fn formats(findings: &Findings) -> String {
     let mut out = NoColor::new(Vec::new());
     for format in CheckFormat::ALL {
         let silenced = &analysis.silenced;
-        let stack = Checked::new(sources, &analysis.diagnostics);
-        let stacks = [Checked { silenced, hidden, ..stack }];
+        let stack = StackDiagnostics::new(sources, &analysis.diagnostics);
+        let stacks = [StackDiagnostics { silenced, hidden, ..stack }];
         format.write(CheckView::of(&stacks), &mut out).unwrap();
     }
     without_pages(&String::from_utf8(out.into_inner()).unwrap())

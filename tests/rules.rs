@@ -10,7 +10,7 @@ use swarm_plan::diagnostic::{Diagnostic, Severity};
 use swarm_plan::rule::Preset;
 use swarm_plan::rules;
 use swarm_plan::source::{NoFiles, SourceId, Sources};
-use swarm_plan::stack::Fact;
+use swarm_plan::stack::StackProblemDetails;
 use swarm_plan::stack::environment::Environment;
 
 use crate::support::{Case, Findings, Repository, examples, read, root, rule_fixtures, wording};
@@ -135,7 +135,8 @@ fn each_problem_is_reported_by_exactly_one_rule() {
             // reports them.
             let usual = matches!(
                 problem.fact,
-                Fact::FileSize { size: 1..512_000, .. } | Fact::Wrapped { .. }
+                StackProblemDetails::FileSize { size: 1..512_000, .. }
+                    | StackProblemDetails::Wrapped { .. }
             );
             assert_eq!(
                 rules.len(),

@@ -4,7 +4,7 @@ use swarm_plan::diagnostic::Diagnostic;
 use swarm_plan::diagnostic::Severity;
 use swarm_plan::found::Found;
 use swarm_plan::source::{SourceId, Sources, Span};
-use swarm_plan::suppression::{self, Standing};
+use swarm_plan::suppression::{self, SuppressionUsage};
 use swarm_plan::yaml::Comment;
 
 use crate::command_line::{BAD, code, err, folder, out, run};
@@ -93,7 +93,7 @@ w: 1
     let standing: Vec<_> = directives
         .iter()
         .flat_map(|it| &it.names)
-        .map(|it| (it.id.as_str(), it.standing == Standing::Used))
+        .map(|it| (it.id.as_str(), it.standing == SuppressionUsage::Used))
         .collect();
     assert_eq!(standing, [("a", true), ("b", false), ("a", true), ("a", false)]);
 }

@@ -1,7 +1,7 @@
 //! Turns converted specs into those that a swarm receives: with what the tool adds, and with the images
 //! that the client resolves.
 
-use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::image::facts::{Access, ImageFacts};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
@@ -54,7 +54,7 @@ pub(super) fn adapt(
 
 /// Keeps the running image of each service whose image in the file is unchanged. Docker does this
 /// unless `--resolve-image` is `always`, even if the image was changed by hand.
-pub fn keep_images(specs: &mut Specs, running: &Running) {
+pub fn keep_images(specs: &mut Specs, running: &DeployedState) {
     for service in specs.services.values_mut() {
         let Some(old) = running.services.get(&service.name) else { continue };
         let image = &mut service.task_template.container_spec.image;
@@ -72,7 +72,7 @@ fn resolve_images(
     specs: &mut Specs,
     stack: &Stack,
     flags: DeployFlags,
-    running: &Running,
+    running: &DeployedState,
     facts: &mut SpecFacts,
 ) {
     for service in &stack.services {

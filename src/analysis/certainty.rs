@@ -7,7 +7,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::problem::FileStep;
 use swarm_plan_core::stack::unknown::PartialStack;
-use swarm_plan_core::stack::{Fact, Object, Problem, Stack, Step, VariableUse};
+use swarm_plan_core::stack::{Object, Problem, Stack, StackProblemDetails, Step, VariableUse};
 use swarm_plan_core::yaml::Node;
 
 use crate::models::subject::FindingSubject;
@@ -15,7 +15,7 @@ use crate::rules;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
 use crate::rules::framework::finding::{Finding, FindingOrigin};
-use crate::rules::framework::rule::{Group, Rule, Stops};
+use crate::rules::framework::rule::{FailureScope, Group, Rule};
 use crate::rules::framework::suppression::Directive;
 
 /// The parts of one stack that are unknown or assumed.
@@ -136,7 +136,7 @@ impl<'a> Uncertainty<'a> {
             && finding.conflict().is_none()
             && rule.group != Group::Secrets
             && self.stack.files.iter().any(|it| it.source == finding.span.source);
-        let can_be_repaired = rule.impact.stops() == Stops::Deploy || rule.reports_absence();
+        let can_be_repaired = rule.impact.stops() == FailureScope::Deploy || rule.reports_absence();
         let is_typo = self.typos.contains(&finding.span) || finding.has_spelling_fix();
         (is_of_file && can_be_repaired && !is_typo).then_some(assumption)
     }
@@ -157,7 +157,7 @@ impl<'a> Uncertainty<'a> {
             Step::File(_, step) => step > FileStep::Interpolate,
             step => step > Step::Read,
         });
-        (is_of_value || matches!(problem.fact, Fact::Cast { .. }))
+        (is_of_value || matches!(problem.fact, StackProblemDetails::Cast { .. }))
             && self.default_at(problem.span).is_some()
     }
 
@@ -210,7 +210,7 @@ impl<'a> Uncertainty<'a> {
         let is_probably_resolved = if rule.reports_absence() {
             !is_unseen && level == Severity::Warning
         } else {
-            let stops_deploy = rule.impact.stops() == Stops::Deploy;
+            let stops_deploy = rule.impact.stops() == FailureScope::Deploy;
             is_unseen && stops_deploy && self.stack.unknown.may_be_repaired()
         };
         if is_probably_resolved {
@@ -222,7 +222,8 @@ impl<'a> Uncertainty<'a> {
     /// Whether the stack lacks the network at this span although it declares others, which suggests a slip.
     fn is_forgotten_network(&self, span: Span) -> bool {
         let lacks = |it: &Problem| {
-            it.span == span && matches!(it.fact, Fact::Undefined { object: Object::Network, .. })
+            it.span == span
+                && matches!(it.fact, StackProblemDetails::Undefined { object: Object::Network, .. })
         };
         !self.stack.networks.is_empty() && self.stack.problems.iter().any(lacks)
     }
@@ -280,7 +281,7 @@ impl<'a> Uncertainty<'a> {
 
 /// Whether a file uses an undeclared network, volume, secret or config, although it declares others of that kind itself.
 fn is_forgotten_declaration(problem: &Problem, stack: &Stack) -> bool {
-    let Fact::Undefined { object, .. } = &problem.fact else { return false };
+    let StackProblemDetails::Undefined { object, .. } = &problem.fact else { return false };
     let file = stack.files.iter().find(|it| it.source == problem.span.source);
     let section = file.and_then(|it| it.document.root.get(&format!("{}s", object.word())));
     let Some(declared) = section.and_then(Node::as_map) else { return false };

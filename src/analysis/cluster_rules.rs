@@ -30,8 +30,8 @@ use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::collected::CollectedFindings;
 use crate::rules::framework::finding::{Finding, FindingOrigin};
-use crate::rules::framework::rule::{Deployment, Rule, SimulationView, Subjects};
-use crate::rules::framework::rule::{Group, Stops};
+use crate::rules::framework::rule::{FailureScope, Group};
+use crate::rules::framework::rule::{Rule, SimulationView, StackOnCluster, Subjects};
 
 /// Runs the placement rules on the simulation of the swarm, then the rules about changes if the running
 /// state is known. `diff` is `None` if Docker refuses the files.
@@ -49,7 +49,7 @@ pub(super) fn run(
     let runner = Runner { prepared, sources, scope, unparsed, refused: refused_services(stack) };
 
     let in_swarm = prepared.in_swarm(sources);
-    let deployment = Deployment {
+    let deployment = StackOnCluster {
         cluster,
         stack,
         name: context.request.stack_name,
@@ -72,7 +72,7 @@ pub(super) fn run(
         let histories = manual_changes::search(prepared, diff, scope);
         found.change =
             Some(ChangeFacts { histories, ..change_facts(diff, stack, observer) }.into());
-        let deployment = Deployment { diff: Some(diff), ..deployment };
+        let deployment = StackOnCluster { diff: Some(diff), ..deployment };
         runner.run(rules::checking(Subjects::CHANGES), deployment, view.as_ref(), found);
     }
 
@@ -87,7 +87,7 @@ pub(super) fn run(
 }
 
 /// Whether the stack already had pending tasks before the deploy, and has no more after it.
-fn keeps_pending_count(deployment: &Deployment, simulation: &Simulation) -> bool {
+fn keeps_pending_count(deployment: &StackOnCluster, simulation: &Simulation) -> bool {
     let names: FxHashSet<&str> =
         deployment.specs.services.values().map(|it| it.name.as_str()).collect();
     let pending = |schedule: &Schedule| -> usize {
@@ -150,7 +150,7 @@ impl Runner<'_> {
     fn run(
         &self,
         selected: impl Iterator<Item = &'static Rule>,
-        deployment: Deployment,
+        deployment: StackOnCluster,
         view: Option<&View>,
         found: &mut CollectedFindings,
     ) {
@@ -166,7 +166,7 @@ impl Runner<'_> {
 
     fn check_placement(
         &self,
-        deployment: Deployment,
+        deployment: StackOnCluster,
         view: Option<&View>,
         found: &mut CollectedFindings,
     ) {
@@ -176,7 +176,7 @@ impl Runner<'_> {
         // The findings of the group `Inventory` already point into that file.
         let lacks = found.listed.iter_mut().skip(before).filter(|finding| {
             let rule = rules::definition(finding.rule);
-            rule.group != Group::Inventory && rule.impact.stops() != Stops::Nothing
+            rule.group != Group::Inventory && rule.impact.stops() != FailureScope::Nothing
         });
         super::inventory::name_file(lacks, &self.prepared.context);
 
@@ -216,7 +216,7 @@ impl Runner<'_> {
     fn check_as_last(
         &self,
         in_swarm: &StackInSwarm,
-        deployment: Deployment,
+        deployment: StackOnCluster,
         found: &mut CollectedFindings,
     ) {
         let context = &self.prepared.context;
@@ -225,7 +225,8 @@ impl Runner<'_> {
         }
         let Some((simulation_as_last, is_certain)) = in_swarm.deployed_last() else { return };
 
-        let deployment = Deployment { schedule: Some(simulation_as_last.schedule()), ..deployment };
+        let deployment =
+            StackOnCluster { schedule: Some(simulation_as_last.schedule()), ..deployment };
         let view = View::new(in_swarm, &simulation_as_last, deployment);
         let capacity_rules = rules::checking(Subjects::CLUSTER).filter(|it| it.depends_on_capacity);
         let mut found_as_last = CollectedFindings::for_swarm(context.swarm);
@@ -300,7 +301,7 @@ fn drop_passing_waits(
 struct View<'a> {
     in_swarm: &'a StackInSwarm,
     simulation: &'a Simulation,
-    deployment: Deployment<'a>,
+    deployment: StackOnCluster<'a>,
     keeps_pending_count: OnceLock<bool>,
 }
 
@@ -308,7 +309,7 @@ impl<'a> View<'a> {
     fn new(
         in_swarm: &'a StackInSwarm,
         simulation: &'a Simulation,
-        deployment: Deployment<'a>,
+        deployment: StackOnCluster<'a>,
     ) -> Self {
         Self { in_swarm, simulation, deployment, keeps_pending_count: OnceLock::new() }
     }
@@ -350,13 +351,13 @@ impl SimulationView for View<'_> {
 
 /// Simulates a `deployment` on its own, and passes the result to `work`. There is none if it has no schedule.
 ///
-/// This serves the public `Rule::run_on`, whose caller has a `Deployment` but no prepared deploy or model of the
+/// This serves the public `Rule::run_on`, whose caller has a `StackOnCluster` but no prepared deploy or model of the
 /// swarm.
 pub(crate) fn with_simulation(
-    deployment: &Deployment,
+    deployment: &StackOnCluster,
     work: impl FnOnce(Option<&dyn SimulationView>),
 ) {
-    let Deployment { name, specs, stack, policy, cluster, .. } = *deployment;
+    let StackOnCluster { name, specs, stack, policy, cluster, .. } = *deployment;
     let in_swarm = deployment.schedule.map(|_| {
         let uncertain = stack.services.iter().filter(|it| rules::disturbs_others(it));
         let member = SwarmMember {

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 use std::io;
 use std::path::{Path, PathBuf};
 
-use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::source::{Files, clean};
 use swarm_plan_core::stack::model::is_true;
-use swarm_plan_core::stack::{Fact, Object, Problem, Stack};
+use swarm_plan_core::stack::{Object, Problem, Stack, StackProblemDetails};
 use swarm_plan_core::swarm::convert::Existing;
 use swarm_plan_core::swarm::spec::{Data, Specs};
 
@@ -46,8 +46,8 @@ impl ContentLoading<'_> {
 }
 
 /// Returns the state of an empty swarm after a deploy of `specs`. Reports call that state `name`.
-pub fn running(name: &str, specs: &Specs) -> Running {
-    Running::of_specs(name, specs, &is_known)
+pub fn running(name: &str, specs: &Specs) -> DeployedState {
+    DeployedState::of_specs(name, specs, &is_known)
 }
 
 /// A marker for the content of a file that cannot be read any more.
@@ -90,7 +90,7 @@ pub(super) fn add_file_sizes(stack: &mut Stack, disk: &dyn Files) {
             return None;
         }
         let size = disk.size(Path::new(&file.value)).ok()?;
-        Some(Problem::new(Fact::FileSize { object, size }, file.place))
+        Some(Problem::new(StackProblemDetails::FileSize { object, size }, file.place))
     });
     let sizes: Vec<_> = sizes.collect();
     stack.problems.extend(sizes);

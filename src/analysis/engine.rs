@@ -12,7 +12,7 @@ use crate::analysis::inventory::assume;
 use crate::analysis::{JudgmentScope, PreparedDeploy};
 use crate::rules;
 use crate::rules::framework::collected::CollectedFindings;
-use crate::rules::framework::rule::Deployment;
+use crate::rules::framework::rule::StackOnCluster;
 
 /// Returns the swarm in which each node runs `engine`, if that is given.
 pub(super) fn on_all_nodes(mut swarm: Cow<Cluster>, engine: Option<Version>) -> Cow<Cluster> {
@@ -52,7 +52,7 @@ pub(super) fn run_on_assumed(
     let (swarm, _) = cluster::inventory::read(SourceId::default(), &nodes.inventory());
     let swarm = on_all_nodes(Cow::Owned(swarm), levels.engine);
 
-    let deployment = Deployment {
+    let deployment = StackOnCluster {
         cluster: &swarm,
         stack,
         name: context.request.stack_name,

@@ -12,7 +12,7 @@ use crate::rules;
 use crate::rules::framework::finding::{JudgedFinding, TrackedFinding};
 use crate::rules::framework::identity::{FindingIdentity, MarkedText};
 use crate::rules::framework::paths::SpanPaths;
-use crate::rules::framework::rule::Stops;
+use crate::rules::framework::rule::FailureScope;
 
 /// Gives each finding the identities by which it is recognized in another commit or in a baseline.
 ///
@@ -52,7 +52,7 @@ pub(super) fn identify(
 
         // *Rotation* gives a config or secret a new key, such as `site_v2` for `site_v1`. Most findings survive it.
         // Docker rejects a wrong key itself, so another wrong key is another mistake.
-        let survives_rotation = finding.stops != Stops::Deploy && !marked.is_secret;
+        let survives_rotation = finding.stops != FailureScope::Deploy && !marked.is_secret;
         let mounted_file = if survives_rotation { hash_around(span, &mounted_files) } else { None };
         finding.subjects.iter().map(|it| identity(it, marked, mounted_file, &images)).collect()
     };
@@ -72,7 +72,7 @@ pub(super) fn identify(
 fn values_behind(finding: &JudgedFinding, hashes: &BTreeMap<Span, u64>) -> u64 {
     let of_object = finding.cause.missing_object.as_ref().map_or(0, |name| step(0, name));
     // Each wrong value needs a correction of its own. Other findings are about the written text.
-    let is_about_value = finding.is_certain && finding.stops != Stops::Nothing;
+    let is_about_value = finding.is_certain && finding.stops != FailureScope::Nothing;
     of_object ^ hash_around(finding.span, hashes).filter(|_| is_about_value).unwrap_or(0)
 }
 

@@ -1,7 +1,7 @@
 //! Judges a prepared deploy: compares it with what runs, runs the rules, and places its tasks.
 
 use swarm_plan_core::cluster::Cluster;
-use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::plan::{Assumptions, Plan};
 use swarm_plan_core::source::{Sources, Span};
@@ -14,7 +14,7 @@ use crate::analysis::filters::{
 };
 use crate::analysis::identify::identify;
 use crate::analysis::indentation::explain_indentation;
-use crate::analysis::outcome::{DeployFindings, Judgment};
+use crate::analysis::outcome::{DeployAnalysis, DeployFindings};
 use crate::analysis::policy;
 use crate::analysis::settings::Levels;
 use crate::analysis::suppressions::{
@@ -28,7 +28,7 @@ use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::collected::{self, CollectedFindings};
 use crate::rules::framework::finding::{Finding, FindingOrigin, JudgedFinding};
 use crate::rules::framework::found::place;
-use crate::rules::framework::rule::{Rule, Stops, Subjects};
+use crate::rules::framework::rule::{FailureScope, Rule, Subjects};
 use crate::rules::framework::suppression::Directive;
 
 /// Above this product of nodes and services, an editor does not place tasks while someone types.
@@ -71,7 +71,7 @@ impl JudgmentScope {
             RulesToRun::All => true,
             RulesToRun::Plan if rule.concerns_plan() => true,
             RulesToRun::Verdict | RulesToRun::Plan => {
-                rule.impact.stops() != Stops::Nothing || is_of_change()
+                rule.impact.stops() != FailureScope::Nothing || is_of_change()
             }
             RulesToRun::AssumedChange if self.simulation.is_some() => is_of_change(),
             RulesToRun::AssumedChange => rule.check.subjects().intersects(Subjects::CHANGES),
@@ -84,7 +84,7 @@ pub(crate) fn judge<'a>(
     prepared: &'a PreparedDeploy,
     sources: &Sources,
     scope: JudgmentScope,
-) -> Judgment<'a> {
+) -> DeployAnalysis<'a> {
     judge_all([(prepared, sources)], scope).pop().unwrap_or_default()
 }
 
@@ -97,7 +97,7 @@ pub(crate) fn judge_change<'a>(
     sources: &Sources,
     scope: JudgmentScope,
     observer: ChangeObserver,
-) -> Judgment<'a> {
+) -> DeployAnalysis<'a> {
     let trial = start([(prepared, sources)], scope).pop();
     trial.map(|it| it.finish(Some(observer))).unwrap_or_default()
 }
@@ -107,7 +107,7 @@ pub(crate) fn judge_change<'a>(
 pub(crate) fn judge_all<'a, 's>(
     deploys: impl IntoIterator<Item = (&'a PreparedDeploy<'a>, &'s Sources)>,
     scope: JudgmentScope,
-) -> Vec<Judgment<'a>> {
+) -> Vec<DeployAnalysis<'a>> {
     start(deploys, scope).into_iter().map(|it| it.finish(None)).collect()
 }
 
@@ -135,7 +135,7 @@ fn start<'a, 's>(
 
 /// Returns whether the nodes and their tasks are known. Placement cannot be predicted if the
 /// manager forbids either list.
-pub fn knows_tasks(cluster: &Cluster, running: &Running) -> bool {
+pub fn knows_tasks(cluster: &Cluster, running: &DeployedState) -> bool {
     !cluster.nodes.is_empty()
         && (cluster.tasks.is_some() || running.services.is_empty() || !running.is_whole)
 }
@@ -206,14 +206,14 @@ impl<'a> Trial<'a, '_> {
         }
     }
 
-    fn finish(self, observer: Option<ChangeObserver>) -> Judgment<'a> {
+    fn finish(self, observer: Option<ChangeObserver>) -> DeployAnalysis<'a> {
         let mut diff = self.prepared.diff();
         let plan = self.prepared.plan(self.sources, self.scope);
         let report = self.report(diff.as_ref(), observer);
         if let Some((diff, change)) = diff.as_mut().zip(report.change.as_ref()) {
             manual_changes::note_scaling(diff, &change.histories);
         }
-        Judgment { diff, plan, report }
+        DeployAnalysis { diff, plan, report }
     }
 
     /// Runs the cluster rules and policies, decides the level of each finding, drops the redundant ones, and

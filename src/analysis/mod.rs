@@ -51,7 +51,7 @@ pub(crate) mod waiting;
 
 pub(crate) use contents::ContentLoading;
 pub(crate) use judge::{JudgmentScope, PlanRequest, RulesToRun, judge};
-pub(crate) use outcome::Judgment;
+pub(crate) use outcome::DeployAnalysis;
 pub(crate) use prepare::{DeployContext, PreparationDepth, PreparedDeploy, prepare, refusal};
 
 use std::path::Path;

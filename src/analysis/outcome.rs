@@ -7,14 +7,14 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::plan::diff::{self, Change, Diff, Object};
 use swarm_plan_core::plan::{Cause, Plan, Problem};
 
-use crate::analysis::verdict::{Blame, Weight};
+use crate::analysis::verdict::{Blame, ProblemAssessment};
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::{Finding, FindingOrigin, TrackedFinding};
 use crate::rules::framework::found::Unlisted;
-use crate::rules::framework::rule::{Group, Impact, Stops};
+use crate::rules::framework::rule::{FailureScope, Group, Impact};
 use crate::rules::framework::suppression::Silenced;
 
 /// The result of `judge` for one deploy. Each command shows a part of it.
@@ -26,7 +26,7 @@ use crate::rules::framework::suppression::Silenced;
 /// It borrows from its `PreparedDeploy`. In contrast, an `AnalyzedDeploy` owns the stack, the specs and the findings,
 /// and has no diff or plan.
 #[derive(Debug, Default)]
-pub(crate) struct Judgment<'a> {
+pub(crate) struct DeployAnalysis<'a> {
     /// The changes, if the state before the deploy is known and Docker reads the files.
     pub diff: Option<Diff<'a>>,
     /// The simulation on the nodes, if it was asked for and they are known.
@@ -72,7 +72,7 @@ pub(crate) struct StatusFinding<'a> {
     pub status: DeployStatus,
 }
 
-impl Judgment<'_> {
+impl DeployAnalysis<'_> {
     /// Returns the findings that affect the status, the worst first.
     pub(crate) fn status_findings(&self) -> Vec<StatusFinding<'_>> {
         let fates = self.fates();
@@ -113,8 +113,8 @@ impl<'a> StatusFinding<'a> {
     }
 
     /// Returns the weight of the finding in a report that compares no versions, where every finding counts.
-    pub(crate) fn weight(self) -> Weight {
-        Weight::in_deploy(self.finding, self.status, Blame::Change)
+    pub(crate) fn weight(self) -> ProblemAssessment {
+        ProblemAssessment::in_deploy(self.finding, self.status, Blame::Change)
     }
 
     /// Whether it is a risk that the service had before, and that neither a restart nor a placement brings up.
@@ -209,7 +209,7 @@ pub(crate) fn doubted_service(finding: &TrackedFinding) -> Option<&str> {
     let is_of_placement =
         rules::lookup(finding.rule).is_some_and(|it| it.group == Group::Placement);
     let is_doubted = is_of_placement
-        && finding.stops == Stops::Tasks
+        && finding.stops == FailureScope::Tasks
         && finding.assumptions.iter().any(Assumption::doubts_text);
     if is_doubted { finding.service.as_deref() } else { None }
 }
@@ -357,31 +357,31 @@ fn status_of_finding(finding: &TrackedFinding, fate: Fate) -> DeployStatus {
 
     match finding.stops {
         // The deploy starts none of the tasks that have this problem.
-        Stops::Tasks if is_old_and_untouched => {
+        FailureScope::Tasks if is_old_and_untouched => {
             let is_serious =
                 is_certain_error || lacks_capacity || doubted_service(finding).is_some();
             if is_serious { DeployStatus::Risk } else { DeployStatus::Works }
         }
         // If both stacks of a conflict run, they are in different swarms.
-        Stops::Deploy
+        FailureScope::Deploy
             if is_old_and_untouched && !is_certain_error && finding.conflict().is_some() =>
         {
             DeployStatus::Works
         }
-        Stops::Deploy | Stops::Tasks => DeployStatus::of_problem(is_certain_error),
+        FailureScope::Deploy | FailureScope::Tasks => DeployStatus::of_problem(is_certain_error),
 
-        Stops::Nothing if lacks_capacity || adds_outage => {
+        FailureScope::Nothing if lacks_capacity || adds_outage => {
             DeployStatus::of_problem(is_certain_error)
         }
-        Stops::Nothing if finding.is_new() => DeployStatus::Risk,
+        FailureScope::Nothing if finding.is_new() => DeployStatus::Risk,
         // Any restart would bring this problem, so it isn't new. It is still a risk, because this deploy causes one.
-        Stops::Nothing if finding.origin == FindingOrigin::Restart => DeployStatus::Risk,
-        Stops::Nothing
+        FailureScope::Nothing if finding.origin == FindingOrigin::Restart => DeployStatus::Risk,
+        FailureScope::Nothing
             if fate == Fate::Restarts && rules::definition(finding.rule).is_of_restart =>
         {
             DeployStatus::Risk
         }
-        Stops::Nothing => DeployStatus::Works,
+        FailureScope::Nothing => DeployStatus::Works,
     }
 }
 
@@ -406,7 +406,7 @@ impl TrackedFinding {
         };
         let is_certain_as_written =
             !self.assumptions.is_empty() && self.assumptions.iter().all(may_be_rewritten);
-        self.stops == Stops::Deploy && (self.is_certain || is_certain_as_written)
+        self.stops == FailureScope::Deploy && (self.is_certain || is_certain_as_written)
     }
 
     /// Whether the finding can make new tasks fail, stall or lose data, even if the old tasks have it too.
@@ -422,7 +422,8 @@ impl TrackedFinding {
     pub(crate) fn keeps_tasks_pending(&self) -> bool {
         let is_of_placement =
             rules::lookup(self.rule).is_some_and(|it| it.group == Group::Placement);
-        self.stops == Stops::Tasks && (is_of_placement || rules::definition(self.rule).is_in_plan)
+        self.stops == FailureScope::Tasks
+            && (is_of_placement || rules::definition(self.rule).is_in_plan)
     }
 
     /// Whether it can keep a deploy from getting `✓`.

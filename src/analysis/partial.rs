@@ -17,7 +17,7 @@ use crate::rules::framework::collected::CollectedFindings;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, FindingOrigin, TrackedFinding};
 use crate::rules::framework::identity::{FindingIdentity, MarkedText};
-use crate::rules::framework::rule::{Deployment, Options, Stops, Subjects};
+use crate::rules::framework::rule::{FailureScope, Options, StackOnCluster, Subjects};
 use crate::rules::framework::suppression;
 
 /// Gives the finding of a change to a script or a template its level. Returns `None` if the settings or a comment in
@@ -38,7 +38,7 @@ pub(crate) fn finding_in_file(
     finding.origin = FindingOrigin::Change;
     // The deploy does not get past a certain fault of its script.
     if finding.severity == Severity::Error {
-        finding.stated_stops = Some(Stops::Deploy);
+        finding.stated_stops = Some(FailureScope::Deploy);
     }
 
     let mut findings = decide_all(vec![finding], sources, levels);
@@ -49,7 +49,7 @@ pub(crate) fn finding_in_file(
 
 /// Returns the findings that follow from a diff alone, as a program has it that uses the library.
 pub(crate) fn findings_of_diff(diff: &Diff, sources: &Sources) -> Vec<TrackedFinding> {
-    let deployment = Deployment {
+    let deployment = StackOnCluster {
         cluster: &Cluster::default(),
         stack: &Stack::default(),
         name: diff.name,

@@ -6,12 +6,14 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, LazyLock, Mutex, OnceLock};
 
 use swarm_plan_core::cluster::Cluster;
-use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::plan::diff::{self, Diff, ExtraDiffInputs};
 use swarm_plan_core::source::{Sources, clean};
 use swarm_plan_core::stack::neighborhood::Neighborhood;
 use swarm_plan_core::stack::nodes::NodeSigns;
-use swarm_plan_core::stack::{self, Fact, Object, Stack, Step, Verdict, beside, exposure};
+use swarm_plan_core::stack::{
+    self, Object, Stack, StackProblemDetails, Step, Verdict, beside, exposure,
+};
 use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::swarm::{convert, manager, newer, unknown};
@@ -348,7 +350,9 @@ fn existing_undeclared_networks(stack: &Stack, context: &DeployContext) -> Vec<S
             || context.method.created_objects.contains(&(Object::Network, name.clone()))
     };
     let networks = stack.problems.iter().filter_map(|problem| match &problem.fact {
-        Fact::Undefined { object: Object::Network, name, .. } if exists(name) => Some(name.clone()),
+        StackProblemDetails::Undefined { object: Object::Network, name, .. } if exists(name) => {
+            Some(name.clone())
+        }
         _ => None,
     });
     networks.collect()
@@ -389,7 +393,7 @@ impl<'a> DeployContext<'a> {
     }
 
     /// The state that the deploy is compared with, if it is known.
-    pub(crate) fn running(&self) -> Option<&'a Running> {
+    pub(crate) fn running(&self) -> Option<&'a DeployedState> {
         self.request.cluster?.running.as_deref()
     }
 }
@@ -455,7 +459,7 @@ impl PreparedDeploy<'_> {
     /// Like [`Self::compare`], for any state. `earlier` has the facts about its services.
     pub(crate) fn compare_with<'s>(
         &'s self,
-        running: &'s Running,
+        running: &'s DeployedState,
         earlier: &'s SpecFacts,
     ) -> Diff<'s> {
         let DeployContext { request, method, flags, .. } = self.context;

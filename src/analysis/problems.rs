@@ -6,14 +6,14 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::check::ViolationKind;
 use swarm_plan_core::stack::problem::{FileStep, Step};
-use swarm_plan_core::stack::{Fact, Object, Problem};
+use swarm_plan_core::stack::{Object, Problem, StackProblemDetails};
 
 /// Returns whether a problem exists regardless of the value of an unset variable in the same
 /// string.
-pub(super) fn is_independent_of_variables(fact: &Fact) -> bool {
+pub(super) fn is_independent_of_variables(fact: &StackProblemDetails) -> bool {
     match fact {
-        Fact::Cast { .. } => true,
-        Fact::IgnoredOption { option } => option.starts_with('/'),
+        StackProblemDetails::Cast { .. } => true,
+        StackProblemDetails::IgnoredOption { option } => option.starts_with('/'),
         _ => false,
     }
 }
@@ -22,8 +22,8 @@ pub(super) fn is_independent_of_variables(fact: &Fact) -> bool {
 pub(super) fn lacks_file_object(problem: &Problem) -> bool {
     matches!(
         problem.fact,
-        Fact::ExternalMissing { object: Object::Secret | Object::Config, .. }
-            | Fact::Undefined { object: Object::Secret | Object::Config, .. }
+        StackProblemDetails::ExternalMissing { object: Object::Secret | Object::Config, .. }
+            | StackProblemDetails::Undefined { object: Object::Secret | Object::Config, .. }
     )
 }
 
@@ -87,12 +87,12 @@ fn is_inside_one_of(span: Span, wholes: &BTreeSet<Span>) -> bool {
 }
 
 /// Returns whether the schema rejects the syntax of a string.
-fn is_schema_syntax_error(fact: &Fact) -> bool {
-    let Fact::Shape(violation) = fact else { return false };
+fn is_schema_syntax_error(fact: &StackProblemDetails) -> bool {
+    let StackProblemDetails::Shape(violation) = fact else { return false };
     matches!(violation.kind, ViolationKind::InvalidDuration | ViolationKind::InvalidPort)
 }
 
 /// Returns whether a step after the schema rejects the syntax of a string.
-fn is_value_syntax_error(fact: &Fact) -> bool {
-    matches!(fact, Fact::Value { .. } | Fact::ImageInvalid { .. })
+fn is_value_syntax_error(fact: &StackProblemDetails) -> bool {
+    matches!(fact, StackProblemDetails::Value { .. } | StackProblemDetails::ImageInvalid { .. })
 }

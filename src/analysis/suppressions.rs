@@ -15,7 +15,7 @@ use crate::rules::framework::acceptance;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::{FindingOrigin, JudgedFinding};
 use crate::rules::framework::rule::{Rule, Subjects};
-use crate::rules::framework::suppression::{self, Directive, Silenced, Standing};
+use crate::rules::framework::suppression::{self, Directive, Silenced, SuppressionUsage};
 
 /// Returns the suppression comments in all stack files and env files, with former rule IDs replaced
 /// by current ones.
@@ -140,28 +140,31 @@ pub(super) fn classify_unused(
         let source = directive.span.source;
         let lines = &directive.lines;
 
-        for name in directive.names.iter_mut().filter(|it| it.standing != Standing::Used) {
+        for name in directive.names.iter_mut().filter(|it| it.standing != SuppressionUsage::Used) {
             let (id, _) = name.rule_and_losses();
             let covered = (source, id, lines.start)..(source, id, lines.end);
             let is_refused = lines.start < lines.end && places.range(covered).next().is_some();
-            name.standing =
-                if is_refused { Standing::Powerless } else { why_unused(id, uncertain, prepared) };
+            name.standing = if is_refused {
+                SuppressionUsage::Powerless
+            } else {
+                why_unused(id, uncertain, prepared)
+            };
         }
     }
 }
 
 /// Returns the standing of a rule or policy that a comment names, and that has no finding there.
-fn why_unused(id: &str, is_uncertain: bool, prepared: &PreparedDeploy) -> Standing {
+fn why_unused(id: &str, is_uncertain: bool, prepared: &PreparedDeploy) -> SuppressionUsage {
     let levels = prepared.context.request.levels;
     let is_active_policy = || levels.active_policies().iter().any(|it| it.declaration.id == id);
 
     match rules::lookup(id) {
-        Some(rule) if is_uncertain || !has_run(rule, prepared) => Standing::Unjudged,
-        Some(_) => Standing::Unused,
-        None if rules::is_gone(id) => Standing::Unjudged,
-        None if is_active_policy() && !is_uncertain => Standing::Unused,
-        None if levels.policy_ids().any(|it| it == id) => Standing::Unjudged,
-        None => Standing::Unknown,
+        Some(rule) if is_uncertain || !has_run(rule, prepared) => SuppressionUsage::Unjudged,
+        Some(_) => SuppressionUsage::Unused,
+        None if rules::is_gone(id) => SuppressionUsage::Unjudged,
+        None if is_active_policy() && !is_uncertain => SuppressionUsage::Unused,
+        None if levels.policy_ids().any(|it| it == id) => SuppressionUsage::Unjudged,
+        None => SuppressionUsage::Unknown,
     }
 }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::plan::{self, Assumptions, Plan, Policy, Reason, WhatIf};
-use swarm_plan_core::scheduler::{self, Fate, Options, Schedule};
+use swarm_plan_core::scheduler::{self, Options, Schedule, TaskDisposition};
 use swarm_plan_core::swarm::spec::Specs;
 
 /// Finds why the nodes refuse another task of each of the services, and passes the reasons to `describe`.
@@ -44,7 +44,7 @@ pub(crate) fn explain<T>(
 fn of_extra_task(schedule: &Schedule, name: &str) -> Option<Vec<Reason>> {
     let service = schedule.service(name)?;
     let verdicts = schedule.verdicts(service);
-    let has_room = service.tasks.iter().any(|it| it.fate == Fate::Placed)
+    let has_room = service.tasks.iter().any(|it| it.fate == TaskDisposition::Placed)
         || verdicts.iter().any(|it| it.refusals.is_empty());
     (!has_room).then(|| plan::grouped(verdicts))
 }

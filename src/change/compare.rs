@@ -12,7 +12,7 @@ use crate::analysis::causes::join_routes;
 use crate::analysis::contents::running;
 use crate::analysis::swarm::StackInSwarm;
 use crate::analysis::{
-    self, ContentLoading, DeployContext, Judgment, JudgmentScope, PlanRequest, PreparedDeploy,
+    self, ContentLoading, DeployAnalysis, DeployContext, JudgmentScope, PlanRequest, PreparedDeploy,
 };
 use crate::change::age::deploy::set_ages;
 use crate::change::context::ChangedDeploy;
@@ -30,7 +30,7 @@ use crate::rules;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::TrackedFinding;
-use crate::rules::framework::rule::Stops;
+use crate::rules::framework::rule::FailureScope;
 
 /// Reads the files that the rules need, but skips the slow search for secrets in them.
 const WITHOUT_SECRET_SEARCH: PreparationDepth = PreparationDepth::Surroundings;
@@ -50,7 +50,7 @@ pub(crate) fn judge_after<T>(
     old: &OldState,
     scope: JudgmentScope,
     min_compared_severity: Option<Severity>,
-    work: impl FnOnce(&PreparedDeploy, &Judgment, &Sources) -> T,
+    work: impl FnOnce(&PreparedDeploy, &DeployAnalysis, &Sources) -> T,
 ) -> Result<T, Box<RejectedFiles>> {
     deploy_after(inputs, parsed, old, scope, |prepared, mut outcome, sources| {
         let Some(uncertain) = UncertainBase::find(inputs, old, &outcome) else {
@@ -82,7 +82,7 @@ pub(crate) fn judge_after<T>(
 /// With `min_compared_severity`, also records which findings are new and which outages they cause. Otherwise, the
 /// findings name the commit that replaced a rejected base, if any.
 fn complete_outcome(
-    outcome: &mut Judgment,
+    outcome: &mut DeployAnalysis,
     inputs: &DeployInputs,
     old: &OldState,
     prepared: &PreparedDeploy,
@@ -105,7 +105,7 @@ fn deploy_after<T>(
     parsed: Option<(Sources, Stack)>,
     old: &OldState,
     scope: JudgmentScope,
-    work: impl FnOnce(&PreparedDeploy, Judgment, &Sources) -> T,
+    work: impl FnOnce(&PreparedDeploy, DeployAnalysis, &Sources) -> T,
 ) -> Result<T, Box<RejectedFiles>> {
     let in_swarm = old.place(inputs);
     let trial = TrialDeploy {
@@ -202,7 +202,7 @@ fn name_compared_commit(findings: &mut [TrackedFinding], old: &OldState) {
 }
 
 /// Records in each new finding which routes it takes down.
-fn add_outages_to_new_findings(outcome: &mut Judgment, stack: &Stack) {
+fn add_outages_to_new_findings(outcome: &mut DeployAnalysis, stack: &Stack) {
     let (Some(diff), Some(change)) = (&outcome.diff, &outcome.report.change) else { return };
     let findings = &mut outcome.report.findings;
     join_routes(findings, diff.name, &change.routes, TrackedFinding::is_new);
@@ -243,8 +243,8 @@ pub(crate) fn judge_refused<T>(
 }
 
 /// Returns the findings for stack files that Docker cannot load, with their ages.
-pub(crate) fn judge_rejected(inputs: &DeployInputs, old: &OldState) -> Judgment<'static> {
-    let mut outcome = Judgment::default();
+pub(crate) fn judge_rejected(inputs: &DeployInputs, old: &OldState) -> DeployAnalysis<'static> {
+    let mut outcome = DeployAnalysis::default();
     outcome.report.findings = if let Some(impact) = &old.impact {
         impact.findings.iter().map(|it| it.tracked.clone()).collect()
     } else {
@@ -333,7 +333,7 @@ pub(crate) fn judge_unchanged<T>(
     old_name: &str,
     parsed: Option<(Sources, Stack)>,
     simulation: Option<PlanRequest>,
-    work: impl FnOnce(&PreparedDeploy, &Judgment, &Sources) -> Option<T>,
+    work: impl FnOnce(&PreparedDeploy, &DeployAnalysis, &Sources) -> Option<T>,
 ) -> Option<T> {
     let (mut sources, stack) = inputs.to_prepare(parsed);
     let mut context =
@@ -371,7 +371,7 @@ pub(crate) fn judge_unchanged<T>(
 
 /// Whether the effect of a finding, such as a lack of memory, can depend on where the old tasks run.
 fn depends_on_old_tasks(finding: &TrackedFinding) -> bool {
-    finding.stops == Stops::Tasks || rules::definition(finding.rule).depends_on_capacity
+    finding.stops == FailureScope::Tasks || rules::definition(finding.rule).depends_on_capacity
 }
 
 /// Returns the rules of some findings, and those whose findings these can have replaced.

@@ -9,7 +9,7 @@ use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
 use crate::analysis::outcome::{DeployStatus, starts_tasks, status_of_deploy};
-use crate::analysis::{Judgment, JudgmentScope, PlanRequest, PreparationDepth, RulesToRun};
+use crate::analysis::{DeployAnalysis, JudgmentScope, PlanRequest, PreparationDepth, RulesToRun};
 use crate::change::base::ChangeBase;
 use crate::change::compare::{judge_after, judge_refused};
 use crate::change::old_state::OldState;
@@ -40,7 +40,7 @@ pub(crate) struct Consequences {
 
 impl Consequences {
     /// Picks the consequences from the `outcome` of a deploy. Findings about the state count only if it `has_nodes`.
-    fn of(outcome: &Judgment, has_nodes: bool) -> Self {
+    fn of(outcome: &DeployAnalysis, has_nodes: bool) -> Self {
         let report = &outcome.report;
         let of_change = report.findings.iter().filter(|it| it.is_consequence());
         let status_findings = outcome.status_findings().into_iter().map(|it| it.finding);

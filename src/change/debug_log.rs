@@ -10,7 +10,7 @@ use log::{Level, debug, log_enabled};
 use swarm_plan_core::plan::diff::{Diff, Outcome};
 use swarm_plan_core::source::Sources;
 
-use crate::analysis::Judgment;
+use crate::analysis::DeployAnalysis;
 use crate::analysis::debug_log::rule_and_location;
 use crate::analysis::outcome::{DeployStatus, status_of_deploy};
 use crate::change::{ChangeProximity, RepositoryChange};
@@ -123,7 +123,7 @@ pub(super) fn uncertain_base(warnings: &[TrackedFinding], sources: &Sources) {
 }
 
 /// Logs what the deploy of a stack changes, and which findings decide its status.
-pub(super) fn deploy_outcome(deploy: &StackDeploy, outcome: &Judgment, sources: &Sources) {
+pub(super) fn deploy_outcome(deploy: &StackDeploy, outcome: &DeployAnalysis, sources: &Sources) {
     if !log_enabled!(Level::Debug) {
         return;
     }

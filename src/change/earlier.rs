@@ -11,8 +11,8 @@ use crate::change::read;
 use crate::deploy::{InputError, SharedFileSource, StackDeploy, Workspace, neighbors};
 use crate::repository::discovery::Origin;
 use crate::repository::discovery::{
-    DeployEvidence, Deployment, Inventories, Project, SettingsCache, Tree, deployed_by, name_of,
-    path,
+    DeployEvidence, Inventories, Project, SettingsCache, StackDefinition, Tree, deployed_by,
+    name_of, path,
 };
 use crate::repository::disk::revision::{Revision, TreeSource};
 use crate::repository::disk::{Checkout, history};
@@ -166,7 +166,7 @@ impl EarlierProject {
     /// The index of the stack that had most of the files of `new`, if any had one.
     pub(super) fn sharing_a_file(&self, new: &StackDeploy) -> Option<usize> {
         let files = self.old_paths(new);
-        let shared = |it: &Deployment| it.files.iter().filter(|it| files.contains(it)).count();
+        let shared = |it: &StackDefinition| it.files.iter().filter(|it| files.contains(it)).count();
         let counts = self.project.stacks.iter().map(shared).enumerate();
         let (index, count) = counts.max_by_key(|(_, count)| *count)?;
         (count > 0).then_some(index)

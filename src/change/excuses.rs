@@ -16,7 +16,7 @@ use crate::deploy::{StackDeploy, Workspace};
 use crate::repository::discovery::ingress_ports;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::Stops;
+use crate::rules::framework::rule::FailureScope;
 
 /// Marks the stacks between which the change creates a port conflict, so that the conflict is not taken as evidence that
 /// they are on different swarms.
@@ -114,7 +114,7 @@ fn is_about_repair(assumption: &Assumption) -> bool {
 
 /// Whether Docker refuses the file as it is written.
 fn is_refusal(finding: &RepositoryFinding) -> bool {
-    let stops_deploy = finding.stops == Stops::Deploy && finding.is_certain;
+    let stops_deploy = finding.stops == FailureScope::Deploy && finding.is_certain;
     stops_deploy || finding.assumptions.iter().any(is_about_repair)
 }
 

@@ -7,24 +7,25 @@ use swarm_plan_core::plan::diff::{self, Change, Diff, Remark};
 use swarm_plan_core::plan::{Cause, Plan, Problem};
 use swarm_plan_core::swarm::spec::Mode;
 
-use crate::analysis::Judgment;
+use crate::analysis::DeployAnalysis;
 use crate::analysis::outcome::{DeployStatus, failures};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::TrackedFinding;
-use crate::rules::framework::rule::{Group, Stops};
+use crate::rules::framework::rule::{FailureScope, Group};
 
 /// Whether nothing keeps a deploy from succeeding that did not do so before the change, or that a comment accepts.
-pub(crate) fn has_only_old_failures(outcome: &Judgment) -> bool {
+pub(crate) fn has_only_old_failures(outcome: &DeployAnalysis) -> bool {
     let can_fail = |it: &Diagnostic, stops| {
         it.severity >= Severity::Warning
-            && (stops != Stops::Nothing || rules::definition(it.rule).depends_on_capacity)
+            && (stops != FailureScope::Nothing || rules::definition(it.rule).depends_on_capacity)
     };
     let findings = outcome.report.findings.iter();
     let causes: Vec<_> =
         findings.filter(|it| can_fail(it, it.stops) || it.fails_deploy()).collect();
-    let has_new_failure =
-        causes.iter().any(|it| it.is_new() && (it.fails_deploy() || it.stops == Stops::Deploy));
+    let has_new_failure = causes
+        .iter()
+        .any(|it| it.is_new() && (it.fails_deploy() || it.stops == FailureScope::Deploy));
     if has_new_failure {
         return false;
     }
@@ -89,9 +90,9 @@ impl<'a> ExistingOutage<'a> {
 
         let group = rules::lookup(finding.rule).map(|it| it.group);
         let is_about_tasks = match finding.stops {
-            Stops::Deploy => false,
-            Stops::Tasks => true,
-            Stops::Nothing => matches!(group, Some(Group::Rollout | Group::Placement)),
+            FailureScope::Deploy => false,
+            FailureScope::Tasks => true,
+            FailureScope::Nothing => matches!(group, Some(Group::Rollout | Group::Placement)),
         };
         let is_about_clients =
             finding.can_be_planned() && matches!(group, Some(Group::Network | Group::References));
@@ -110,7 +111,7 @@ impl<'a> ExistingOutage<'a> {
     }
 
     /// Whether there is an outage, and nothing else keeps the deploy from succeeding.
-    pub(crate) fn is_only_failure(&self, outcome: &Judgment) -> bool {
+    pub(crate) fn is_only_failure(&self, outcome: &DeployAnalysis) -> bool {
         !self.keys.is_empty()
             && outcome.diff.as_ref().is_some_and(Diff::succeeds)
             && outcome

@@ -5,13 +5,13 @@ use std::path::PathBuf;
 use std::sync::{LazyLock, OnceLock};
 
 use swarm_plan_core::cluster::Cluster;
-use swarm_plan_core::cluster::running::Running;
-use swarm_plan_core::hidden::Hidden;
+use swarm_plan_core::cluster::running::DeployedState;
+use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::source::{Files, Sources};
 use swarm_plan_core::stack::derived::DerivedCache;
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::refused::Refused as Refusal;
-use swarm_plan_core::stack::{Fact, Problem, Stack};
+use swarm_plan_core::stack::{Problem, Stack, StackProblemDetails};
 use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::swarm::validate;
@@ -33,14 +33,14 @@ use crate::models::traefik::route_change::OtherStacks;
 
 /// What a deploy is compared with: a real swarm, or the result of deploying earlier stack files.
 ///
-/// [`Running`] lists the services and objects. This type adds where they come from. For `diff --live`, `running` is
-/// read from the manager, and `stack` is `None`. For `diff main`, `running` is derived from the `stack.yml` of that
+/// [`DeployedState`] lists the services and objects. This type adds where they come from. For `diff --live`, `running`
+/// is read from the manager, and `stack` is `None`. For `diff main`, `running` is derived from the `stack.yml` of that
 /// revision, and `stack` keeps those files, so that their findings and text can be compared too.
 ///
 /// It caches the nodes of the first deploy that it is used with, so it must not be reused with another inventory.
 #[derive(Debug)]
 pub(crate) struct OldState {
-    pub running: Running,
+    pub running: DeployedState,
     /// The stack files that `running` was derived from; `None` for a real swarm.
     pub stack: Option<OldStack>,
     /// The new findings and lost inputs of the stack, if the state is a revision of its repository.
@@ -59,7 +59,7 @@ pub(crate) struct OldState {
 #[derive(Debug, Default)]
 pub(crate) struct OldStack {
     pub sources: Sources,
-    pub hidden: Hidden,
+    pub hidden: Redactions,
     /// Whether Docker refuses the files, so that they were never deployed.
     pub is_refused: bool,
     /// Whether Docker might reject the files at any step, including for a missing config or secret file.
@@ -137,7 +137,7 @@ impl OldStack {
 
 impl OldState {
     /// A running or saved swarm.
-    pub(crate) fn swarm(running: Running) -> Self {
+    pub(crate) fn swarm(running: DeployedState) -> Self {
         Self {
             running,
             stack: None,
@@ -341,11 +341,11 @@ fn secrets(
     sources: &Sources,
     stack: &Stack,
     depth: PreparationDepth,
-) -> Hidden {
+) -> Redactions {
     if depth == PreparationDepth::Secrets {
         inputs.secrets(sources, stack)
     } else {
-        Hidden::default()
+        Redactions::default()
     }
 }
 
@@ -353,10 +353,10 @@ fn secrets(
 fn remove_uncreatable_objects(specs: &mut Specs, stack: &Stack) {
     for problem in stack.problems.iter().filter(|it| it.refusal.is_some()) {
         match &problem.fact {
-            Fact::Refused { reason: Refusal::Subnet { .. }, .. } => {
+            StackProblemDetails::Refused { reason: Refusal::Subnet { .. }, .. } => {
                 specs.networks.retain(|_, it| validate::network(it).is_empty());
             }
-            Fact::Refused { reason: Refusal::ServiceName(_), .. } => {
+            StackProblemDetails::Refused { reason: Refusal::ServiceName(_), .. } => {
                 specs.services.retain(|key, _| problem.service.as_ref() != Some(key));
             }
             _ => {}
@@ -368,5 +368,5 @@ fn remove_uncreatable_objects(specs: &mut Specs, stack: &Stack) {
 fn is_doubtful_size(problem: &Problem) -> bool {
     // No version rejects a file for being too large below this size.
     let lowest_limit = validate::SECRET_LIMIT as u64;
-    matches!(problem.fact, Fact::FileSize { size, .. } if size == 0 || size >= lowest_limit)
+    matches!(problem.fact, StackProblemDetails::FileSize { size, .. } if size == 0 || size >= lowest_limit)
 }

@@ -5,7 +5,7 @@ use std::cell::LazyCell;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use swarm_plan_core::cluster::running::{Content, Running};
+use swarm_plan_core::cluster::running::{Content, DeployedState};
 use swarm_plan_core::source::{Files, Named, Sources, Span};
 use swarm_plan_core::stack::model::{FileObject, text};
 use swarm_plan_core::stack::{Stack, VariableUse};
@@ -78,7 +78,7 @@ impl DeployInputs {
     ///
     /// In `name: config-${VERSION}`, the variable is there to differ between deploys, but we only know today's value. So if
     /// `new` edits the content, the object is renamed to `config-${old VERSION}` in `running`, which `self` deployed.
-    pub(super) fn rename_earlier_versions(&self, running: &mut Running, new: &Self) {
+    pub(super) fn rename_earlier_versions(&self, running: &mut DeployedState, new: &Self) {
         let has_objects = !running.configs.is_empty() || !running.secrets.is_empty();
         let may_need_renaming =
             has_objects && self.may_have_variable_names() && self.is_from_commit();
@@ -127,7 +127,7 @@ impl DeployInputs {
     /// Both sides are compared under today's name. If `shop` becomes `store` and its config `site` is edited, that
     /// looks like an update of `store_site`, which Docker rejects. So the old object gets back its name `shop_site`
     /// in `running`.
-    pub(super) fn return_edited_objects(&self, running: &mut Running, earlier_name: &str) {
+    pub(super) fn return_edited_objects(&self, running: &mut DeployedState, earlier_name: &str) {
         let stack = self.clone().load();
         // Docker cannot change the mode of a service either. Without the old service, the new one is created.
         for service in &stack.services {

@@ -15,7 +15,7 @@ use crate::models::reach::ProxyKind;
 use crate::models::traefik;
 use crate::models::traefik::route_change::{self, RouteChange};
 use crate::models::traefik::side::RoutingState;
-use crate::rules::framework::rule::Stops;
+use crate::rules::framework::rule::FailureScope;
 
 /// The changed routes, by the indexes of today's stacks that cause them.
 type Changes = BTreeMap<usize, Vec<RouteChange>>;
@@ -96,8 +96,9 @@ impl ChangeBase {
         let is_same =
             report.routing.is_some() && report.routing == earlier.map_or(Some(0), |it| it.routing);
         // Docker does not get a file that it refuses, and the mistake can hide the labels.
-        let is_refused =
-            |it: &RepositoryFinding| it.is_new() && it.stops == Stops::Deploy && it.is_certain;
+        let is_refused = |it: &RepositoryFinding| {
+            it.is_new() && it.stops == FailureScope::Deploy && it.is_certain
+        };
         if is_same || report.findings.iter().any(is_refused) {
             return None;
         }

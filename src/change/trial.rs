@@ -5,7 +5,7 @@ use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
 use crate::analysis::judge::judge_change;
-use crate::analysis::{self, DeployContext, Judgment, JudgmentScope, PreparedDeploy};
+use crate::analysis::{self, DeployAnalysis, DeployContext, JudgmentScope, PreparedDeploy};
 use crate::deploy::DeployInputs;
 use crate::deploy::rejected_files::RejectedFiles;
 use crate::rules::framework::change::ChangeFacts;
@@ -32,7 +32,7 @@ impl TrialDeploy<'_> {
     /// If Docker rejects the stack files, unless that is allowed.
     pub(super) fn run<T>(
         self,
-        work: impl FnOnce(&PreparedDeploy, Judgment, &Sources) -> T,
+        work: impl FnOnce(&PreparedDeploy, DeployAnalysis, &Sources) -> T,
     ) -> Result<T, Box<RejectedFiles>> {
         let (mut sources, stack) = self.inputs.to_prepare(self.parsed);
         let mut prepared =

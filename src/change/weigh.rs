@@ -7,23 +7,23 @@ use rustc_hash::FxHashSet;
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::diff::{Change, Diff, Object};
 
-use crate::analysis::Judgment;
+use crate::analysis::DeployAnalysis;
 use crate::analysis::outcome::{self, DeployStatus, StatusFinding, starts_tasks};
-use crate::analysis::verdict::{Blame, Effect, Weight};
+use crate::analysis::verdict::{Blame, Effect, ProblemAssessment};
 use crate::change::existing_failures::{ExistingOutage, has_only_old_failures};
 use crate::change::old_state::OldState;
 use crate::deploy::StackDeploy;
 use crate::repository::discovery::DeployEvidence;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::TrackedFinding;
-use crate::rules::framework::rule::Stops;
+use crate::rules::framework::rule::FailureScope;
 
 /// The problems of one deploy.
 pub(crate) struct WeighedDeploy<'a> {
     /// The most serious first.
-    pub findings: Vec<(&'a TrackedFinding, Weight)>,
+    pub findings: Vec<(&'a TrackedFinding, ProblemAssessment)>,
     /// The failure of the deploy, if no finding explains it. Settings can turn a rule off, but not make Docker comply.
-    pub unexplained: Option<Weight>,
+    pub unexplained: Option<ProblemAssessment>,
 }
 
 /// What decides how the findings of a deploy are weighed.
@@ -84,7 +84,7 @@ impl Scale {
     ///
     /// Each gets a weight: its effect on the deploy, and whether the change is to blame. A failure that no finding
     /// reports, as when its rule is turned off, is returned as `unexplained`, so that it still counts.
-    pub(crate) fn weigh<'a>(self, outcome: &'a Judgment, diff: &Diff) -> WeighedDeploy<'a> {
+    pub(crate) fn weigh<'a>(self, outcome: &'a DeployAnalysis, diff: &Diff) -> WeighedDeploy<'a> {
         let is_against_swarm = matches!(self.old_side, OldSide::Swarm { .. });
         // If the user excuses existing outages, services that are already down are blamed on the past.
         let outage = if self.old_side == (OldSide::Swarm { excuses_outage: true })
@@ -108,7 +108,7 @@ impl Scale {
                 (false, true) => Blame::Change,
                 (false, false) => blame_if_not_new,
             };
-            let mut weight = Weight::in_deploy(finding, status, blame);
+            let mut weight = ProblemAssessment::in_deploy(finding, status, blame);
             // The diff refines a risk. It is worse if Docker might stop there. Between two versions of the files, an
             // old risk does not count unless it affects tasks that this deploy starts.
             if weight.effect() == Effect::Risk && might_stop(finding, diff) {
@@ -133,23 +133,23 @@ impl Scale {
             findings.retain(|(it, _)| !std::ptr::eq(*it, cause));
             findings.insert(
                 0,
-                (cause, Weight::in_deploy(cause, DeployStatus::Fails, blame_if_not_new)),
+                (cause, ProblemAssessment::in_deploy(cause, DeployStatus::Fails, blame_if_not_new)),
             );
         }
         WeighedDeploy {
             findings,
-            unexplained: failure.map(|it| Weight::without_finding(it, blame_if_not_new)),
+            unexplained: failure.map(|it| ProblemAssessment::without_finding(it, blame_if_not_new)),
         }
     }
 
     /// Lists the problems of a stack whose files Docker cannot load: the new findings, and the first old mistake.
-    pub(crate) fn weigh_rejected<'a>(self, outcome: &'a Judgment) -> WeighedDeploy<'a> {
+    pub(crate) fn weigh_rejected<'a>(self, outcome: &'a DeployAnalysis) -> WeighedDeploy<'a> {
         let candidates = self.candidates(outcome);
         // If a change to the files adds no reason to fail, the earlier revision must have been rejected too.
         let adds_reason_to_fail = candidates.iter().map(|it| it.finding).any(|it| {
             it.is_new()
                 && (it.fails_deploy()
-                    || it.stops == Stops::Deploy && it.severity >= Severity::Warning)
+                    || it.stops == FailureScope::Deploy && it.severity >= Severity::Warning)
         });
         let blame_if_not_new = self.blame_for_existing(
             !adds_reason_to_fail && matches!(self.old_side, OldSide::Revision { .. }),
@@ -157,24 +157,24 @@ impl Scale {
 
         let weigh = |StatusFinding { finding, status }: StatusFinding<'a>| {
             let blame = if finding.is_new() { Blame::Change } else { blame_if_not_new };
-            (finding, Weight::in_deploy(finding, status, blame))
+            (finding, ProblemAssessment::in_deploy(finding, status, blame))
         };
         let (mut findings, old_findings): (Vec<_>, Vec<_>) =
             candidates.into_iter().map(weigh).partition(|(it, _)| it.is_new());
 
         // The report has to say why Docker rejects the files. An old mistake is listed only if no new one does.
-        let rejects = |(_, weight): &(_, Weight)| weight.effect() == Effect::Rejects;
+        let rejects = |(_, weight): &(_, ProblemAssessment)| weight.effect() == Effect::Rejects;
         if !findings.iter().any(rejects) {
             findings.extend(old_findings.into_iter().find(rejects));
         }
         let is_explained = findings.iter().any(rejects);
-        let unexplained =
-            (!is_explained).then(|| Weight::without_finding(Effect::Rejects, blame_if_not_new));
+        let unexplained = (!is_explained)
+            .then(|| ProblemAssessment::without_finding(Effect::Rejects, blame_if_not_new));
         WeighedDeploy { findings, unexplained }
     }
 
     /// Returns the findings that affect the status of the deploy, and the other new ones from the level `least` on.
-    fn candidates<'a>(self, outcome: &'a Judgment) -> Vec<StatusFinding<'a>> {
+    fn candidates<'a>(self, outcome: &'a DeployAnalysis) -> Vec<StatusFinding<'a>> {
         let mut candidates = outcome.status_findings();
         // After a rejected version, each service only seems to start anew.
         if self.is_old_rejected {
@@ -202,13 +202,13 @@ impl Scale {
 }
 
 /// Weighs a finding of the change that belongs to no deploy, or that comes without one.
-pub(crate) fn weigh_alone(finding: &TrackedFinding) -> Weight {
-    Weight::of_listed(finding, Some(finding))
+pub(crate) fn weigh_alone(finding: &TrackedFinding) -> ProblemAssessment {
+    ProblemAssessment::of_listed(finding, Some(finding))
 }
 
 /// Whether a finding says why Docker might reject a change.
 fn might_stop(finding: &TrackedFinding, diff: &Diff) -> bool {
-    finding.stops == Stops::Deploy && diff.may_stop().any(|change| is_about(finding, change))
+    finding.stops == FailureScope::Deploy && diff.may_stop().any(|change| is_about(finding, change))
 }
 
 /// Whether a risk existed before, and does not make the deploy of a changed service fail, stall or lose data.
@@ -226,9 +226,9 @@ fn is_about(finding: &TrackedFinding, change: &Change) -> bool {
 
 /// Returns how the deploy fails, unless one of the `findings` says so.
 fn unexplained_failure(
-    outcome: &Judgment,
+    outcome: &DeployAnalysis,
     diff: &Diff,
-    findings: &[(&TrackedFinding, Weight)],
+    findings: &[(&TrackedFinding, ProblemAssessment)],
 ) -> Option<Effect> {
     let worst = findings.iter().map(|(_, weight)| weight.effect()).max().unwrap_or(Effect::None);
 

@@ -13,7 +13,7 @@ use crate::rules::framework::rule;
 
 /// The global options.
 #[derive(Clone, Debug, Args)]
-pub(super) struct Global {
+pub(super) struct GlobalArgs {
     /// When to use colors
     #[arg(long_help = "When to use colors. Setting `NO_COLOR` also disables them")]
     #[arg(long, global = true, value_name = "WHEN", default_value = "auto")]
@@ -42,7 +42,7 @@ pub(super) struct Global {
 
 /// The options that select one stack and its inputs.
 #[derive(Clone, Debug, Default, Args)]
-pub(super) struct Stack {
+pub(super) struct StackArgs {
     /// Stack file, or `-` to read from standard input. Repeat to merge several files in order
     #[arg(short = 'c', long = "compose-file", value_name = "FILE", value_delimiter = ',')]
     #[arg(allow_hyphen_values = true)]
@@ -62,7 +62,7 @@ pub(super) struct Stack {
     pub show_secrets: bool,
 }
 
-impl Stack {
+impl StackArgs {
     /// Returns the options, with their values, that select the same stack in another command.
     pub(super) fn options(&self) -> Vec<(&'static str, String)> {
         let path = |it: &PathBuf| it.display().to_string();

@@ -6,12 +6,12 @@ use std::path::{Path, PathBuf};
 
 use swarm_plan_core::value::shell;
 
-use crate::cli::args::Stack;
+use crate::cli::args::StackArgs;
 use crate::cli::error::{Error, shown};
 use crate::cli::project::{OpenProjects, SearchDepth, indexes_below};
 use crate::deploy::{self, StackDeploy};
 use crate::output::shortened;
-use crate::repository::discovery::{Deployment, Inventories, Origin, is_in_label, name_of};
+use crate::repository::discovery::{Inventories, Origin, StackDefinition, is_in_label, name_of};
 use crate::repository::disk::{self, history};
 use crate::rules::near;
 
@@ -21,7 +21,7 @@ const MAX_NAMED: usize = 8;
 /// Like [`all`], but fails unless exactly one stack is selected.
 pub(super) fn one(
     words: &[PathBuf],
-    args: &Stack,
+    args: &StackArgs,
     projects: &mut OpenProjects,
 ) -> Result<StackDeploy, Error> {
     let mut deploys = distinct(all(words, args, projects)?)?;
@@ -58,7 +58,7 @@ fn distinct(deploys: Vec<StackDeploy>) -> Result<Vec<StackDeploy>, Error> {
 /// directory. If a directory has several stacks of one name, a file argument selects one of them.
 pub(super) fn all(
     words: &[PathBuf],
-    args: &Stack,
+    args: &StackArgs,
     projects: &mut OpenProjects,
 ) -> Result<Vec<StackDeploy>, Error> {
     let (words, args) = &with_inventory(words, args, projects);
@@ -81,7 +81,7 @@ pub(super) fn all(
 /// Returns the stacks of some files, names and directories. The stack of a file hides others of the same name.
 fn of_words(
     words: &[PathBuf],
-    args: &Stack,
+    args: &StackArgs,
     projects: &mut OpenProjects,
 ) -> Result<Vec<StackDeploy>, Error> {
     let (files, others): (Vec<_>, Vec<_>) = words.iter().partition(|it| is_file(it));
@@ -106,12 +106,12 @@ fn of_words(
 /// Moves an inventory from the words to the option `-n`, unless that is given. Of several, each stack keeps its own.
 pub(super) fn with_inventory(
     words: &[PathBuf],
-    args: &Stack,
+    args: &StackArgs,
     projects: &OpenProjects,
-) -> (Vec<PathBuf>, Stack) {
+) -> (Vec<PathBuf>, StackArgs) {
     let (words, mut inventories) = Inventories::split(words, &*projects.texts);
     let only = if inventories.len() == 1 { inventories.pop() } else { None };
-    (words, Stack { nodes: args.nodes.clone().or(only), ..args.clone() })
+    (words, StackArgs { nodes: args.nodes.clone().or(only), ..args.clone() })
 }
 
 fn push_new(deploys: &mut Vec<StackDeploy>, new: StackDeploy) {
@@ -124,7 +124,7 @@ fn push_new(deploys: &mut Vec<StackDeploy>, new: StackDeploy) {
 }
 
 /// The options, with the word after `-c FILE` as the name of the stack, as in `docker stack deploy`.
-pub(super) fn with_stack_name(words: &[PathBuf], args: &Stack) -> Result<Stack, Error> {
+pub(super) fn with_stack_name(words: &[PathBuf], args: &StackArgs) -> Result<StackArgs, Error> {
     match words {
         _ if args.files.is_empty() => Ok(args.clone()),
         [] => Ok(args.clone()),
@@ -135,7 +135,7 @@ pub(super) fn with_stack_name(words: &[PathBuf], args: &Stack) -> Result<Stack, 
         ))),
         [word] => {
             let name = args.name.clone().unwrap_or_else(|| word.to_string_lossy().into_owned());
-            Ok(Stack { name: Some(name), ..args.clone() })
+            Ok(StackArgs { name: Some(name), ..args.clone() })
         }
         [_, more, ..] => Err(Error::usage(format!(
             "after `-c FILE`, pass only the name of the stack, not {}",
@@ -189,7 +189,7 @@ pub(super) fn named(name: &Path, projects: &mut OpenProjects) -> Result<Vec<Stac
 
 fn of_name_or_directory(
     word: &Path,
-    args: &Stack,
+    args: &StackArgs,
     projects: &mut OpenProjects,
 ) -> Result<Vec<StackDeploy>, Error> {
     let mut found = named(word, projects)?;
@@ -234,11 +234,11 @@ pub(super) fn below_directory(
 /// Returns the stacks that use a file, or only those with the name that the user gave.
 fn of_file(
     path: &Path,
-    args: &Stack,
+    args: &StackArgs,
     projects: &mut OpenProjects,
 ) -> Result<Vec<StackDeploy>, Error> {
     if deploy::is_stdin(path) {
-        let args = Stack { files: vec![path.to_owned()], ..args.clone() };
+        let args = StackArgs { files: vec![path.to_owned()], ..args.clone() };
         return Ok(vec![of_files(&args, projects)?]);
     }
 
@@ -301,7 +301,10 @@ pub(super) fn using_file(
 
 /// Returns the deploy of the `-c` files. If the repository deploys exactly these files, its name,
 /// env files and flags apply.
-pub(super) fn of_files(args: &Stack, projects: &mut OpenProjects) -> Result<StackDeploy, Error> {
+pub(super) fn of_files(
+    args: &StackArgs,
+    projects: &mut OpenProjects,
+) -> Result<StackDeploy, Error> {
     let given = with_quoted_commas(&args.files);
     let directory = deploy::directory_of(given.first().map(PathBuf::as_path))?;
     let project = projects.around(&directory, SearchDepth::Near)?;
@@ -317,7 +320,7 @@ pub(super) fn of_files(args: &Stack, projects: &mut OpenProjects) -> Result<Stac
     let known = named.or(same.first()).and_then(|it| project.index_of(it));
     let mut deploy = match known {
         Some(index) => projects.deploy_at(&root, index)?,
-        None => projects.deploy(&root, &Deployment { files, ..Deployment::default() })?,
+        None => projects.deploy(&root, &StackDefinition { files, ..StackDefinition::default() })?,
     };
 
     deploy.options.is_unrelated_to_repository = known.is_none();
@@ -348,7 +351,7 @@ fn with_quoted_commas(pieces: &[PathBuf]) -> Vec<PathBuf> {
 }
 
 /// Applies the options other than `-c`. They override the repository and the settings.
-pub(super) fn with_options(deploy: &mut StackDeploy, args: &Stack) {
+pub(super) fn with_options(deploy: &mut StackDeploy, args: &StackArgs) {
     if let Some(name) = &args.name {
         *deploy = std::mem::take(deploy).with_stated_name(name.clone());
     }
@@ -360,7 +363,7 @@ pub(super) fn with_options(deploy: &mut StackDeploy, args: &Stack) {
 }
 
 /// The error for options that name no stack.
-pub(super) fn none(args: &Stack) -> Error {
+pub(super) fn none(args: &StackArgs) -> Error {
     Error::usage(match &args.name {
         Some(name) => format!("no stack `{name}` found; pass its files with `-c FILE`"),
         None => "no stack found; pass a stack file with `-c FILE`".to_owned(),

@@ -2,7 +2,7 @@
 
 use clap::{Parser, Subcommand};
 
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::check;
 use crate::cli::ci_base;
 use crate::cli::completions;
@@ -31,13 +31,13 @@ pub(super) struct Arguments {
     #[command(subcommand)]
     pub command: CliCommand,
     #[command(flatten)]
-    pub global: Global,
+    pub global: GlobalArgs,
 }
 
 impl Arguments {
     /// Returns the arguments that the suggested commands of swarm-plan repeat.
     pub(super) fn invocation(&self) -> Invocation {
-        let Global { settings, docker, strict, .. } = &self.global;
+        let GlobalArgs { settings, docker, strict, .. } = &self.global;
         let mut global = Vec::new();
         if let Some(path) = settings {
             global.extend(["--settings".to_owned(), path.display().to_string()]);

@@ -2,7 +2,7 @@
 
 use swarm_plan_core::yaml;
 
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
@@ -26,7 +26,11 @@ pub(super) enum Stage {
     Project,
 }
 
-pub(super) fn run(args: &Arguments, _: &Global, terminal: &mut Terminal) -> Result<Outcome, Error> {
+pub(super) fn run(
+    args: &Arguments,
+    _: &GlobalArgs,
+    terminal: &mut Terminal,
+) -> Result<Outcome, Error> {
     if let Stage::Project = args.stage {
         let root = std::path::absolute(&args.file)?;
         let (files, _) = disk::walk::files(&root);

@@ -8,7 +8,7 @@ use swarm_plan_core::source;
 use serde::Serialize;
 use termcolor::WriteColor;
 
-use crate::cli::args::{Global, ListFormat};
+use crate::cli::args::{GlobalArgs, ListFormat};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::rules as listing;
@@ -43,7 +43,7 @@ struct Row<'a> {
 /// Prints each explanation that matches the text, or the page of a rule. Fails if nothing matches.
 pub(super) fn run(
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     if let [id] = args.text.as_slice()

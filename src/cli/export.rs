@@ -6,10 +6,10 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use swarm_plan_core::source::Files;
 
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::error::{Error, shown};
 use crate::cli::outcome::Outcome;
-use crate::cli::swarm_args::Engine;
+use crate::cli::swarm_args::EngineArgs;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::{live, write};
 use crate::deploy::export::{Exporter, HEADER};
@@ -29,13 +29,13 @@ pub(super) struct Arguments {
     #[arg(long)]
     pub show_secrets: bool,
     #[command(flatten)]
-    pub engine: Engine,
+    pub engine: EngineArgs,
 }
 
 /// Prints the file of one running stack, or with `--output` writes one for each stack.
 pub(super) fn run(
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let snapshot = live::snapshot(&args.engine, global)?;

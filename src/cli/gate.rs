@@ -2,7 +2,7 @@
 
 use clap::Parser;
 
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::check::Arguments;
 use crate::cli::command::{self, CliCommand};
 use crate::cli::diff;
@@ -12,7 +12,7 @@ use crate::output::GateReport;
 /// Adds the stacks that the change touches to the report. Fails if a side cannot be read.
 pub(super) fn compare(
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     report: &mut GateReport,
 ) -> Result<(), Error> {
     let words: Vec<_> = args.job.gate_diff.split_whitespace().collect();

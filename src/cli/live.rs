@@ -6,23 +6,26 @@ use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::cluster::{Cluster, Kind, Problem, inventory};
 use swarm_plan_core::source::SourceId;
 
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
-use crate::cli::swarm_args::{Engine, Live};
+use crate::cli::swarm_args::{EngineArgs, LiveArgs};
 use crate::cli::terminal;
 use crate::deploy::LiveSwarm;
 use crate::remote::engine;
 
 /// The running swarm, if `--live` asks for it.
-pub(super) fn wanted(live: &Live, global: &Global) -> Result<Option<Arc<LiveSwarm>>, Error> {
+pub(super) fn wanted(
+    live: &LiveArgs,
+    global: &GlobalArgs,
+) -> Result<Option<Arc<LiveSwarm>>, Error> {
     asked_for(live.live, &live.engine, global)
 }
 
 /// The running swarm, if `live` is true.
 pub(super) fn asked_for(
     live: bool,
-    engine: &Engine,
-    global: &Global,
+    engine: &EngineArgs,
+    global: &GlobalArgs,
 ) -> Result<Option<Arc<LiveSwarm>>, Error> {
     if live {
         let snapshot = snapshot(engine, global)?;
@@ -38,7 +41,7 @@ pub(super) fn asked_for(
 }
 
 /// Reads a snapshot from the manager, and warns about each list that it forbids.
-pub(super) fn snapshot(args: &Engine, global: &Global) -> Result<Snapshot, Error> {
+pub(super) fn snapshot(args: &EngineArgs, global: &GlobalArgs) -> Result<Snapshot, Error> {
     let target = args.target()?;
     let found = engine::read(&target)?;
     if global.quiet {

@@ -2,13 +2,13 @@
 
 use std::io::{self, BufReader};
 
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::deploy::variables;
 use crate::lsp::{self, Ending, Options};
 
-pub(super) fn run(global: &Global) -> Result<Outcome, Error> {
+pub(super) fn run(global: &GlobalArgs) -> Result<Outcome, Error> {
     let settings = global.settings.as_ref().map(std::path::absolute).transpose()?;
     let options = Options {
         settings,

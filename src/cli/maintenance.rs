@@ -3,7 +3,7 @@
 use swarm_plan_core::swarm::facts::SpecFacts;
 
 use crate::cli::error::Error;
-use crate::cli::swarm_args::Live;
+use crate::cli::swarm_args::LiveArgs;
 use crate::output::{ManagerFacts, PlanFormat, SwarmMaintenance, SwarmPlan};
 use crate::remote::engine::Session;
 
@@ -15,7 +15,7 @@ use crate::remote::engine::Session;
 pub(super) fn simulate<'a>(
     planned: &SwarmPlan<'a>,
     facts: &SpecFacts,
-    live: &Live,
+    live: &LiveArgs,
     format: PlanFormat,
 ) -> Result<SwarmMaintenance<'a>, Error> {
     let plan = planned.plan;

@@ -3,24 +3,26 @@
 
 use swarm_plan_core::cluster::drift::drift;
 use swarm_plan_core::cluster::{Cluster, export};
-use swarm_plan_core::hidden::{self, Hidden};
+use swarm_plan_core::hidden::{self, Redactions};
 use swarm_plan_core::source::{SourceId, Sources};
 
 use crate::analysis::settings::Levels;
 use crate::analysis::verdict::{Entry, Policy, Verdict};
-use crate::cli::args::{FindingsFormat, Global, PresetArg, SeverityArg};
+use crate::cli::args::{FindingsFormat, GlobalArgs, PresetArg, SeverityArg};
 use crate::cli::error::Error;
 use crate::cli::error::shown;
 use crate::cli::live;
 use crate::cli::outcome::Outcome;
 use crate::cli::project::OpenProjects;
-use crate::cli::swarm_args::{Compared, Engine, Written};
+use crate::cli::swarm_args::{Compared, EngineArgs, Written};
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::write;
 use crate::deploy::{self, LiveSwarm, StackDeploy};
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::masking::mask::stream;
-use crate::output::{self, CheckOptions, CheckReport, Checked, ReportFormat, ReportedStack};
+use crate::output::{
+    self, CheckOptions, CheckReport, ReportFormat, ReportedStack, StackDiagnostics,
+};
 use crate::repository::discovery::SkippedInventory;
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
@@ -49,7 +51,7 @@ pub(super) enum NodesCommand {
 #[derive(Debug, Args)]
 pub(super) struct NodesExport {
     #[command(flatten)]
-    pub engine: Engine,
+    pub engine: EngineArgs,
     #[command(flatten)]
     pub written: Written,
     /// Replace an existing file, including manual changes
@@ -76,7 +78,7 @@ pub(super) struct NodesCheck {
 
 pub(super) fn run(
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     match &args.command {
@@ -85,7 +87,11 @@ pub(super) fn run(
     }
 }
 
-fn export(args: &NodesExport, global: &Global, terminal: &mut Terminal) -> Result<Outcome, Error> {
+fn export(
+    args: &NodesExport,
+    global: &GlobalArgs,
+    terminal: &mut Terminal,
+) -> Result<Outcome, Error> {
     let output = args.written.output.as_deref();
     if let Some(path) = output.filter(|it| !args.force && it.exists()) {
         return Err(Error::usage(format!(
@@ -151,11 +157,15 @@ struct CheckedInventory {
     sources: Sources,
     cluster: Option<Arc<Cluster>>,
     found: Vec<Diagnostic>,
-    hidden: Hidden,
+    hidden: Redactions,
 }
 
 /// Runs `nodes check`: checks each inventory, and with `--live` compares it with the swarm.
-fn check(args: &NodesCheck, global: &Global, terminal: &mut Terminal) -> Result<Outcome, Error> {
+fn check(
+    args: &NodesCheck,
+    global: &GlobalArgs,
+    terminal: &mut Terminal,
+) -> Result<Outcome, Error> {
     let mut projects = OpenProjects::new(global)?;
     let folder = deploy::directory_of(args.file.as_deref())?;
     let settings = projects.settings(&folder)?;
@@ -212,7 +222,7 @@ impl CheckedInventory {
         found.retain(|it| it.span.source == source && is_about_nodes(it.rule));
 
         let hidden = if stream::shows_secrets() {
-            Hidden::default()
+            Redactions::default()
         } else {
             hidden::in_inventory(source, &sources)
         };
@@ -220,7 +230,10 @@ impl CheckedInventory {
     }
 
     fn reported(&self) -> ReportedStack<'_> {
-        let file = Checked { hidden: &self.hidden, ..Checked::new(&self.sources, &self.found) };
+        let file = StackDiagnostics {
+            hidden: &self.hidden,
+            ..StackDiagnostics::new(&self.sources, &self.found)
+        };
         ReportedStack::of_findings(file, None)
     }
 }
@@ -231,7 +244,7 @@ fn write_all(
     format: ReportFormat,
     folder: &Path,
     fail_on: Severity,
-    global: &Global,
+    global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<(), Error> {
     let options = CheckOptions { folder, width: terminal.width(), ..CheckOptions::default() };
@@ -268,7 +281,7 @@ fn entries(inventories: &[CheckedInventory]) -> Vec<Entry> {
 fn write_text(
     CheckedInventory { sources, cluster, found, .. }: &CheckedInventory,
     report: &CheckReport,
-    global: &Global,
+    global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<(), Error> {
     let name = sources.get(SourceId::default()).name.clone();

@@ -9,12 +9,12 @@ use swarm_plan_core::swarm::spec::Specs;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::outcome::DeployStatus;
-use crate::cli::args::{Global, Stack};
+use crate::cli::args::{GlobalArgs, StackArgs};
 use crate::cli::error::{self, Error};
 use crate::cli::outcome::Outcome;
 use crate::cli::project::OpenProjects;
 use crate::cli::swarm::NodeSource;
-use crate::cli::swarm_args::Live;
+use crate::cli::swarm_args::LiveArgs;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::{check, choose, refusal, running_stacks, swarm};
 use crate::deploy::StackDeploy;
@@ -36,9 +36,9 @@ pub(super) struct Arguments {
     #[arg(value_name = "STACK")]
     pub words: Vec<PathBuf>,
     #[command(flatten)]
-    pub stack: Stack,
+    pub stack: StackArgs,
     #[command(flatten)]
-    pub live: Live,
+    pub live: LiveArgs,
     /// Show additional sections (`-v` shows all)
     #[arg(long, value_name = "SECTION", value_delimiter = ',')]
     pub show: Vec<Section>,
@@ -121,7 +121,7 @@ impl From<FirewallArg> for output::Firewall {
 /// Lists the ports of each swarm, or with `--rules` writes the rules of a firewall.
 pub(super) fn run(
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let mut projects = OpenProjects::new(global)?;
@@ -263,7 +263,7 @@ fn inventories(swarms: &[SwarmDeploys]) -> BTreeSet<&PathBuf> {
 fn exposed_on_swarm(
     chosen: &[SwarmDeploys],
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     projects: &mut OpenProjects,
 ) -> Result<Vec<ExposedPort>, Error> {
     let mut exposed = Vec::new();
@@ -273,7 +273,7 @@ fn exposed_on_swarm(
 
     let names: BTreeSet<String> =
         chosen.iter().flat_map(SwarmDeploys::chosen).map(StackDeploy::stack_name).collect();
-    let quiet = Global { quiet: true, ..global.clone() };
+    let quiet = GlobalArgs { quiet: true, ..global.clone() };
     let others =
         running_stacks::as_they_run(|it| !names.contains(it), &args.live.engine, projects, global)?;
     if others.is_empty() {
@@ -294,7 +294,7 @@ fn exposed_on_swarm(
 fn judge_published_ports(
     mut deploys: SwarmDeploys,
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     projects: &mut OpenProjects,
 ) -> Result<Published, Error> {
     let (name, file) = (deploys.name(), deploys.telling_file());
@@ -346,7 +346,7 @@ fn write_ports_report(
     swarms: Vec<SwarmDeploys>,
     running: &[ExposedPort],
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     projects: &mut OpenProjects,
     terminal: &mut Terminal,
 ) -> Result<bool, Error> {
@@ -382,7 +382,7 @@ fn write_rules(
     swarms: Vec<SwarmDeploys>,
     mut exposed: Vec<ExposedPort>,
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     projects: &mut OpenProjects,
     terminal: &mut Terminal,
 ) -> Result<bool, Error> {
@@ -419,7 +419,7 @@ fn write_rules(
 fn published_on_nodes(
     mut swarms: Vec<SwarmDeploys>,
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     projects: &mut OpenProjects,
 ) -> Result<Vec<Published>, Error> {
     let inventories = inventories(&swarms);

@@ -12,14 +12,14 @@ use swarm_plan_core::source::{Files, SourceId, Sources};
 
 use crate::analysis::not_checked::{GapKind, NotChecked, UnreadFilePart};
 use crate::analysis::settings::{Mistake, WILDCARD};
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
 use crate::cli::terminal;
 use crate::deploy::{self, StackDeploy};
-use crate::output::{CheckOptions, CheckReport, Checked, ReportFormat, ReportedStack};
+use crate::output::{CheckOptions, CheckReport, ReportFormat, ReportedStack, StackDiagnostics};
 use crate::repository::discovery::{
-    self, DeployId, Deployment, Failure, Inventories, Origin, Project, ProjectSettings,
-    SettingsCache, SettingsFile, SkippedFile, SkippedInventory, Tree, is_repository,
+    self, DeployId, Failure, Inventories, Origin, Project, ProjectSettings, SettingsCache,
+    SettingsFile, SkippedFile, SkippedInventory, StackDefinition, Tree, is_repository,
 };
 use crate::repository::disk::{Checkout, ReadAhead, Remembered};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
@@ -43,7 +43,7 @@ pub(super) enum SearchDepth {
 /// The repositories of one run.
 #[derive(Debug)]
 pub(super) struct OpenProjects<'a> {
-    global: &'a Global,
+    global: &'a GlobalArgs,
     /// The absolute path of the current directory. Reports show paths relative to it.
     pub here: PathBuf,
     /// The settings file that the user names, which replaces the nearest one. Its path is absolute.
@@ -64,12 +64,12 @@ pub(super) struct OpenProjects<'a> {
 
 impl<'a> OpenProjects<'a> {
     /// Reads the work tree. Fails if the current directory does not exist.
-    pub(super) fn new(global: &'a Global) -> Result<Self, Error> {
+    pub(super) fn new(global: &'a GlobalArgs) -> Result<Self, Error> {
         Self::of(Checkout::WorkTree, global)
     }
 
     /// Like [`Self::new`], for any tree.
-    pub(super) fn of(checkout: Checkout, global: &'a Global) -> Result<Self, Error> {
+    pub(super) fn of(checkout: Checkout, global: &'a GlobalArgs) -> Result<Self, Error> {
         let here = deploy::directory_of(None)?;
         let named_settings = global.settings.as_ref().map(std::path::absolute).transpose()?;
         let settings = SettingsCache::new(named_settings.clone());
@@ -97,7 +97,7 @@ impl<'a> OpenProjects<'a> {
     pub(super) fn with_settings_from(
         files: &dyn Files,
         folder: &Path,
-        global: &'a Global,
+        global: &'a GlobalArgs,
     ) -> Result<Self, Error> {
         let mut projects = Self { is_muted: true, ..Self::new(global)? };
         // Below the root, discovery only finds the settings files that are on the disk.
@@ -237,14 +237,18 @@ impl<'a> OpenProjects<'a> {
 
     /// The deploy of a stack of the repository at `root`, with its settings and its inventory. Two stacks can
     /// be equal, and only [`Self::deploy_at`] tells them apart.
-    pub(super) fn deploy(&mut self, root: &Path, stack: &Deployment) -> Result<StackDeploy, Error> {
+    pub(super) fn deploy(
+        &mut self,
+        root: &Path,
+        stack: &StackDefinition,
+    ) -> Result<StackDeploy, Error> {
         self.deploy_of(root, stack, None)
     }
 
     fn deploy_of(
         &mut self,
         root: &Path,
-        stack: &Deployment,
+        stack: &StackDefinition,
         index: Option<usize>,
     ) -> Result<StackDeploy, Error> {
         let first = stack.files.first().map(|it| root.join(it));
@@ -378,7 +382,7 @@ impl<'a> OpenProjects<'a> {
         &self,
         settings: &SettingsFile,
         root: &Path,
-        stack: &Deployment,
+        stack: &StackDefinition,
     ) -> Result<(), Error> {
         let stacks = settings.settings.stacks.iter();
         let entries = stacks
@@ -395,7 +399,7 @@ impl<'a> OpenProjects<'a> {
     }
 }
 
-impl Global {
+impl GlobalArgs {
     /// Applies the options that all commands have.
     pub(super) fn apply_to(&self, deploy: &mut StackDeploy) {
         if self.strict || deploy.options.strict {
@@ -420,7 +424,11 @@ fn unreadable_settings(failure: Failure) -> Error {
     deploy::InputError::from(failure).into()
 }
 
-fn report_mistakes(sources: &Sources, mistakes: &[Mistake], global: &Global) -> Result<(), Error> {
+fn report_mistakes(
+    sources: &Sources,
+    mistakes: &[Mistake],
+    global: &GlobalArgs,
+) -> Result<(), Error> {
     let file = SourceId::default();
     let sources = &mut sources.clone();
     sources.rename(
@@ -430,7 +438,7 @@ fn report_mistakes(sources: &Sources, mistakes: &[Mistake], global: &Global) -> 
 
     let diagnostics: Vec<_> = mistakes.iter().map(|it| diagnostic(it, sources)).collect();
     let hidden = &crate::output::hidden_in_settings(&sources.get(SourceId::default()).text);
-    let file = Checked { hidden, ..Checked::new(sources, &diagnostics) };
+    let file = StackDiagnostics { hidden, ..StackDiagnostics::new(sources, &diagnostics) };
     let report = CheckReport::of_findings(
         vec![ReportedStack::of_findings(file, None)],
         CheckOptions::default(),

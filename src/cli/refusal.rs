@@ -17,27 +17,27 @@ use crate::deploy::rejected_files::RejectedFiles;
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, group_by_remedy};
 use crate::output::views::status_findings;
-use crate::output::{self, Checked, Rejection, ReportedFinding};
+use crate::output::{self, Rejection, ReportedFinding, StackDiagnostics};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::invisible::InvisibleCharacter;
-use crate::rules::framework::rule::Stops;
+use crate::rules::framework::rule::FailureScope;
 use crate::rules::inventory::invalid_inventory;
 
 /// Reports why Docker refuses a stack, and the command that shows all of its problems.
-pub(super) fn report(inputs: &DeployInputs, refused: RejectedFiles, args: &args::Stack) {
+pub(super) fn report(inputs: &DeployInputs, refused: RejectedFiles, args: &args::StackArgs) {
     terminal::complain(&describe(inputs, refused, args.show_secrets));
     suggest_check(&check_command(inputs, args));
 }
 
 /// Describes a stack that Docker rejects with the findings of `check`, or else with Docker's first error.
-pub(super) fn rejection(rejected: RejectedStack, args: &args::Stack) -> Rejection {
+pub(super) fn rejection(rejected: RejectedStack, args: &args::StackArgs) -> Rejection {
     let mut findings = status_findings::of_rejected(&rejected, args.show_secrets);
-    findings.sort_by_key(|it| it.stops != Stops::Deploy);
+    findings.sort_by_key(|it| it.stops != FailureScope::Deploy);
     let mut errors: Vec<_> = findings.iter().map(ReportedFinding::block).collect();
 
     let RejectedStack { inputs, refused, .. } = rejected;
     let check_command = check_command(&inputs, args);
-    if findings.iter().all(|it| it.stops != Stops::Deploy) {
+    if findings.iter().all(|it| it.stops != FailureScope::Deploy) {
         let message = describe(&inputs, refused, args.show_secrets);
         let mut block = FindingBlock::new(Severity::Error, message);
         block.help.push(HelpLine::new(format!("run `{check_command}` for details")));
@@ -67,9 +67,9 @@ fn suggest_check(command: &str) {
 }
 
 /// Returns the command that shows all problems of a stack.
-fn check_command(inputs: &DeployInputs, args: &args::Stack) -> String {
+fn check_command(inputs: &DeployInputs, args: &args::StackArgs) -> String {
     let files = inputs.files.iter().map(|id| PathBuf::from(&inputs.sources.get(*id).name));
-    let mut options = args::Stack { files: files.collect(), ..args.clone() }.options();
+    let mut options = args::StackArgs { files: files.collect(), ..args.clone() }.options();
     // Standard input cannot be read again.
     options.retain(|(_, value)| value != "<stdin>");
 
@@ -102,7 +102,10 @@ pub(super) fn describe(
         message = mask_env_lines(message, &stack.problems);
 
         let hidden = &inputs.secrets(&sources, &stack);
-        message = output::masked(&Checked { hidden, ..Checked::new(&sources, &[]) }, &message);
+        message = output::masked(
+            &StackDiagnostics { hidden, ..StackDiagnostics::new(&sources, &[]) },
+            &message,
+        );
     }
 
     format!("{}{}", location.unwrap_or_default(), message.trim_end())
@@ -111,7 +114,7 @@ pub(super) fn describe(
 /// Masks the unreadable lines of env files, which may hold a secret whatever they look like.
 fn mask_env_lines(mut message: String, problems: &[stack::Problem]) -> String {
     for problem in problems {
-        if let stack::Fact::EnvFileLine { reason, .. } = &problem.fact
+        if let stack::StackProblemDetails::EnvFileLine { reason, .. } = &problem.fact
             && let Some(line) = reason.repeated()
         {
             message = message.replace(line, "***");

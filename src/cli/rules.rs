@@ -9,7 +9,7 @@ use serde::Serialize;
 use termcolor::WriteColor;
 
 use crate::analysis::policy;
-use crate::cli::args::{Global, ListFormat};
+use crate::cli::args::{GlobalArgs, ListFormat};
 use crate::cli::error::{Error, shown};
 use crate::cli::outcome::Outcome;
 use crate::cli::project::OpenProjects;
@@ -59,7 +59,7 @@ impl<'a> Row<'a> {
 /// Prints the page of a rule or policy, or lists the rules: all, or those that match a word.
 pub(super) fn run(
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let query = args.id.as_deref();
@@ -115,7 +115,7 @@ pub(super) fn run(
 fn describe_policy(
     id: &str,
     format: ListFormat,
-    global: &Global,
+    global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<bool, Error> {
     let mut projects = OpenProjects::new(global)?;

@@ -3,10 +3,10 @@
 
 use std::path::PathBuf;
 
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
 use crate::cli::project::OpenProjects;
-use crate::cli::swarm_args::Engine;
+use crate::cli::swarm_args::EngineArgs;
 use crate::cli::{live, terminal};
 use crate::deploy::StackDeploy;
 use crate::deploy::export::Exporter;
@@ -20,12 +20,12 @@ use crate::output::few;
 /// If the swarm cannot be read, or shows no such stack.
 pub(super) fn deploys(
     name: Option<&str>,
-    engine: &Engine,
+    engine: &EngineArgs,
     projects: &mut OpenProjects,
-    global: &Global,
+    global: &GlobalArgs,
 ) -> Result<Vec<StackDeploy>, Error> {
     // The command reports forbidden lists when it reads the nodes.
-    let snapshot = live::snapshot(engine, &Global { quiet: true, ..global.clone() })?;
+    let snapshot = live::snapshot(engine, &GlobalArgs { quiet: true, ..global.clone() })?;
     let exporter = Exporter::new(&snapshot);
     let deploys = exported(&exporter, |it| name.is_none_or(|name| name == it), projects)?;
     if deploys.is_empty() {
@@ -58,11 +58,11 @@ pub(super) fn deploys(
 /// If the swarm cannot be read.
 pub(super) fn as_they_run(
     is_wanted: impl Fn(&str) -> bool,
-    engine: &Engine,
+    engine: &EngineArgs,
     projects: &mut OpenProjects,
-    global: &Global,
+    global: &GlobalArgs,
 ) -> Result<Vec<StackDeploy>, Error> {
-    let snapshot = live::snapshot(engine, &Global { quiet: true, ..global.clone() })?;
+    let snapshot = live::snapshot(engine, &GlobalArgs { quiet: true, ..global.clone() })?;
     let mut deploys = exported(&Exporter::new(&snapshot), is_wanted, projects)?;
     for deploy in &mut deploys {
         deploy.options.requested_flags.prune = Some(false);

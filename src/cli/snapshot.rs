@@ -1,10 +1,10 @@
 //! `swarm-plan snapshot`: saves the state of a running swarm as one JSON document.
 
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
 use crate::cli::live;
 use crate::cli::outcome::Outcome;
-use crate::cli::swarm_args::{Engine, Written};
+use crate::cli::swarm_args::{EngineArgs, Written};
 use crate::cli::terminal::Terminal;
 use crate::cli::write;
 use clap::Args;
@@ -12,7 +12,7 @@ use clap::Args;
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
     #[command(flatten)]
-    pub engine: Engine,
+    pub engine: EngineArgs,
     #[command(flatten)]
     pub written: Written,
     /// Replace the file even if it is a stack file
@@ -22,7 +22,7 @@ pub(super) struct Arguments {
 
 pub(super) fn run(
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     if !args.force

@@ -6,12 +6,12 @@ use std::path::PathBuf;
 use clap::Args;
 use serde::Serialize;
 use swarm_plan_core::stack::Step;
-use swarm_plan_core::stack::environment::Given;
+use swarm_plan_core::stack::environment::DeployTimeVariables;
 use swarm_plan_core::swarm::convert::Existing;
 use swarm_plan_core::swarm::spec::{ConfigSpec, NetworkSpec, SecretSpec, ServiceSpec};
 
 use crate::analysis::{ContentLoading, DeployContext, PreparedDeploy, Request, prepare};
-use crate::cli::args::{Global, Stack};
+use crate::cli::args::{GlobalArgs, StackArgs};
 use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
@@ -26,7 +26,7 @@ pub(super) struct Arguments {
     #[arg(value_name = "STACK")]
     pub word: Option<PathBuf>,
     #[command(flatten)]
-    pub stack: Stack,
+    pub stack: StackArgs,
 }
 
 /// The document `swarm-plan/specs/1`. Services are keyed by their names in the stack file, and
@@ -44,12 +44,12 @@ struct Printed<'a> {
 /// Prints the specs of one stack, or Docker's error if the client refuses it.
 pub(super) fn run(
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let deploy = choose::one(args.word.as_slice(), &args.stack, &mut OpenProjects::new(global)?)?;
     // Docker treats a variable that is not in the environment as unset, so none is unknown here.
-    let inputs = deploy.with_known_inputs().with_given(Given::default()).read()?;
+    let inputs = deploy.with_known_inputs().with_given(DeployTimeVariables::default()).read()?;
 
     // The inventory only gives the version of the client: specs do not depend on what exists.
     let request = Request { existing: &Existing::default(), cluster: None, ..inputs.request() };

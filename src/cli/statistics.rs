@@ -6,10 +6,14 @@ use std::time::Duration;
 
 use swarm_plan_core::plural;
 
-use crate::output::Checked;
+use crate::output::StackDiagnostics;
 
 /// Writes the statistics, starting with the rule that has the most findings.
-pub(super) fn write(stacks: &[Checked], took: Duration, out: &mut dyn Write) -> io::Result<()> {
+pub(super) fn write(
+    stacks: &[StackDiagnostics],
+    took: Duration,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     let mut rules: BTreeMap<&str, usize> = BTreeMap::new();
     for finding in stacks.iter().flat_map(|it| it.diagnostics) {
         *rules.entry(finding.rule).or_default() += 1;

@@ -7,10 +7,10 @@ use swarm_plan_core::cluster::{Cluster, inventory};
 use swarm_plan_core::plural::count;
 use swarm_plan_core::source::SourceId;
 
-use crate::cli::args::{Global, Stack};
+use crate::cli::args::{GlobalArgs, StackArgs};
 use crate::cli::error::Error;
 use crate::cli::project::OpenProjects;
-use crate::cli::swarm_args::Live;
+use crate::cli::swarm_args::LiveArgs;
 use crate::cli::{live, refusal};
 use crate::deploy::judged_swarm::{JudgedStack, SwarmDeploys};
 use crate::deploy::{ParseCache, StackDeploy, Workspace, neighbors, shared_simulation};
@@ -45,8 +45,8 @@ impl NodeSource {
 /// what the others do, so it gets only the chosen ones.
 pub(super) fn group(
     mut chosen: Vec<StackDeploy>,
-    args: &Stack,
-    live: &Live,
+    args: &StackArgs,
+    live: &LiveArgs,
     projects: &mut OpenProjects,
 ) -> Vec<SwarmDeploys> {
     let mut others = projects.others(&chosen, args.nodes.as_ref());
@@ -97,10 +97,10 @@ pub(super) fn group(
 /// If the swarm or the inventory cannot be read or used.
 pub(super) fn nodes(
     deploys: &mut SwarmDeploys,
-    args: &Stack,
-    live: &Live,
+    args: &StackArgs,
+    live: &LiveArgs,
     projects: &mut OpenProjects,
-    global: &Global,
+    global: &GlobalArgs,
 ) -> Result<(Cluster, NodeSource), Error> {
     let live = live::wanted(live, global)?;
     if let Some(live) = &live {
@@ -145,7 +145,7 @@ pub(super) fn nodes(
 }
 
 /// Whether an inventory leaves the nodes open, for example because it lists only secrets and networks.
-fn needs_assumed_nodes(inventory: &Cluster, args: &Stack) -> bool {
+fn needs_assumed_nodes(inventory: &Cluster, args: &StackArgs) -> bool {
     let lacks_nodes = inventory.nodes.is_empty() && inventory.running.is_none();
     let has_objects =
         inventory.secrets.is_some() || inventory.configs.is_some() || inventory.networks.is_some();
@@ -196,7 +196,7 @@ pub(super) fn judge(
     deploys: SwarmDeploys,
     cluster: Cluster,
     source: &NodeSource,
-    args: &Stack,
+    args: &StackArgs,
     inspect: impl FnMut(&JudgedStack),
 ) -> Result<(PlannedSwarm, Vec<Rejection>), Error> {
     let mut planned = PlannedSwarm::new(

@@ -10,7 +10,7 @@ use crate::remote::engine::{self, ClientOptions, Target};
 
 /// The options that select the Docker Engine.
 #[derive(Clone, Debug, Args)]
-pub(super) struct Engine {
+pub(super) struct EngineArgs {
     /// Manager to connect to, such as `ssh://deploy@manager`. Defaults to `DOCKER_HOST`
     #[arg(short = 'H', long, value_name = "URL", conflicts_with = "context")]
     pub host: Option<String>,
@@ -22,7 +22,7 @@ pub(super) struct Engine {
     pub client: ClientOptions,
 }
 
-impl Engine {
+impl EngineArgs {
     /// Resolves the address like the Docker CLI. Fails if the address or the context is invalid.
     pub(super) fn target(&self) -> Result<Target, engine::Error> {
         self.client.target(self.host.as_deref(), self.context.as_deref())
@@ -45,15 +45,15 @@ impl Engine {
 
 /// The options that read a running swarm instead of an inventory.
 #[derive(Clone, Debug, Args)]
-pub(super) struct Live {
+pub(super) struct LiveArgs {
     /// Read the nodes and services from the running swarm, without changing it
     #[arg(long, conflicts_with = "nodes")]
     pub live: bool,
     #[command(flatten)]
-    pub engine: Engine,
+    pub engine: EngineArgs,
 }
 
-impl Live {
+impl LiveArgs {
     /// Returns the selection of the running swarm, if it is read.
     pub(super) fn selection(&self) -> Option<Arc<SwarmSelection>> {
         self.live.then(|| self.engine.selection())
@@ -67,7 +67,7 @@ pub(super) struct Compared {
     #[arg(long)]
     pub live: bool,
     #[command(flatten)]
-    pub engine: Engine,
+    pub engine: EngineArgs,
 }
 
 /// The options for writing a snapshot or an export to a file.

@@ -2,7 +2,7 @@
 //! finished, and services outside any stack.
 
 use swarm_plan_core::cluster::running::{
-    Running, RunningService, RunningTask, Shortfall, lost_managers, lost_workers,
+    DeployedState, RunningService, RunningTask, Shortfall, lost_managers, lost_workers,
 };
 use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::plural::count;
@@ -17,7 +17,7 @@ use crate::rules::advice::{SuggestedAction, Workload, try_again};
 ///
 /// A service can belong to no stack, lack tasks, have a task that may stay pending forever, or have an unfinished
 /// update. It appears once for each problem.
-pub(super) fn troubles(swarm: &SwarmSelection, running: &Running) -> Vec<(String, String)> {
+pub(super) fn troubles(swarm: &SwarmSelection, running: &DeployedState) -> Vec<(String, String)> {
     let mut found = Vec::new();
     for (name, service) in &running.services {
         if !service.spec.labels.contains_key(NAMESPACE_LABEL) {

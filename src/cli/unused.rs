@@ -7,11 +7,11 @@ use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::{Object, Step, verdict};
 use swarm_plan_core::unused::{Declared, ObjectUsers, Swarm, removable};
 
-use crate::cli::args::{Global, ListFormat};
+use crate::cli::args::{GlobalArgs, ListFormat};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::project::{OpenProjects, SearchDepth};
-use crate::cli::swarm_args::Engine;
+use crate::cli::swarm_args::EngineArgs;
 use crate::cli::terminal::{self, Terminal};
 use crate::output::UnusedReport;
 use crate::remote::engine::{List, Session};
@@ -20,7 +20,7 @@ use crate::repository::disk::Disk;
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
     #[command(flatten)]
-    pub engine: Engine,
+    pub engine: EngineArgs,
     /// Output format
     #[arg(long, value_name = "FORMAT", default_value = "human")]
     pub format: ListFormat,
@@ -29,7 +29,7 @@ pub(super) struct Arguments {
 /// Prints the objects that neither the swarm nor the stack files use. Fails if the manager cannot be read.
 pub(super) fn run(
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let (declared, stacks) = declared_objects(global)?;
@@ -118,7 +118,7 @@ fn host_names(nodes: &[Value]) -> Vec<String> {
 /// Returns the objects that the stack files of the repository declare, and the number of stacks.
 ///
 /// The next deploy may need an object that no running service uses, such as a secret that was created in advance.
-fn declared_objects(global: &Global) -> Result<(Declared, usize), Error> {
+fn declared_objects(global: &GlobalArgs) -> Result<(Declared, usize), Error> {
     let mut projects = OpenProjects::new(global)?;
     let here = projects.here.clone();
     let project = projects.around(&here, SearchDepth::Whole)?;

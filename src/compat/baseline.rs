@@ -6,7 +6,7 @@ use std::path::Path;
 
 use crate::deploy::full_path;
 use crate::deploy::report::{SavedFinding, StackReport};
-use crate::output::{self, CheckView, Checked, FindingMetadata, place};
+use crate::output::{self, CheckView, FindingMetadata, StackDiagnostics, place};
 use crate::rules;
 use crate::rules::framework::diagnostic::Diagnostic;
 
@@ -103,11 +103,11 @@ impl Divided {
 fn in_saved_form(stacks: &[StackReport], folder: &Path) -> Vec<SavedFinding> {
     // The fingerprints must equal those in a saved report, so they come from the code that writes reports.
     let parts: Vec<_> = stacks.iter().map(Divided::of).collect();
-    let views = stacks.iter().zip(&parts).map(|(stack, part)| Checked {
+    let views = stacks.iter().zip(&parts).map(|(stack, part)| StackDiagnostics {
         hidden: stack.hidden(),
         silenced: &stack.silenced,
         unshown: &part.copies,
-        ..Checked::new(&stack.sources, &part.listed)
+        ..StackDiagnostics::new(&stack.sources, &part.listed)
     });
     let views: Vec<_> = views.collect();
     let prints = output::fingerprints(CheckView { folder, ..CheckView::of(&views) });

@@ -6,16 +6,17 @@ use std::path::Path;
 use termcolor::WriteColor;
 
 use crate::output::{
-    About, Again, CheckOptions, CheckReport, Checked, Prints, ReportFormat, ReportedStack, WIDTH,
+    CheckOptions, CheckReport, Prints, ReportFormat, ReportedStack, RerunArgs, StackDescription,
+    StackDiagnostics, WIDTH,
 };
 use crate::rules::framework::diagnostic::Severity;
 
 /// The results and display options that a format needs to write a report.
 #[derive(Clone, Copy, Debug)]
 pub struct CheckView<'a> {
-    pub stacks: &'a [Checked<'a>],
+    pub stacks: &'a [StackDiagnostics<'a>],
     /// The name and inputs of each stack, in the order of `stacks`. Can be empty.
-    pub about: &'a [&'a About],
+    pub about: &'a [&'a StackDescription],
     /// The absolute current directory. Machine-readable formats print paths relative to it. Empty
     /// if it is unknown.
     pub folder: &'a Path,
@@ -32,7 +33,7 @@ pub struct CheckView<'a> {
     pub show: Show,
     /// The arguments of the running command, for suggesting a command that shows more. `None` if it
     /// has no such options.
-    pub again: Option<&'a Again>,
+    pub again: Option<&'a RerunArgs>,
 }
 
 /// The optional sections of text output.
@@ -46,7 +47,7 @@ pub struct Show {
 
 impl<'a> CheckView<'a> {
     /// Creates a view with the default width and options, and no current directory.
-    pub fn of(stacks: &'a [Checked<'a>]) -> Self {
+    pub fn of(stacks: &'a [StackDiagnostics<'a>]) -> Self {
         Self {
             stacks,
             about: &[],

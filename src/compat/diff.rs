@@ -5,13 +5,13 @@ use std::io;
 use termcolor::{Buffer, WriteColor};
 
 use crate::analysis::partial::findings_of_diff;
-use crate::analysis::verdict::{Blame, Effect, Policy, Verdict, Weight};
+use crate::analysis::verdict::{Blame, Effect, Policy, ProblemAssessment, Verdict};
 use crate::change::weigh::failure_beyond;
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::views::status_findings;
 use crate::output::{
-    About, ComparedChange, ComparedStack, Comparison, DiffReview, JsonShape, PlanFormat, Problem,
-    ReportOptions, ReviewedComparison, StackState, UndeclaredObjects, View,
+    ComparedChange, ComparedStack, Comparison, DiffReview, JsonShape, PlanFormat, Problem,
+    ReportOptions, ReviewedComparison, StackDescription, StackState, UndeclaredObjects, View,
 };
 use crate::rules::advice::SuggestedAction;
 
@@ -45,7 +45,8 @@ impl Comparison<'_> {
     }
 
     fn alone(&self, format: PlanFormat, view: View) -> io::Result<ComparedChange> {
-        let about = About { name: self.diff.name.to_owned(), ..About::default() };
+        let about =
+            StackDescription { name: self.diff.name.to_owned(), ..StackDescription::default() };
         Ok(ComparedChange {
             stacks: vec![self.compared(about, false, options(format, view))?],
             old_side: self.diff.running.name.clone(),
@@ -57,7 +58,7 @@ impl Comparison<'_> {
     /// Adds the findings that follow from the comparison alone.
     fn compared(
         &self,
-        about: About,
+        about: StackDescription,
         is_new: bool,
         options: ReportOptions,
     ) -> io::Result<ComparedStack> {
@@ -67,7 +68,7 @@ impl Comparison<'_> {
             status_findings.iter().map(|it| it.weight.effect()).max().unwrap_or(Effect::None);
         let failure = failure_beyond(worst, self.diff, self.plan);
 
-        let unexplained = failure.map(|it| Weight::without_finding(it, Blame::Deploy));
+        let unexplained = failure.map(|it| ProblemAssessment::without_finding(it, Blame::Deploy));
         let review = &DiffReview { status_findings, unexplained, ..DiffReview::default() };
         ComparedStack::of(about, is_new, &ReviewedComparison { comparison: *self, review }, options)
     }
@@ -76,7 +77,7 @@ impl Comparison<'_> {
 impl StackChange {
     /// Renders the comparison of one stack in the given format.
     pub fn compared(
-        about: About,
+        about: StackDescription,
         is_new: bool,
         it: &Comparison,
         how: (PlanFormat, View),
@@ -87,14 +88,14 @@ impl StackChange {
     }
 
     /// Creates the entry for a stack that Docker refuses before it changes anything.
-    pub fn refused(about: About) -> Self {
+    pub fn refused(about: StackDescription) -> Self {
         let message = "Docker will reject the file and change nothing";
         let help = "run `swarm-plan check` to see why";
         Self::with_problem(about, StackState::Refused, Effect::Rejects, message, help)
     }
 
     /// Creates the entry for a stack that no file deploys any more. `left` names its services.
-    pub fn gone(about: About, left: Vec<String>) -> Self {
+    pub fn gone(about: StackDescription, left: Vec<String>) -> Self {
         let removal =
             SuggestedCommand::docker(SwarmSelection::DEFAULT, "stack rm").argument(&about.name);
         let message = format!("no file deploys {}, but it will keep running", about.name);
@@ -109,13 +110,13 @@ impl StackChange {
     }
 
     fn with_problem(
-        about: About,
+        about: StackDescription,
         state: StackState,
         effect: Effect,
         message: &str,
         help: &str,
     ) -> Self {
-        let weight = Weight::without_finding(effect, Blame::Change);
+        let weight = ProblemAssessment::without_finding(effect, Blame::Change);
         let problems = vec![Problem::without_finding(weight, message.to_owned(), help)];
         let label = about.name.clone();
         Self(ComparedStack { problems, ..ComparedStack::new(about, label, state) })

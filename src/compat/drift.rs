@@ -7,7 +7,8 @@ use termcolor::WriteColor;
 use crate::analysis::verdict::{Entry, Policy, Verdict};
 use crate::change::history::Origin;
 use crate::output::{
-    About, ComparedChange, ComparedStack, NO_NETWORKS, ReportOptions, StackState, View, few,
+    ComparedChange, ComparedStack, NO_NETWORKS, ReportOptions, StackDescription, StackState, View,
+    few,
 };
 
 /// The difference between a stack's files and the running stack.
@@ -50,8 +51,11 @@ pub struct Drift {
 impl Drift {
     /// Writes a line for each service and stack that differs.
     pub fn write(&self, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
-        let mut swarm =
-            ComparedStack::new(About::default(), "The swarm".to_owned(), StackState::Unchanged);
+        let mut swarm = ComparedStack::new(
+            StackDescription::default(),
+            "The swarm".to_owned(),
+            StackState::Unchanged,
+        );
         let mut change = ComparedChange::default();
         for (name, text) in self.stacks.iter().flat_map(lines) {
             change.troubles.push(Entry::of_trouble(&name));

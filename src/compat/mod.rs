@@ -25,7 +25,7 @@ use std::path::Path;
 use swarm_plan_core::sentence::Sentence;
 use termcolor::WriteColor;
 
-use crate::output::{CheckFormat, CheckView, Checked};
+use crate::output::{CheckFormat, CheckView, StackDiagnostics};
 use crate::rules::framework::found::Unlisted;
 
 /// The former name of [`Unlisted`].
@@ -42,14 +42,14 @@ pub fn shortened(text: String) -> String {
 #[deprecated(note = "see `CheckView`")]
 #[derive(Clone, Copy, Debug)]
 pub struct Report<'a> {
-    pub stacks: &'a [Checked<'a>],
+    pub stacks: &'a [StackDiagnostics<'a>],
     pub folder: &'a Path,
     pub width: usize,
     pub whole: bool,
 }
 
 impl<'a> Report<'a> {
-    pub fn of(stacks: &'a [Checked<'a>]) -> Self {
+    pub fn of(stacks: &'a [StackDiagnostics<'a>]) -> Self {
         let CheckView { folder, width, whole, .. } = CheckView::of(stacks);
         Self { stacks, folder, width, whole }
     }

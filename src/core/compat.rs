@@ -10,7 +10,7 @@ use crate::rollout::{Status, Timeline};
 use crate::scheduler::{Scheduled, Task};
 use crate::source::Span;
 use crate::stack::check::{Violation, unprintable};
-use crate::stack::fact::{Fact, Other};
+use crate::stack::fact::{Other, StackProblemDetails};
 use crate::stack::fault::Misread;
 use crate::stack::problem::{FileStep, Object, Problem, Step};
 use crate::stack::refused::{self, Amount, Choice, Templated};
@@ -129,7 +129,7 @@ pub fn ended(image: &str) -> Option<&'static str> {
 #[deprecated(note = "see `unprintable`")]
 pub fn json_problems(root: &Node) -> Vec<(Span, String)> {
     let step = Step::File(0, FileStep::Encode);
-    let answer = |(span, kind): (Span, Fact)| {
+    let answer = |(span, kind): (Span, StackProblemDetails)| {
         let problem = Problem::at(kind, span).refused(Release::default(), step);
         (span, problem.answer().map(String::from).unwrap_or_default())
     };
@@ -293,86 +293,114 @@ pub enum Grammar {
     Port,
 }
 
-impl From<&Fact> for Kind {
-    fn from(fact: &Fact) -> Self {
+impl From<&StackProblemDetails> for Kind {
+    fn from(fact: &StackProblemDetails) -> Self {
         fact.clone().into()
     }
 }
 
 /// Fills the deprecated `Problem::kind`. Typed reasons become strings, and details that `Kind` lacks are dropped.
-impl From<Fact> for Kind {
-    fn from(fact: Fact) -> Self {
+impl From<StackProblemDetails> for Kind {
+    fn from(fact: StackProblemDetails) -> Self {
         match fact {
-            Fact::Syntax { message, help, related, .. } => Self::Syntax {
+            StackProblemDetails::Syntax { message, help, related, .. } => Self::Syntax {
                 message: message.into(),
                 help: help.map(Into::into),
                 related: related.map(|(span, text)| (span, text.into())),
             },
-            Fact::SecondDocument => Self::SecondDocument,
-            Fact::DuplicateKey { key, first, .. } => Self::DuplicateKey { key, first },
-            Fact::KeyNotText { .. } => Self::KeyNotText { key: String::new() },
-            Fact::NotFinite { .. } => Self::NotFinite,
-            Fact::NotMapping { found } => Self::NotMapping { found },
-            Fact::UnsupportedVersion { found } => Self::UnsupportedVersion { found },
-            Fact::VersionMismatch { first, found } => Self::VersionMismatch { first, found },
-            Fact::ForbiddenKey { key, advice } => Self::ForbiddenKey { key, advice },
-            Fact::Shape(violation) => Self::Shape(violation),
-            Fact::Interpolation { expression, .. } => Self::Interpolation { expression },
-            Fact::RequiredVariable { name, message } => Self::RequiredVariable { name, message },
-            Fact::Cast { wanted, empty, variable, .. } => Self::Cast { wanted, empty, variable },
-            Fact::Value { text, reason } => {
+            StackProblemDetails::SecondDocument => Self::SecondDocument,
+            StackProblemDetails::DuplicateKey { key, first, .. } => {
+                Self::DuplicateKey { key, first }
+            }
+            StackProblemDetails::KeyNotText { .. } => Self::KeyNotText { key: String::new() },
+            StackProblemDetails::NotFinite { .. } => Self::NotFinite,
+            StackProblemDetails::NotMapping { found } => Self::NotMapping { found },
+            StackProblemDetails::UnsupportedVersion { found } => Self::UnsupportedVersion { found },
+            StackProblemDetails::VersionMismatch { first, found } => {
+                Self::VersionMismatch { first, found }
+            }
+            StackProblemDetails::ForbiddenKey { key, advice } => Self::ForbiddenKey { key, advice },
+            StackProblemDetails::Shape(violation) => Self::Shape(violation),
+            StackProblemDetails::Interpolation { expression, .. } => {
+                Self::Interpolation { expression }
+            }
+            StackProblemDetails::RequiredVariable { name, message } => {
+                Self::RequiredVariable { name, message }
+            }
+            StackProblemDetails::Cast { wanted, empty, variable, .. } => {
+                Self::Cast { wanted, empty, variable }
+            }
+            StackProblemDetails::Value { text, reason } => {
                 Self::Value { grammar: Grammar::from(&reason), text, reason: reason.to_string() }
             }
-            Fact::OutOfRange { number, .. } => Self::OutOfRange { number },
-            Fact::Wrapped { number, becomes } => Self::Wrapped { number, becomes },
-            Fact::Undecodable { found, .. } => Self::Undecodable { found },
-            Fact::EnvFileMissing { path, reason, is_ignored } => {
+            StackProblemDetails::OutOfRange { number, .. } => Self::OutOfRange { number },
+            StackProblemDetails::Wrapped { number, becomes } => Self::Wrapped { number, becomes },
+            StackProblemDetails::Undecodable { found, .. } => Self::Undecodable { found },
+            StackProblemDetails::EnvFileMissing { path, reason, is_ignored } => {
                 Self::EnvFileMissing { path, reason: reason.to_string(), is_ignored }
             }
-            Fact::EnvFileLine { path, line, reason } => {
+            StackProblemDetails::EnvFileLine { path, line, reason } => {
                 Self::EnvFileLine { path, line, reason: reason.to_string() }
             }
-            Fact::ExternalConflict { object, key } => Self::ExternalConflict { object, key },
-            Fact::DriverAndFile => Self::DriverAndFile,
-            Fact::ExternalNameDeprecated { object } => Self::ExternalNameDeprecated { object },
-            Fact::UnsupportedKey { key } => Self::UnsupportedKey { key },
-            Fact::DeprecatedKey { key, advice } => Self::DeprecatedKey { key, advice },
-            Fact::IgnoredKey { key } => Self::IgnoredKey { key },
-            Fact::HomeUnset => Self::HomeUnset,
-            Fact::PortAddressIgnored { address, warnings } => {
+            StackProblemDetails::ExternalConflict { object, key } => {
+                Self::ExternalConflict { object, key }
+            }
+            StackProblemDetails::DriverAndFile => Self::DriverAndFile,
+            StackProblemDetails::ExternalNameDeprecated { object } => {
+                Self::ExternalNameDeprecated { object }
+            }
+            StackProblemDetails::UnsupportedKey { key } => Self::UnsupportedKey { key },
+            StackProblemDetails::DeprecatedKey { key, advice } => {
+                Self::DeprecatedKey { key, advice }
+            }
+            StackProblemDetails::IgnoredKey { key } => Self::IgnoredKey { key },
+            StackProblemDetails::HomeUnset => Self::HomeUnset,
+            StackProblemDetails::PortAddressIgnored { address, warnings } => {
                 Self::PortAddressIgnored { address, warnings }
             }
-            Fact::IgnoredOption { option } => Self::IgnoredOption { option },
-            Fact::BindWithoutSource => Self::BindWithoutSource,
-            Fact::ImageMissing => Self::ImageMissing,
-            Fact::ImageInvalid { reason } => Self::ImageInvalid { reason: reason.to_string() },
-            Fact::Undefined { object, name, known } => Self::Undefined { object, name, known },
-            Fact::FileUnreadable { object, path, reason, is_ignored } => {
+            StackProblemDetails::IgnoredOption { option } => Self::IgnoredOption { option },
+            StackProblemDetails::BindWithoutSource => Self::BindWithoutSource,
+            StackProblemDetails::ImageMissing => Self::ImageMissing,
+            StackProblemDetails::ImageInvalid { reason } => {
+                Self::ImageInvalid { reason: reason.to_string() }
+            }
+            StackProblemDetails::Undefined { object, name, known } => {
+                Self::Undefined { object, name, known }
+            }
+            StackProblemDetails::FileUnreadable { object, path, reason, is_ignored } => {
                 Self::FileUnreadable { object, path, reason: reason.to_string(), is_ignored }
             }
-            Fact::FileSize { object, size } => Self::FileSize { object, size },
-            Fact::UnknownMode { mode } => Self::UnknownMode { mode },
-            Fact::ReplicasWithoutReplicated { mode } => Self::ReplicasWithoutReplicated { mode },
-            Fact::TestAndDisable => Self::TestAndDisable,
-            Fact::MountMismatch { reason } => Self::MountMismatch { reason: reason.to_string() },
-            Fact::DuplicateTarget { object, name, .. } => Self::DuplicateTarget { object, name },
-            Fact::CredentialSpec { reason } => Self::CredentialSpec { reason: reason.to_string() },
-            Fact::Refused { reason, other } => Self::Refused {
+            StackProblemDetails::FileSize { object, size } => Self::FileSize { object, size },
+            StackProblemDetails::UnknownMode { mode } => Self::UnknownMode { mode },
+            StackProblemDetails::ReplicasWithoutReplicated { mode } => {
+                Self::ReplicasWithoutReplicated { mode }
+            }
+            StackProblemDetails::TestAndDisable => Self::TestAndDisable,
+            StackProblemDetails::MountMismatch { reason } => {
+                Self::MountMismatch { reason: reason.to_string() }
+            }
+            StackProblemDetails::DuplicateTarget { object, name, .. } => {
+                Self::DuplicateTarget { object, name }
+            }
+            StackProblemDetails::CredentialSpec { reason } => {
+                Self::CredentialSpec { reason: reason.to_string() }
+            }
+            StackProblemDetails::Refused { reason, other } => Self::Refused {
                 subject: Refused::from(&reason),
                 reason: reason.to_string(),
                 other: other.map(label),
             },
-            Fact::ExternalMissing { object, name, known, scope } => {
+            StackProblemDetails::ExternalMissing { object, name, known, scope } => {
                 Self::ExternalMissing { object, name, known, scope }
             }
-            Fact::InvalidStackName { name } => Self::InvalidStackName { name },
+            StackProblemDetails::InvalidStackName { name } => Self::InvalidStackName { name },
         }
     }
 }
 
-/// A `Kind` has strings where a `Fact` has typed reasons. Such a kind becomes [`Fact::Syntax`], the only
-/// fact with a free-form message.
-impl From<Kind> for Fact {
+/// A `Kind` has strings where a `StackProblemDetails` has typed reasons. Such a kind becomes
+/// [`StackProblemDetails::Syntax`], the only fact with a free-form message.
+impl From<Kind> for StackProblemDetails {
     fn from(kind: Kind) -> Self {
         let free_form =
             |message: String, help: Option<String>, related: Option<(Span, String)>| Self::Syntax {

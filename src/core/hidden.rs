@@ -14,16 +14,20 @@ use crate::stack::environment::Environment;
 use crate::stack::exposure::{self, Section};
 use crate::stack::model::Text;
 use crate::stack::public_names::NamingVariables;
-use crate::stack::{Fact, Service, Stack};
+use crate::stack::{Service, Stack, StackProblemDetails};
 use crate::yaml::{Document, Node, Value};
 
 pub use crate::secret::unmistakable::is_odd;
 #[doc(hidden)]
 pub use crate::secret::unmistakable::is_unmistakable;
 
+// The released API also has this name.
+#[doc(hidden)]
+pub use self::Redactions as Hidden;
+
 /// The locations and values to mask in output.
 #[derive(Clone, Debug, Default)]
-pub struct Hidden {
+pub struct Redactions {
     /// The spans to mask, sorted and without overlaps.
     pub spans: Vec<Span>,
     /// The secret values of variables, whether or not they appear in a file.
@@ -37,19 +41,19 @@ const MAX_SEARCHED_SECRETS: usize = 10_000;
 const AROUND_ERROR: usize = 64 << 10;
 
 /// Finds everything to mask. [`Stack::exposures`] must already be filled in.
-pub fn hidden(sources: &Sources, stack: &Stack, environment: &Environment) -> Hidden {
+pub fn hidden(sources: &Sources, stack: &Stack, environment: &Environment) -> Redactions {
     MaskingClues::of(stack, environment).hidden(sources)
 }
 
 /// Finds what to mask in an inventory. It needs no secrets, but one that is copied from another tool can have some.
 #[doc(hidden)]
-pub fn in_inventory(source: SourceId, sources: &Sources) -> Hidden {
+pub fn in_inventory(source: SourceId, sources: &Sources) -> Redactions {
     static FOUND: Memo<Vec<Range<usize>>> = Memo::new();
 
     let text = &sources.get(source).text;
     // The answers of an Engine are large, and a snapshot has lost its secrets already.
     if text.trim_start().starts_with(['{', '[']) && text.contains("\"Spec\"") {
-        return Hidden::default();
+        return Redactions::default();
     }
 
     let is_setting = |value: &Range<usize>| {
@@ -62,7 +66,7 @@ pub fn in_inventory(source: SourceId, sources: &Sources) -> Hidden {
     });
 
     let spans = ranges.iter().map(|it| Span::new(source, it.start, it.end));
-    Hidden { spans: merge_spans(spans.collect()), values: Vec::new() }
+    Redactions { spans: merge_spans(spans.collect()), values: Vec::new() }
 }
 
 /// Extends the first word of a value in YAML to all its words, as those of a passphrase.
@@ -190,8 +194,10 @@ impl MaskingClues {
         // flags turn on further searches of the raw text.
         let has_load_errors =
             !stack.incomplete.is_empty() || stack.problems.iter().any(|it| !is_harmless(&it.fact));
-        let has_bad_interpolation =
-            stack.problems.iter().any(|it| matches!(it.fact, Fact::Interpolation { .. }));
+        let has_bad_interpolation = stack
+            .problems
+            .iter()
+            .any(|it| matches!(it.fact, StackProblemDetails::Interpolation { .. }));
 
         let mut files = Vec::new();
         for file in &stack.files {
@@ -227,7 +233,7 @@ impl MaskingClues {
 
     /// Returns the spans and values that reports about the stack must mask. This is more than the secrets
     /// with a finding, because an excerpt must not show text that merely might be one.
-    pub fn hidden(&self, sources: &Sources) -> Hidden {
+    pub fn hidden(&self, sources: &Sources) -> Redactions {
         let mut spans = self.spans.clone();
         let mut add = |source: SourceId, ranges: Vec<Range<usize>>| {
             spans.extend(ranges.into_iter().map(|it| Span::new(source, it.start, it.end)));
@@ -266,7 +272,7 @@ impl MaskingClues {
         let mut values = self.values.clone();
         values.extend(resolved.into_iter().map(str::to_owned));
         spans.extend(occurrences(sources, &self.searched_secrets(sources, &spans, &values)));
-        Hidden { spans: merge_spans(spans), values }
+        Redactions { spans: merge_spans(spans), values }
     }
 
     /// Returns the secrets that are masked wherever they appear. A value that is only suspected, as some of the
@@ -458,16 +464,16 @@ fn literal_value(value: &str) -> Option<&str> {
 }
 
 /// Returns whether the file is still read as its author meant it, despite this problem.
-fn is_harmless(kind: &Fact) -> bool {
+fn is_harmless(kind: &StackProblemDetails) -> bool {
     matches!(
         kind,
-        Fact::DeprecatedKey { .. }
-            | Fact::EnvFileMissing { .. }
-            | Fact::ExternalMissing { .. }
-            | Fact::FileSize { .. }
-            | Fact::FileUnreadable { .. }
-            | Fact::ImageMissing
-            | Fact::Undefined { .. }
+        StackProblemDetails::DeprecatedKey { .. }
+            | StackProblemDetails::EnvFileMissing { .. }
+            | StackProblemDetails::ExternalMissing { .. }
+            | StackProblemDetails::FileSize { .. }
+            | StackProblemDetails::FileUnreadable { .. }
+            | StackProblemDetails::ImageMissing
+            | StackProblemDetails::Undefined { .. }
     )
 }
 

@@ -4,8 +4,8 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use swarm_plan_core::source::Files;
-use swarm_plan_core::stack::environment::Given;
-use swarm_plan_core::stack::unknown::{Doubt, Unknown};
+use swarm_plan_core::stack::environment::DeployTimeVariables;
+use swarm_plan_core::stack::unknown::{Doubt, UnknownDeployInputs};
 
 use crate::analysis::settings::Levels;
 use crate::deploy::lookups::ImageLookups;
@@ -57,7 +57,7 @@ impl StackDeploy {
     }
 
     /// Changes which variables are set only at deploy time.
-    pub(crate) fn with_given(mut self, given: Given) -> Self {
+    pub(crate) fn with_given(mut self, given: DeployTimeVariables) -> Self {
         self.own_source().given = given;
         self
     }
@@ -83,15 +83,15 @@ impl StackDeploy {
 
         let source = self.own_source();
         source.node_signs.is_complete = source.evidence == DeployEvidence::Deployed;
-        let Unknown { marks, is_template, namesake, doubt, .. } =
+        let UnknownDeployInputs { marks, is_template, namesake, doubt, .. } =
             std::mem::take(&mut source.unknown);
-        source.unknown = Unknown {
+        source.unknown = UnknownDeployInputs {
             is_name_inferred,
             namesake,
             doubt: doubt.filter(|it| *it == Doubt::GuessedMerge),
             marks: if is_template { marks } else { Vec::new() },
             is_template,
-            ..Unknown::default()
+            ..UnknownDeployInputs::default()
         };
         self
     }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::image::facts::{Access, ImageFacts};
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
 use swarm_plan_core::swarm::spec::ServiceSpec;
@@ -13,7 +13,7 @@ use crate::analysis::PreparedDeploy;
 /// Returns the reason for each such service, by its name in the swarm.
 pub(crate) fn reasons(
     prepared: &PreparedDeploy,
-    running: &Running,
+    running: &DeployedState,
 ) -> BTreeMap<String, &'static str> {
     let PreparedDeploy { stack, specs, facts, .. } = prepared;
     let reasons = stack.services.iter().filter_map(|service| {

@@ -10,7 +10,7 @@ use std::sync::OnceLock;
 use rustc_hash::FxHashMap;
 use swarm_plan_core::source::{SourceId, Sources, Span};
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::stack::environment::{Environment, Given};
+use swarm_plan_core::stack::environment::{DeployTimeVariables, Environment};
 use swarm_plan_core::swarm::convert::Existing;
 
 use crate::analysis::fix::safety::{
@@ -193,7 +193,8 @@ impl<'a> AffectedStack<'a> {
             environments.push(current.with_unknown_values(&used_names));
         }
         if !overridden_defaults.is_empty() {
-            let given = Given { names: &used_names - &overridden_defaults, others: false };
+            let given =
+                DeployTimeVariables { names: &used_names - &overridden_defaults, others: false };
             environments.push(current.with_unknown_values(&used_names).with(given));
         }
         environments

@@ -6,10 +6,10 @@ use std::path::PathBuf;
 use std::sync::{Arc, Mutex};
 
 use swarm_plan_core::cluster::{self, Cluster};
-use swarm_plan_core::hidden::{self, Hidden};
+use swarm_plan_core::hidden::{self, Redactions};
 use swarm_plan_core::source::{Files, SourceId, Sources};
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::stack::environment::{Environment, Given};
+use swarm_plan_core::stack::environment::{DeployTimeVariables, Environment};
 use swarm_plan_core::swarm::convert::Existing;
 
 use crate::analysis::PreparationDepth;
@@ -87,7 +87,7 @@ impl DeployInputs {
     /// Returns a copy in which every variable that is not set here is unknown, for comparing with a
     /// deploy that runs elsewhere.
     pub(crate) fn with_unknown_variables(&self) -> Self {
-        let given = Given { others: true, ..self.environment.given().clone() };
+        let given = DeployTimeVariables { others: true, ..self.environment.given().clone() };
         Self { environment: self.environment.with(given), ..self.clone() }
     }
 
@@ -183,7 +183,7 @@ impl DeployInputs {
     }
 
     /// Finds the secrets of a prepared stack, which no output may show, and hides them in the streams of the program.
-    pub(crate) fn secrets(&self, sources: &Sources, stack: &Stack) -> Hidden {
+    pub(crate) fn secrets(&self, sources: &Sources, stack: &Stack) -> Redactions {
         let hidden = hidden::hidden(sources, stack, &self.environment);
         stream::add_located(sources, &hidden);
         hidden

@@ -7,12 +7,12 @@ use std::sync::{Arc, Mutex};
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::source::Sources;
-use swarm_plan_core::stack::{Fact, Object, Problem};
+use swarm_plan_core::stack::{Object, Problem, StackProblemDetails};
 
 use crate::analysis::RulesToRun;
 use crate::analysis::outcome::{self, DeployStatus, StatusFinding};
 use crate::analysis::swarm::{StackInSwarm, SwarmMember, SwarmModel};
-use crate::analysis::{self, DeployContext, Judgment, JudgmentScope, PreparedDeploy};
+use crate::analysis::{self, DeployAnalysis, DeployContext, JudgmentScope, PreparedDeploy};
 use crate::deploy::rejected_files::RejectedFiles;
 use crate::deploy::shared_simulation::member_of;
 use crate::deploy::{DeployInputs, InputError, StackDeploy, Workspace};
@@ -20,7 +20,7 @@ use crate::repository::discovery::DeployEvidence;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::TrackedFinding;
-use crate::rules::framework::rule::{Group, Stops};
+use crate::rules::framework::rule::{FailureScope, Group};
 
 /// The deploys of one swarm, in their order. Each has whether the user has chosen it.
 pub(crate) struct SwarmDeploys {
@@ -202,7 +202,9 @@ impl SwarmDeploys {
 /// Returns the kind and the name of the external object whose absence is this problem, if Docker rejects that.
 pub(crate) fn missing_object(problem: &Problem) -> Option<(Object, &str)> {
     match &problem.fact {
-        Fact::ExternalMissing { object, name, scope: None, .. } if problem.refusal.is_some() => {
+        StackProblemDetails::ExternalMissing { object, name, scope: None, .. }
+            if problem.refusal.is_some() =>
+        {
             Some((*object, name))
         }
         _ => None,
@@ -213,14 +215,14 @@ pub(crate) fn missing_object(problem: &Problem) -> Option<(Object, &str)> {
 /// which they do not if the rule is turned off.
 fn lacks_only_external_objects(prepared: &PreparedDeploy, errors: &[TrackedFinding]) -> bool {
     let mut rejections = prepared.stack.problems.iter().filter(|it| it.refusal.is_some());
-    let mut blockers = errors.iter().filter(|it| it.stops == Stops::Deploy).peekable();
+    let mut blockers = errors.iter().filter(|it| it.stops == FailureScope::Deploy).peekable();
     rejections.all(|it| missing_object(it).is_some())
         && blockers.peek().is_some()
         && blockers.all(|it| rules::id::MISSING_EXTERNAL_OBJECTS.contains(&it.rule))
 }
 
 /// Returns the status findings of a plan: those of any deploy, and the warnings that concern its topics.
-fn status_findings<'a>(judgment: &'a Judgment) -> Vec<StatusFinding<'a>> {
+fn status_findings<'a>(judgment: &'a DeployAnalysis) -> Vec<StatusFinding<'a>> {
     let mut status_findings = judgment.status_findings();
     for finding in &judgment.report.findings {
         let is_relevant = rules::definition(finding.rule).concerns_plan()

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::image::facts::{DeployImages, ScriptLogin};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
@@ -20,7 +20,7 @@ use crate::repository::disk;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ImageLookups {
     reads_registries: bool,
-    manager: Option<Arc<(Target, Running)>>,
+    manager: Option<Arc<(Target, DeployedState)>>,
     quiet: bool,
 }
 
@@ -37,7 +37,7 @@ pub(crate) fn enable(
     deploys: &mut [StackDeploy],
     files: &SharedFileSource,
     option: Option<bool>,
-    manager: Option<(Target, Running)>,
+    manager: Option<(Target, DeployedState)>,
     quiet: bool,
 ) {
     let manager = manager.map(Arc::new);

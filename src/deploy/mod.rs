@@ -60,7 +60,7 @@ use swarm_plan_core::source::Files;
 use crate::deploy_tools::DeployFlags;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::repository::discovery::{
-    DeployEvidence, Deployment, Inventories, Project, ProjectSettings, default_stack_name,
+    DeployEvidence, Inventories, Project, ProjectSettings, StackDefinition, default_stack_name,
     deployed_by, label,
 };
 
@@ -82,10 +82,10 @@ use crate::repository::discovery::{
 ///
 /// 1. [`Self::read_from`] reads the files and variables into [`DeployInputs`].
 /// 2. `analysis::prepare` merges the files and converts them to specs, in a `PreparedDeploy`.
-/// 3. `analysis::judge` runs the rules, and returns a `Judgment`.
+/// 3. `analysis::judge` runs the rules, and returns a `DeployAnalysis`.
 ///
-/// Unlike discovery's [`Deployment`], it need not come from a repository: it can also describe standard input, or the
-/// export of a running stack.
+/// Unlike discovery's [`StackDefinition`], it need not come from a repository: it can also describe standard input, or
+/// the export of a running stack.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct StackDeploy {
     /// Shared, and so read-only. For other files or variables, derive another deploy, as with [`Self::with_files`].
@@ -98,7 +98,7 @@ impl StackDeploy {
     /// Builds the deploy of a `stack` that discovery found in a repository. All paths are absolute.
     pub(crate) fn found(
         project: &Project,
-        stack: &Deployment,
+        stack: &StackDefinition,
         configuration: Option<&ProjectSettings>,
     ) -> Self {
         let mut deploy = Self::of_source(DeploySource::found(project, stack, configuration));

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use swarm_plan_core::stack::loader::VariableLoss;
-use swarm_plan_core::stack::unknown::{Doubt, Unknown};
+use swarm_plan_core::stack::unknown::{Doubt, UnknownDeployInputs};
 
 use crate::deploy::{DeploySource, StackDeploy};
 use crate::repository::discovery::{DeployEvidence, Origin};
@@ -114,7 +114,7 @@ impl DeploySource {
     }
 
     fn has_same_inputs(&self, new: &Self) -> bool {
-        let unknown = |it: &Self| Unknown {
+        let unknown = |it: &Self| UnknownDeployInputs {
             candidates: None,
             name: false,
             is_name_inferred: false,

@@ -3,15 +3,15 @@
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use swarm_plan_core::stack::environment::Given;
+use swarm_plan_core::stack::environment::DeployTimeVariables;
 use swarm_plan_core::stack::nodes::NodeSigns;
-use swarm_plan_core::stack::unknown::Unknown;
+use swarm_plan_core::stack::unknown::UnknownDeployInputs;
 
 use crate::analysis::settings::RenderingSettings;
 use crate::deploy_tools::DeployMethod;
 use crate::repository::discovery::{
-    DeployEvidence, DeployId, DeployRoute, Deployment, Origin, Project, ProjectSettings, Qualifier,
-    ScriptReads, path,
+    DeployEvidence, DeployId, DeployRoute, Origin, Project, ProjectSettings, Qualifier,
+    ScriptReads, StackDefinition, path,
 };
 use crate::repository::disk;
 
@@ -56,9 +56,9 @@ pub(crate) struct DeploySource {
     /// Env files that a deploy script sources. Lines that only a shell understands are skipped.
     pub sourced: Vec<PathBuf>,
     /// Variables whose values only the deploy knows.
-    pub given: Given,
+    pub given: DeployTimeVariables,
     /// The inputs that cannot be seen from the repository.
-    pub unknown: Unknown,
+    pub unknown: UnknownDeployInputs,
     /// What the settings say happens to the files. It also holds if all inputs are known.
     pub rendering: RenderingSettings,
     /// The inventory that the stack's entry in the settings names.
@@ -78,7 +78,7 @@ impl DeploySource {
     /// settings in `configuration`, and the stack's own entry in the settings file.
     pub(super) fn found(
         project: &Project,
-        stack: &Deployment,
+        stack: &StackDefinition,
         configuration: Option<&ProjectSettings>,
     ) -> Self {
         let absolute = |paths: &[String]| -> Vec<PathBuf> {
@@ -151,7 +151,7 @@ impl DeploySource {
     }
 
     /// Adds the `.env` that Compose reads by default, if only the settings say that Compose renders the stack.
-    fn add_dotenv_of_compose(&mut self, project: &Project, stack: &Deployment) {
+    fn add_dotenv_of_compose(&mut self, project: &Project, stack: &StackDefinition) {
         let is_declared = self.method.is_rendered_by_compose() && self.method.pipeline.is_none();
         if !is_declared || !self.sourced.is_empty() || !self.env_files.is_empty() {
             return;

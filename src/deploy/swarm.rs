@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::cluster::{Cluster, Service, export, inventory};
 use swarm_plan_core::source::{Named, SourceId, Sources};
@@ -27,7 +27,7 @@ pub(crate) struct LiveSwarm {
     /// Whether each manager has a vote, by its id. An inventory does not say that.
     votes: BTreeMap<String, bool>,
     /// The state that a deploy is compared with, unless the text has it.
-    running: Option<Box<Running>>,
+    running: Option<Box<DeployedState>>,
     parsed: ParseCache,
 }
 

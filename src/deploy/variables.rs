@@ -13,7 +13,7 @@ use std::sync::OnceLock;
 use swarm_plan_core::source::{Files, SourceId, Sources, Span};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::environment::Environment;
-use swarm_plan_core::stack::unknown::Unknown;
+use swarm_plan_core::stack::unknown::UnknownDeployInputs;
 use swarm_plan_core::yaml;
 
 use crate::analysis::not_checked::UnreadFilePart;
@@ -73,13 +73,13 @@ pub(super) fn of_deploy(
 }
 
 /// Returns what is unknown about the inputs of a deploy, including the name of its stack.
-fn unknown_inputs(deploy: &StackDeploy) -> Unknown {
+fn unknown_inputs(deploy: &StackDeploy) -> UnknownDeployInputs {
     // In strict mode, nothing is unknown: a variable or file that is absent here is absent in the deploy too.
     let mut unknown = if deploy.options.strict {
-        Unknown {
+        UnknownDeployInputs {
             is_strict: true,
             is_substituted: deploy.source.unknown.is_substituted,
-            ..Unknown::default()
+            ..UnknownDeployInputs::default()
         }
     } else {
         deploy.source.unknown.clone()
@@ -115,7 +115,7 @@ pub(super) fn with_rendering(
         return environment;
     }
 
-    let mut unknown = Unknown::clone(environment.unknown());
+    let mut unknown = UnknownDeployInputs::clone(environment.unknown());
     unknown.steps.splice(0..0, rendering.rewritten_by.clone());
     for (_, file) in files.all() {
         let marks = rendering.marks_in(&file.text);
@@ -137,7 +137,11 @@ pub(super) fn with_templates(environment: Environment, files: &Sources) -> Envir
     if marks.is_empty() {
         return environment;
     }
-    let unknown = Unknown { marks, is_template: true, ..Unknown::clone(environment.unknown()) };
+    let unknown = UnknownDeployInputs {
+        marks,
+        is_template: true,
+        ..UnknownDeployInputs::clone(environment.unknown())
+    };
     environment.with_unknown(unknown)
 }
 
@@ -159,7 +163,7 @@ pub(super) fn with_jinja(
         // A plain stack file can have Jinja in a string, for an application that renders it. So we need another
         // sign: a name such as `stack.yml.j2`, a deploy that is known to replace Jinja, or a file that the settings
         // call a stack although it is not valid YAML.
-        let mut unknown = Unknown::clone(environment.unknown());
+        let mut unknown = UnknownDeployInputs::clone(environment.unknown());
         let is_jinja = |mark: &String| mark.starts_with("{{") || mark.starts_with("{%");
         let is_invalid_yaml = || !yaml::parse(id, &file.text).errors.is_empty();
         let is_rendered = is_template(&file.name)

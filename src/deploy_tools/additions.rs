@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::spec::{ContainerSpec, Map, ServiceSpec, Specs};
 
@@ -18,7 +18,7 @@ impl DeployMethod {
         &self,
         specs: &mut Specs,
         stack: &Stack,
-        running: &Running,
+        running: &DeployedState,
         stack_name: &str,
     ) {
         let behavior = self.tool().behavior();
@@ -111,7 +111,7 @@ fn keep_variables(container: &mut ContainerSpec, old: &ContainerSpec) {
 /// Gives each secret that is encrypted with SOPS the name under which it is in use.
 ///
 /// The tool hashes the decrypted content, so the name cannot be derived from the repository.
-fn keep_encrypted_names(specs: &mut Specs, running: &Running) {
+fn keep_encrypted_names(specs: &mut Specs, running: &DeployedState) {
     for secret in &mut specs.secrets {
         let content = secret.data.bytes().unwrap_or_default();
         // An earlier revision has the hash of its own encrypted content, which can be compared.

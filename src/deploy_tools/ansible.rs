@@ -1,7 +1,7 @@
 //! Stacks that are written inline in an Ansible playbook.
 
 use swarm_plan_core::source::{SourceId, Sources};
-use swarm_plan_core::stack::environment::Given;
+use swarm_plan_core::stack::environment::DeployTimeVariables;
 use swarm_plan_core::stack::{self, Input, Stack};
 use swarm_plan_core::yaml::{self, Document, Node, Value};
 
@@ -84,7 +84,7 @@ fn can_be_collection(key: &str, node: &Node) -> bool {
 
 /// Applies what Ansible does to a mapping. Jinja expressions become variables that only the deploy knows,
 /// and entries that consist of one expression are left out, because even their type is unknown.
-fn render(node: &mut Node, source: &str, given: &mut Given) {
+fn render(node: &mut Node, source: &str, given: &mut DeployTimeVariables) {
     match &mut node.value {
         Value::Map(map) => {
             map.entries.retain(|entry| {
@@ -108,7 +108,7 @@ fn render(node: &mut Node, source: &str, given: &mut Given) {
 }
 
 /// Replaces each `{{ name }}` with `${name}`, and adds the name to `given`.
-fn replace_expressions(text: &str, given: &mut Given) -> String {
+fn replace_expressions(text: &str, given: &mut DeployTimeVariables) -> String {
     let mut replaced = String::new();
     let mut rest = text;
     while let Some((before, after)) = rest.split_once("{{")

@@ -39,7 +39,7 @@ pub(crate) use table::Tool;
 
 use swarm_plan_core::image::build::Builds;
 use swarm_plan_core::source::{SourceId, Sources};
-use swarm_plan_core::stack::environment::{Environment, Given};
+use swarm_plan_core::stack::environment::{DeployTimeVariables, Environment};
 use swarm_plan_core::stack::loader::{ComposeUse, LostVariable, StackLoader};
 use swarm_plan_core::stack::{self, Input, Object, Stack};
 use swarm_plan_core::yaml::Document;
@@ -304,7 +304,8 @@ impl DeployMethod {
         }
 
         if self.tool().behavior().has_own_variables {
-            environment = environment.with(Given { others: true, ..environment.given().clone() });
+            environment = environment
+                .with(DeployTimeVariables { others: true, ..environment.given().clone() });
         }
         environment.with_loader(Arc::new(ToolLoader {
             method: self.clone(),

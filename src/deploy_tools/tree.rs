@@ -1,6 +1,6 @@
 //! Small edits to YAML trees.
 
-use swarm_plan_core::source::{Place, Written};
+use swarm_plan_core::source::{SourceMapping, ValueLocation};
 use swarm_plan_core::yaml::{Entry, Key, Node, Value};
 
 /// Returns the entries of a mapping, or none for any other node.
@@ -52,15 +52,15 @@ pub(super) fn retain(node: &mut Node, keep: impl FnMut(&mut Entry) -> bool) {
 }
 
 /// Returns a key that is not in the file, located at `place`.
-pub(super) fn key(text: &str, place: Place) -> Key {
+pub(super) fn key(text: &str, place: ValueLocation) -> Key {
     Key { text: text.to_owned(), span: place.span, is_text: true, via: place.via }
 }
 
 /// Replaces the value of a node with a string that differs from the characters in the file.
 pub(super) fn set_text(node: &mut Node, text: String) {
     node.value = Value::Text(text);
-    if matches!(node.place.written, Written::Verbatim(_)) {
-        node.place.written = Written::Encoded;
+    if matches!(node.place.written, SourceMapping::Verbatim(_)) {
+        node.place.written = SourceMapping::Encoded;
     }
 }
 

@@ -14,7 +14,7 @@ use crate::lsp::project::{CheckJob, CheckJobKey, ProjectCache};
 use crate::models::subject::FindingSubject;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{FindingOrigin, TrackedFinding};
-use crate::rules::framework::rule::Stops;
+use crate::rules::framework::rule::FailureScope;
 
 /// The stacks of a project, each with its neighbors and its place in a swarm.
 #[derive(Debug, Default)]
@@ -145,5 +145,7 @@ fn stops_tasks<'a>(
     side: &TrackedFinding,
     mut all: impl Iterator<Item = &'a TrackedFinding>,
 ) -> bool {
-    all.any(|it| it.stops == Stops::Tasks && it.service == side.service && it.rule != side.rule)
+    all.any(|it| {
+        it.stops == FailureScope::Tasks && it.service == side.service && it.rule != side.rule
+    })
 }

@@ -5,13 +5,13 @@ use std::fmt::Write;
 use swarm_plan_core::cluster::inventory;
 use swarm_plan_core::plan::{Plan, Update};
 use swarm_plan_core::plural::in_column;
-use swarm_plan_core::scheduler::Fate;
+use swarm_plan_core::scheduler::TaskDisposition;
 use swarm_plan_core::source::SourceId;
 
 use crate::analysis::RulesToRun;
 use crate::analysis::inventory::assume;
 use crate::analysis::judge::MAX_PLACED_IN_EDITOR;
-use crate::analysis::requests::Entrances;
+use crate::analysis::requests::InboundRoutes;
 use crate::analysis::{JudgmentScope, PlanRequest, judge, prepare};
 use crate::lsp::check::CheckSnapshot;
 use crate::output::forecast::rounded_duration;
@@ -63,7 +63,7 @@ pub(super) fn of(snapshot: &CheckSnapshot) -> Vec<PlacementSummary> {
 
     let scope =
         JudgmentScope { rules: RulesToRun::Verdict, simulation: Some(PlanRequest::default()) };
-    let entrances = Entrances::new(&prepared, &sources);
+    let entrances = InboundRoutes::new(&prepared, &sources);
     let judgment = judge(&prepared, &sources, scope);
     let Some(plan) = &judgment.plan else { return Vec::new() };
 
@@ -75,15 +75,17 @@ pub(super) fn of(snapshot: &CheckSnapshot) -> Vec<PlacementSummary> {
 }
 
 /// Extracts the placement of each of the stack's services from a plan.
-pub(super) fn of_plan(plan: &Plan, entrances: &Entrances) -> Vec<PlacementSummary> {
+pub(super) fn of_plan(plan: &Plan, entrances: &InboundRoutes) -> Vec<PlacementSummary> {
     let cluster = plan.cluster;
     let mut found = Vec::new();
     for (index, service) in plan.services.iter().enumerate() {
         let Some(key) = service.key else { continue };
 
         let mut tasks_per_node = vec![0_usize; cluster.nodes.len()];
-        let running =
-            service.tasks.iter().filter(|task| matches!(task.fate, Fate::Kept | Fate::Placed));
+        let running = service
+            .tasks
+            .iter()
+            .filter(|task| matches!(task.fate, TaskDisposition::Kept | TaskDisposition::Placed));
         for node in running.filter_map(|task| task.node) {
             if let Some(count) = tasks_per_node.get_mut(node as usize) {
                 *count += 1;

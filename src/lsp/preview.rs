@@ -19,7 +19,7 @@ use crate::lsp::placement::{self, PlacementSummary};
 use crate::lsp::swarm::RunningSwarm;
 use crate::output::ReviewedComparison;
 use crate::output::views::compare::{ComparisonOptions, compare};
-use crate::rules::framework::rule::Stops;
+use crate::rules::framework::rule::FailureScope;
 
 /// The predicted result of deploying a stack, as shown in code lenses, inlay hints and hovers.
 #[derive(Debug, Default)]
@@ -178,5 +178,6 @@ fn compare_with(
 fn is_failure_told(snapshot: &CheckSnapshot, service: &str) -> bool {
     let mut findings = snapshot.all_findings();
     verdict(&snapshot.analysis.stack.problems).is_some()
-        || findings.any(|it| it.stops != Stops::Nothing && it.service.as_deref() == Some(service))
+        || findings
+            .any(|it| it.stops != FailureScope::Nothing && it.service.as_deref() == Some(service))
 }

@@ -17,7 +17,7 @@ use crate::lsp::convert::clean;
 use crate::lsp::files::{EditorFiles, OpenDocument, SeenDisk};
 use crate::lsp::{lock, neighbors};
 use crate::repository::discovery::{
-    DeployId, Deployment, Inventories, Project, ProjectSettings, SettingsFile, Tree,
+    DeployId, Inventories, Project, ProjectSettings, SettingsFile, StackDefinition, Tree,
     is_named_inventory, is_repository, root_of,
 };
 use crate::repository::disk::discover::{self, Kind};
@@ -392,7 +392,7 @@ impl ProjectCache {
         self.job(&found, &found.project.alone(path), files)
     }
 
-    fn job(&self, found: &Discovery, stack: &Deployment, files: &EditorFiles) -> CheckJob {
+    fn job(&self, found: &Discovery, stack: &StackDefinition, files: &EditorFiles) -> CheckJob {
         let project = &*found.project;
         let first = clean(&project.path(stack.files.first().map_or("-", String::as_str)));
         let configuration = self.configuration(&first, files);

@@ -10,7 +10,7 @@ use swarm_plan_core::source::SourceId;
 
 use crate::change::old_state::OldState;
 use crate::lsp::lock;
-use crate::remote::engine::{self, Surroundings, Target};
+use crate::remote::engine::{self, DockerClientEnv, Target};
 
 /// The nodes and the services of the running swarm.
 #[derive(Debug)]
@@ -97,7 +97,7 @@ impl SwarmCache {
 /// changes.
 fn read_swarm() -> Result<(String, RunningSwarm), String> {
     let message = |error: engine::Error| error.to_string();
-    let target = Target::find(None, None, &Surroundings::of_the_process()).map_err(message)?;
+    let target = Target::find(None, None, &DockerClientEnv::of_the_process()).map_err(message)?;
     let snapshot = engine::read(&target).map_err(message)?.snapshot.without_secrets();
     let json = serde_json::to_string(&snapshot).map_err(|it| it.to_string())?;
     let (cluster, _) = inventory::read(SourceId::default(), &json);

@@ -5,7 +5,7 @@
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
-use swarm_plan_core::source::Written;
+use swarm_plan_core::source::SourceMapping;
 use swarm_plan_core::value::keyword::MountType;
 use swarm_plan_core::value::mount;
 use swarm_plan_core::yaml::{Entry, Key, Node};
@@ -221,7 +221,7 @@ impl SymbolCollector<'_> {
     fn path(&mut self, it: &Node, secrets: &[&str]) {
         let Some(text) = it.as_text() else { return };
         let Some(at) = text.find(SECRETS) else { return };
-        let Written::Verbatim(start) = it.place.written else { return };
+        let SourceMapping::Verbatim(start) = it.place.written else { return };
 
         let name = &text[at + SECRETS.len()..];
         if secrets.contains(&name) {

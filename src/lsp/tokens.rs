@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use gen_lsp_types::{SemanticTokensDeltaParams, SemanticTokensParams, SemanticTokensRangeParams};
 use serde_json::{Value, json};
-use swarm_plan_core::source::Written;
+use swarm_plan_core::source::SourceMapping;
 use swarm_plan_core::stack::keys::{self, NEWEST, Shape};
 use swarm_plan_core::value::{constraint, duration, interpolation, template};
 use swarm_plan_core::yaml::{Node, Value as Yaml};
@@ -176,7 +176,7 @@ impl<'a> TokenCollector<'a> {
     fn scalar(&mut self, value: &str, node: &Node, path: &[&str]) {
         let span = node.span();
         let (start, text) = match node.place.written {
-            Written::Verbatim(at) => (at as usize, value),
+            SourceMapping::Verbatim(at) => (at as usize, value),
             _ => (span.start(), self.text.get(span.range()).unwrap_or_default()),
         };
 

@@ -1,6 +1,6 @@
 //! The parsed placement constraints of a service, with their locations.
 
-use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::{FieldValue, has_unknown};
 use swarm_plan_core::stack::model::Text;
@@ -16,7 +16,7 @@ pub(crate) struct ParsedConstraint<'a> {
 
 impl ParsedConstraint<'_> {
     /// Returns the location of the constraint's key or value.
-    pub(crate) fn part(&self, part: &Part) -> Place {
+    pub(crate) fn part(&self, part: &Part) -> ValueLocation {
         self.text.place.inner(&part.range)
     }
 }

@@ -6,7 +6,7 @@ use swarm_plan_core::image::repository;
 use swarm_plan_core::shell::{
     CommandLine, CommandWord, ProgramInvocation, WrapperTarget, program_name, without_wrappers,
 };
-use swarm_plan_core::source::{Place, Written};
+use swarm_plan_core::source::{SourceMapping, ValueLocation};
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::known_start;
 use swarm_plan_core::stack::model::Text;
@@ -87,10 +87,10 @@ pub(crate) fn words(service: &Service) -> Vec<Text> {
 
 fn located(word: &CommandWord, item: &Text) -> Text {
     let written = match item.place.written {
-        Written::Verbatim(_) if word.text != item.value => Written::Encoded,
+        SourceMapping::Verbatim(_) if word.text != item.value => SourceMapping::Encoded,
         other => other,
     };
-    Text::new(word.text.clone(), Place { written, ..item.place })
+    Text::new(word.text.clone(), ValueLocation { written, ..item.place })
 }
 
 /// Returns the script that the command line of a service gives to a shell.

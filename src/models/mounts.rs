@@ -1,6 +1,6 @@
 //! Queries about mounts and their volumes that several rules share.
 
-use swarm_plan_core::image::Known;
+use swarm_plan_core::image::RecognizedImage;
 use swarm_plan_core::image::quirks::sqlite_path;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::{
@@ -66,7 +66,7 @@ pub(crate) fn bind_source(mount: &Mount) -> Option<&Text> {
 }
 
 /// Returns the writable mount that holds the data of a known image.
-pub(crate) fn data_mount<'a>(service: &'a Service, known: &Known) -> Option<&'a Mount> {
+pub(crate) fn data_mount<'a>(service: &'a Service, known: &RecognizedImage) -> Option<&'a Mount> {
     let moved = known.program().moved_by.iter().filter_map(|it| variable(service, it));
     let moved = moved.map(|it| it.value.as_str()).filter(|it| it.starts_with('/'));
     let paths: Vec<&str> = known.product.data.iter().map(|(_, path)| *path).chain(moved).collect();
@@ -81,7 +81,7 @@ pub(crate) fn data_mount<'a>(service: &'a Service, known: &Known) -> Option<&'a 
 
 /// Returns whether two concurrent tasks can corrupt the data of a known image. Applications with an
 /// embedded database are exempt if they may be configured to use a database server.
-pub(crate) fn has_one_writer(service: &Service, known: &Known) -> bool {
+pub(crate) fn has_one_writer(service: &Service, known: &RecognizedImage) -> bool {
     let names_database = |it: &str| it.contains("DATABASE") || it.contains("DB_");
     let is_settings = |it: &Text| ending(&it.value) == Some("ini");
     let targets = service.volumes.iter().filter_map(|it| it.target.as_ref());

@@ -6,9 +6,9 @@ pub(crate) use crate::models::execution::has_unknown_option;
 
 use std::collections::BTreeMap;
 
-use swarm_plan_core::image::{self, Known};
+use swarm_plan_core::image::{self, RecognizedImage};
 use swarm_plan_core::plan::diff::Diff;
-use swarm_plan_core::source::{Named, Place, Span};
+use swarm_plan_core::source::{Named, Span, ValueLocation};
 use swarm_plan_core::stack::field::{FieldValue, could_start_with, has_unknown, known_items};
 use swarm_plan_core::stack::model::{Port, Text, UpdateConfig, text};
 use swarm_plan_core::stack::{Network, Service, Stack};
@@ -35,12 +35,12 @@ pub(crate) fn is_official(image: &Text) -> bool {
 }
 
 /// Returns the built-in facts about the service's image, if it is a known product.
-pub(crate) fn known(service: &Service) -> Option<Known<'_>> {
+pub(crate) fn known(service: &Service) -> Option<RecognizedImage<'_>> {
     image::known(&image(service)?.value)
 }
 
 /// Returns the location for a finding about a whole service: its image, or else its name.
-pub(crate) fn head(service: &Named<Service>) -> Place {
+pub(crate) fn head(service: &Named<Service>) -> ValueLocation {
     service.image.as_ref().map_or(service.name.place, |it| it.place)
 }
 
@@ -114,7 +114,7 @@ pub(crate) fn host_port(port: &Port) -> Option<u32> {
 }
 
 /// Returns the location of a port's published number, or of the whole port if it has none.
-pub(crate) fn published_at(port: &Port) -> Place {
+pub(crate) fn published_at(port: &Port) -> ValueLocation {
     port.published.as_ref().filter(|it| it.value > 0).map_or(port.place, |it| it.place)
 }
 

@@ -7,7 +7,7 @@ use quick_xml::Writer;
 use termcolor::WriteColor;
 
 use crate::output::xml::{self, fit};
-use crate::output::{CheckReport, Checked, place};
+use crate::output::{CheckReport, StackDiagnostics, place};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 
 pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {
@@ -31,7 +31,7 @@ pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Resul
 /// Writes the element for one finding.
 fn error(
     writer: &mut Writer<impl io::Write>,
-    stack: &Checked,
+    stack: &StackDiagnostics,
     finding: &Diagnostic,
 ) -> io::Result<()> {
     let (line, column) = place(stack.sources, finding.span, finding.span.start());

@@ -5,7 +5,7 @@ use crate::output::{few, fingerprint};
 use crate::rules;
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::{Finding, JudgedFinding, TrackedFinding};
-use crate::rules::framework::rule::{Impact, Stops};
+use crate::rules::framework::rule::{FailureScope, Impact};
 
 /// The finding behind a diagnostic of a report, and what follows from listing it.
 #[derive(Clone, Debug)]
@@ -41,7 +41,8 @@ impl FindingMetadata {
 
     /// Returns the facts about a diagnostic of which only the `impact` is known.
     pub(super) fn with_impact(diagnostic: &Diagnostic, impact: Impact) -> Self {
-        let judged = JudgedFinding::new(Finding::new(diagnostic.clone()), Stops::Nothing, impact);
+        let judged =
+            JudgedFinding::new(Finding::new(diagnostic.clone()), FailureScope::Nothing, impact);
         let facts = TrackedFinding::new(judged, Vec::new());
         Self { facts, listing: ListingFacts::default(), conflict: None, only_in: None }
     }

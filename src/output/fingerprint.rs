@@ -5,7 +5,7 @@ use rustc_hash::FxHashMap;
 
 use crate::models::subject::FindingSubject;
 use crate::output::outline::Outlines;
-use crate::output::{CheckReport, Checked};
+use crate::output::{CheckReport, StackDiagnostics};
 use crate::rules;
 use crate::rules::framework::diagnostic::Diagnostic;
 
@@ -32,7 +32,11 @@ impl CheckReport<'_> {
 ///
 /// A fingerprint lets a CI system recognize a finding in a later run. It hashes the rule, the file, and either the
 /// cause or the service and key. It has no line number, so it survives edits above the finding.
-fn of_stack(report: &CheckReport, stack: &Checked, counts: &mut FxHashMap<u128, u64>) -> Prints {
+fn of_stack(
+    report: &CheckReport,
+    stack: &StackDiagnostics,
+    counts: &mut FxHashMap<u128, u64>,
+) -> Prints {
     let mut outlines = Outlines::of(stack);
     let keys = stack.diagnostics.iter().map(|it| outlines.entry(it.span)).collect();
     let mut prints = Prints {
@@ -87,7 +91,7 @@ pub(super) fn of_conflict(rule: &str, conflict: &FindingSubject) -> String {
 
 /// For rules that report one cause once for several locations, returns the source text that
 /// identifies the cause, such as the name of a missing file.
-fn cause<'a>(stack: &Checked<'a>, finding: &Diagnostic) -> Option<&'a str> {
+fn cause<'a>(stack: &StackDiagnostics<'a>, finding: &Diagnostic) -> Option<&'a str> {
     if !rules::ONE_CAUSE.contains(&finding.rule) || stack.is_hidden(finding.span) {
         return None;
     }

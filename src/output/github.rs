@@ -6,7 +6,7 @@ use std::io;
 use termcolor::WriteColor;
 
 use crate::masking::mask::stream;
-use crate::output::{CheckReport, Checked, escaped, place};
+use crate::output::{CheckReport, StackDiagnostics, escaped, place};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::is_unchecked_input;
 
@@ -25,7 +25,7 @@ pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Resul
 }
 
 /// Returns the workflow command for a finding, such as `::error file=stack.yml,line=3,…::MESSAGE`.
-fn annotation(report: &CheckReport, stack: &Checked, finding: &Diagnostic) -> String {
+fn annotation(report: &CheckReport, stack: &StackDiagnostics, finding: &Diagnostic) -> String {
     let command = match finding.severity {
         Severity::Error => "error",
         Severity::Warning => "warning",

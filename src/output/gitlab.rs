@@ -7,7 +7,7 @@ use serde::Serialize;
 use termcolor::WriteColor;
 
 use crate::masking::escape::write_json;
-use crate::output::{CheckReport, Checked, place};
+use crate::output::{CheckReport, StackDiagnostics, place};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::Group;
@@ -61,7 +61,7 @@ pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Resul
 /// Converts a finding to an issue, with GitLab's names for its severity and category.
 fn issue<'a>(
     report: &CheckReport,
-    stack: &'a Checked,
+    stack: &'a StackDiagnostics,
     finding: &'a Diagnostic,
     fingerprint: String,
 ) -> Issue<'a> {

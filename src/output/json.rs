@@ -13,12 +13,12 @@ use crate::output::schema;
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
 use crate::rules::framework::identity::SavedSubject;
-use crate::rules::framework::rule::Stops;
+use crate::rules::framework::rule::FailureScope;
 use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::{Sources, Span};
 
 use crate::masking::escape::write_json;
-use crate::output::{About, CheckReport, CheckScope, Checked, place};
+use crate::output::{CheckReport, CheckScope, StackDescription, StackDiagnostics, place};
 use crate::repository::discovery::DeployEvidence;
 
 const SCHEMA: &str = "swarm-plan/check/1";
@@ -44,7 +44,7 @@ struct Check<'a> {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Stack<'a> {
     #[serde(flatten)]
-    about: &'a About,
+    about: &'a StackDescription,
     /// The name, and what tells it from other stacks of that name, such as `shop (production)`.
     #[serde(skip_serializing_if = "Option::is_none")]
     label: Option<&'a str>,
@@ -228,7 +228,7 @@ fn findings<'a>(report: &'a CheckReport) -> Vec<JsonFinding<'a>> {
 
 /// Returns what a baseline saves to recognize a finding.
 fn subjects(
-    stack: &Checked,
+    stack: &StackDiagnostics,
     diagnostic: &Diagnostic,
     mark: &FindingMetadata,
 ) -> Option<Vec<SavedSubject>> {
@@ -254,7 +254,7 @@ fn fix<'a>(sources: &'a Sources, diagnostic: &'a Diagnostic) -> Option<Fix<'a>> 
 
 /// Converts a finding to its JSON form. Some fields are only known with a `mark`.
 fn finding<'a>(
-    stack: &Checked<'a>,
+    stack: &StackDiagnostics<'a>,
     diagnostic: &'a Diagnostic,
     fingerprint: String,
     key: String,
@@ -281,9 +281,9 @@ fn finding<'a>(
         fingerprint,
         key,
         stops: mark.map(|it| match it.facts.stops {
-            Stops::Deploy => "deploy",
-            Stops::Tasks => "tasks",
-            Stops::Nothing => "nothing",
+            FailureScope::Deploy => "deploy",
+            FailureScope::Tasks => "tasks",
+            FailureScope::Nothing => "nothing",
         }),
         stacks: mark.map(|it| &it.listing.labels[..]),
         conflict: mark.and_then(|it| it.conflict.as_deref()),

@@ -9,7 +9,7 @@ use quick_xml::events::BytesText;
 use termcolor::WriteColor;
 
 use crate::output::xml::{self, FileFindings, fit};
-use crate::output::{CheckReport, Checked, place};
+use crate::output::{CheckReport, StackDiagnostics, place};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::suppression::Silenced;
 
@@ -17,7 +17,7 @@ use crate::rules::framework::suppression::Silenced;
 #[derive(Default)]
 struct Suite<'a> {
     reported: FileFindings<'a>,
-    silenced: Vec<(&'a Checked<'a>, &'a Silenced)>,
+    silenced: Vec<(&'a StackDiagnostics<'a>, &'a Silenced)>,
 }
 
 pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {
@@ -41,7 +41,10 @@ pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Resul
 
 /// Returns a suite for each stack's first file, even without findings, and for each other file with
 /// findings.
-fn suites<'a>(report: &CheckReport, stacks: &'a [Checked<'a>]) -> IndexMap<String, Suite<'a>> {
+fn suites<'a>(
+    report: &CheckReport,
+    stacks: &'a [StackDiagnostics<'a>],
+) -> IndexMap<String, Suite<'a>> {
     let mut suites: IndexMap<String, Suite> = IndexMap::new();
     for stack in stacks {
         if let Some((first, _)) = stack.sources.all().next() {
@@ -102,7 +105,7 @@ fn suite<W: io::Write>(writer: &mut Writer<W>, name: &str, suite: &Suite) -> io:
 fn write_finding_case<W: io::Write>(
     writer: &mut Writer<W>,
     file: &str,
-    stack: &Checked,
+    stack: &StackDiagnostics,
     finding: &Diagnostic,
 ) -> io::Result<()> {
     let (line, column) = place(stack.sources, finding.span, finding.span.start());
@@ -136,7 +139,7 @@ fn write_finding_case<W: io::Write>(
 fn skipped<W: io::Write>(
     writer: &mut Writer<W>,
     file: &str,
-    stack: &Checked,
+    stack: &StackDiagnostics,
     silenced: &Silenced,
 ) -> io::Result<()> {
     let (line, _) =

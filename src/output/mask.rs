@@ -4,13 +4,13 @@ use std::ops::Range;
 use std::sync::LazyLock;
 
 use swarm_plan_core::cluster::hide::distinctive_secrets;
-use swarm_plan_core::hidden::Hidden;
+use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::secret;
 use swarm_plan_core::source::{SourceId, Span};
 
 use crate::masking::mask::Mask;
 use crate::output::Comparison;
-use crate::output::{Checked, ReportedFinding};
+use crate::output::{ReportedFinding, StackDiagnostics};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Fix};
 use crate::rules::framework::finding::{Finding, JudgedFinding};
@@ -30,7 +30,7 @@ pub(super) struct MaskedFindings {
 }
 
 /// Returns masked copies of a stack's findings, or `None` if there is nothing to mask.
-pub(super) fn findings(stack: &Checked) -> Option<MaskedFindings> {
+pub(super) fn findings(stack: &StackDiagnostics) -> Option<MaskedFindings> {
     if stack.diagnostics.is_empty() && stack.silenced.is_empty()
         || stack.hidden.spans.is_empty() && stack.hidden.values.is_empty()
     {
@@ -52,12 +52,12 @@ pub(super) fn findings(stack: &Checked) -> Option<MaskedFindings> {
 }
 
 /// Masks the secrets of a stack in a message, such as Docker's error.
-pub fn masked(stack: &Checked, text: &str) -> String {
+pub fn masked(stack: &StackDiagnostics, text: &str) -> String {
     Mask::of(Some(&[*stack])).text(text)
 }
 
 /// Finds what to mask in the `text` of a settings file, which is the first of its sources.
-pub(crate) fn hidden_in_settings(text: &str) -> Hidden {
+pub(crate) fn hidden_in_settings(text: &str) -> Redactions {
     // The ids of some rules sound like the name of a secret.
     let is_level = |value: &Range<usize>| {
         let before = text[..value.start].trim_end_matches([' ', '=', '"', '\'']);
@@ -68,12 +68,12 @@ pub(crate) fn hidden_in_settings(text: &str) -> Hidden {
     ranges.retain(|it| !is_level(it));
     ranges.extend(secret::shapes(text));
     let spans = ranges.iter().map(|it| Span::new(SourceId::default(), it.start, it.end));
-    Hidden { spans: swarm_plan_core::hidden::merge_spans(spans.collect()), values: Vec::new() }
+    Redactions { spans: swarm_plan_core::hidden::merge_spans(spans.collect()), values: Vec::new() }
 }
 
 impl Mask {
     /// Returns the mask for the versions of a stack. `None` stands for `--show-secrets`.
-    pub(crate) fn of(versions: Option<&[Checked]>) -> Self {
+    pub(crate) fn of(versions: Option<&[StackDiagnostics]>) -> Self {
         versions.map_or_else(Self::default, |all| {
             Self::new(all.iter().map(|it| (it.sources, it.hidden)), &VOCABULARY)
         })
@@ -87,7 +87,7 @@ impl Mask {
         let running = edited.filter_map(|it| comparison.diff.running.services.get(&it.name));
         let mut hidden = new.hidden.clone();
         hidden.values.extend(running.flat_map(|it| distinctive_secrets(&it.spec)));
-        Self::of(Some(&[Checked { hidden: &hidden, ..*new }]))
+        Self::of(Some(&[StackDiagnostics { hidden: &hidden, ..*new }]))
     }
 
     /// Masks a finding. A rule about changes may quote the old side, whose secrets its analysis does not know.

@@ -42,7 +42,7 @@ use ::miette::{Diagnostic, LabeledSpan, NamedSource, Severity, SourceCode};
 
 use crate::analysis::Analysis;
 use crate::masking::escape;
-use crate::output::{Checked, escaped, without_secrets};
+use crate::output::{StackDiagnostics, escaped, without_secrets};
 use crate::rules;
 use crate::rules::framework::diagnostic;
 
@@ -65,10 +65,13 @@ pub struct Finding {
 /// of the analysis.
 pub fn findings(sources: &Sources, analysis: &Analysis, environment: &Environment) -> Vec<Finding> {
     let hidden = hidden(sources, &analysis.stack, environment);
-    of(&Checked { hidden: &hidden, ..Checked::new(sources, &analysis.diagnostics) })
+    of(&StackDiagnostics {
+        hidden: &hidden,
+        ..StackDiagnostics::new(sources, &analysis.diagnostics)
+    })
 }
 
-fn of(stack: &Checked) -> Vec<Finding> {
+fn of(stack: &StackDiagnostics) -> Vec<Finding> {
     let mut texts = FxHashMap::default();
     let mut text =
         |id: SourceId| -> Text { texts.entry(id).or_insert_with(|| visible(stack, id)).clone() };
@@ -118,7 +121,7 @@ fn label(text: Option<String>, span: Span) -> LabeledSpan {
 }
 
 /// Returns a file's text with secrets and control characters replaced. Byte offsets do not change.
-fn visible(stack: &Checked, id: SourceId) -> Text {
+fn visible(stack: &StackDiagnostics, id: SourceId) -> Text {
     let source = stack.sources.get(id);
     let mut text = String::with_capacity(source.text.len());
     for (at, c) in source.text.char_indices() {
@@ -179,11 +182,11 @@ impl Diagnostic for Finding {
 #[cfg(test)]
 mod tests {
     use ::miette::NarratableReportHandler;
-    use swarm_plan_core::hidden::Hidden;
+    use swarm_plan_core::hidden::Redactions;
     use swarm_plan_core::source::{Sources, Span};
 
     use super::of;
-    use crate::output::Checked;
+    use crate::output::StackDiagnostics;
     use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 
     #[test]
@@ -196,9 +199,10 @@ mod tests {
         found.related(Span::new(stack, 0, 5), "used here");
         found.related(Span::new(other, 16, 16), "and in this file");
         found.help("remove hunter2-hunter2").note("Docker says: \u{1b}[2J");
-        let hidden = Hidden { spans: vec![Span::new(stack, 22, 37)], values: Vec::new() };
+        let hidden = Redactions { spans: vec![Span::new(stack, 22, 37)], values: Vec::new() };
         let found = [found];
-        let checked = Checked { hidden: &hidden, ..Checked::new(&sources, &found) };
+        let checked =
+            StackDiagnostics { hidden: &hidden, ..StackDiagnostics::new(&sources, &found) };
 
         let mut printed = String::new();
         for finding in of(&checked) {

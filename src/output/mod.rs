@@ -59,7 +59,7 @@ mod xml;
 use std::borrow::Cow;
 use std::path::Path;
 
-use swarm_plan_core::hidden::Hidden;
+use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::plural;
 use swarm_plan_core::source::{Columns, Sources, Span};
 
@@ -81,10 +81,10 @@ pub(crate) use changes::{
     WrittenVersions,
 };
 pub use changes::{Comparison, View, service_lines};
-pub use check::{About, Again};
 pub(crate) use check::{
     CheckOptions, CheckReport, CheckScope, ReportFormat, ReportedDeploy, ReportedStack, Secrets,
 };
+pub use check::{RerunArgs, StackDescription};
 pub(crate) use connections::{CallingStack, Connections};
 pub(crate) use convert::ConversionReport;
 pub(crate) use diagnosis::{TaskLog, WatchEvidence, abbreviated, has_log};
@@ -103,7 +103,7 @@ pub use ports::{Clients, Firewall, Peers, PortsFormat};
 pub(crate) use ports::{PortFindings, PortsNodes, PortsReport, SwarmPorts};
 pub(crate) use reported_finding::{DisprovedPart, ReportedFinding};
 pub(crate) use service_note::missing_tasks;
-pub use status_symbols::{Sign, Signs};
+pub use status_symbols::{Signs, StatusSymbol};
 pub(crate) use summary::{ChangeOmissions, Corrections, OldFailure};
 pub(crate) use swarm_report::{Rejection, SwarmSection, Swarms};
 pub(crate) use text::{few, shortened, wrap_to};
@@ -114,6 +114,16 @@ pub use watch::{WatchEnd, WatchView};
 pub(crate) use watch_note::WatchNote;
 pub(crate) use watch_release::WatchedRelease;
 pub(crate) use watch_undo::SwarmState;
+
+// The released API also has these names.
+#[doc(hidden)]
+pub use self::RerunArgs as Again;
+#[doc(hidden)]
+pub use self::StackDescription as About;
+#[doc(hidden)]
+pub use self::StackDiagnostics as Checked;
+#[doc(hidden)]
+pub use self::StatusSymbol as Sign;
 
 /// Returns a path with `/` as separator, relative to `folder` if it is inside that directory.
 pub(crate) fn from_folder<'a>(folder: &Path, name: &'a str) -> Cow<'a, str> {
@@ -128,7 +138,7 @@ pub const WIDTH: usize = 80;
 
 /// A stack and its findings.
 #[derive(Clone, Copy, Debug)]
-pub struct Checked<'a> {
+pub struct StackDiagnostics<'a> {
     pub sources: &'a Sources,
     pub diagnostics: &'a [Diagnostic],
     /// The findings that comments suppress.
@@ -138,15 +148,15 @@ pub struct Checked<'a> {
     /// The number of `unshown` findings that a baseline accepts.
     pub accepted: usize,
     /// The secrets that must not appear in any output.
-    pub hidden: &'a Hidden,
+    pub hidden: &'a Redactions,
 }
 
-static NOTHING: Hidden = Hidden { spans: Vec::new(), values: Vec::new() };
+static NOTHING: Redactions = Redactions { spans: Vec::new(), values: Vec::new() };
 
 /// The distance in bytes around an ignore comment in which to look for a secret that it repeats.
 const NEAR: usize = 1000;
 
-impl<'a> Checked<'a> {
+impl<'a> StackDiagnostics<'a> {
     /// Creates a stack without suppressed findings and without secrets.
     pub fn new(sources: &'a Sources, diagnostics: &'a [Diagnostic]) -> Self {
         Self { sources, diagnostics, silenced: &[], unshown: &[], accepted: 0, hidden: &NOTHING }
@@ -192,7 +202,7 @@ impl<'a> Checked<'a> {
 }
 
 /// Returns the findings of a stack with secrets masked.
-pub fn without_secrets(stack: &Checked) -> Vec<Diagnostic> {
+pub fn without_secrets(stack: &StackDiagnostics) -> Vec<Diagnostic> {
     mask::findings(stack).map_or_else(|| stack.diagnostics.to_vec(), |it| it.diagnostics)
 }
 

@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use swarm_plan_core::source::{Source, SourceId, Span};
 
-use crate::output::Checked;
+use crate::output::StackDiagnostics;
 
 /// The maximum number of keys in a path.
 const DEEPEST: usize = 32;
@@ -15,7 +15,7 @@ const NEAR: usize = 200;
 
 /// The outlines of a stack's files, built on first use.
 pub(super) struct Outlines<'a> {
-    stack: &'a Checked<'a>,
+    stack: &'a StackDiagnostics<'a>,
     known: BTreeMap<SourceId, Outline>,
 }
 
@@ -32,7 +32,7 @@ struct Line {
 }
 
 impl<'a> Outlines<'a> {
-    pub(super) fn of(stack: &'a Checked<'a>) -> Self {
+    pub(super) fn of(stack: &'a StackDiagnostics<'a>) -> Self {
         Self { stack, known: BTreeMap::new() }
     }
 
@@ -181,7 +181,7 @@ mod tests {
     use swarm_plan_core::source::{Sources, Span};
 
     use super::Outlines;
-    use crate::output::Checked;
+    use crate::output::StackDiagnostics;
 
     #[test]
     fn keys_are_read_from_the_indentation() {
@@ -189,7 +189,7 @@ mod tests {
                     mode: host\n    \"image\": x\nvolumes: {a: {}}\n";
         let mut sources = Sources::default();
         let id = sources.add("stack.yml", text);
-        let stack = Checked::new(&sources, &[]);
+        let stack = StackDiagnostics::new(&sources, &[]);
         let mut outlines = Outlines::of(&stack);
         let mut path = |part: &str| {
             let at = text.find(part).unwrap_or(text.len());
@@ -209,7 +209,7 @@ mod tests {
                     api:\n    environment:\n      - C=z\n      - \"D=1 2\"\n    ports: [80:80]\n";
         let mut sources = Sources::default();
         let id = sources.add("stack.yml", text);
-        let stack = Checked::new(&sources, &[]);
+        let stack = StackDiagnostics::new(&sources, &[]);
         let mut outlines = Outlines::of(&stack);
         let mut entry = |part: &str| {
             let at = text.find(part).unwrap_or(text.len());

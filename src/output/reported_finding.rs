@@ -5,15 +5,15 @@ use std::ops::Deref;
 use swarm_plan_core::plan::{Cause, Plan, Problem};
 
 use crate::analysis::outcome;
-use crate::analysis::verdict::{Entry, Weight};
+use crate::analysis::verdict::{Entry, ProblemAssessment};
 use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, IgnoreHint, OwnNames};
-use crate::output::status_symbols::Sign;
+use crate::output::status_symbols::StatusSymbol;
 use crate::output::{FindingMetadata, fingerprint};
 use crate::rules;
 use crate::rules::framework::duplicates::CopyKeys;
 use crate::rules::framework::finding::{NoteRole, TrackedFinding};
 use crate::rules::framework::identity::FindingIdentity;
-use crate::rules::framework::rule::{Check, Group, Stops};
+use crate::rules::framework::rule::{Check, FailureScope, Group};
 
 /// A finding that affects the verdict on a deploy, with its location resolved so that a report needs no sources.
 ///
@@ -32,7 +32,7 @@ pub(crate) struct ReportedFinding {
     pub names: OwnNames,
     /// Whether the deploy is rejected, or its tasks do not run, because of it.
     pub breaks: bool,
-    pub weight: Weight,
+    pub weight: ProblemAssessment,
     /// What it has in common with its copies in other stacks.
     pub copies: CopyKeys,
     /// Its [`outcome::doubted_service`] before masking, for looking it up in a plan.
@@ -92,9 +92,9 @@ impl ReportedFinding {
 
         let rule = rules::lookup(self.rule)?;
         match self.stops {
-            Stops::Nothing => None,
-            Stops::Tasks if rule.group != Group::Rollout => Some(DisprovedPart::Tasks),
-            Stops::Tasks | Stops::Deploy => Some(DisprovedPart::Update),
+            FailureScope::Nothing => None,
+            FailureScope::Tasks if rule.group != Group::Rollout => Some(DisprovedPart::Tasks),
+            FailureScope::Tasks | FailureScope::Deploy => Some(DisprovedPart::Update),
         }
     }
 
@@ -102,8 +102,8 @@ impl ReportedFinding {
     pub(super) fn is_in_plan(&self, plan: &Plan) -> bool {
         let is_enough = |it: &Problem| match self.stops {
             // Pending tasks don't explain why the deploy command fails.
-            Stops::Deploy => matches!(it.cause, Cause::NoQuorum | Cause::Refused),
-            Stops::Tasks | Stops::Nothing => it.cause.is_fatal() || !self.breaks,
+            FailureScope::Deploy => matches!(it.cause, Cause::NoQuorum | Cause::Refused),
+            FailureScope::Tasks | FailureScope::Nothing => it.cause.is_fatal() || !self.breaks,
         };
         self.is_of_placement() && plan.problems().iter().any(is_enough)
     }
@@ -145,7 +145,7 @@ impl ReportedFinding {
     }
 }
 
-impl From<outcome::DeployStatus> for Sign {
+impl From<outcome::DeployStatus> for StatusSymbol {
     fn from(status: outcome::DeployStatus) -> Self {
         match status {
             outcome::DeployStatus::Works => Self::Works,
@@ -157,10 +157,10 @@ impl From<outcome::DeployStatus> for Sign {
 }
 
 /// Returns the value of `verdict` in JSON.
-pub(super) fn verdict_word(status: Sign) -> &'static str {
+pub(super) fn verdict_word(status: StatusSymbol) -> &'static str {
     match status {
-        Sign::Works => "good",
-        Sign::Unknown | Sign::Risk => "doubtful",
+        StatusSymbol::Works => "good",
+        StatusSymbol::Unknown | StatusSymbol::Risk => "doubtful",
         _ => "bad",
     }
 }

@@ -10,7 +10,7 @@ use termcolor::WriteColor;
 use crate::masking::escape::write_json;
 use crate::output::outline::Outlines;
 use crate::output::uri::encoded;
-use crate::output::{CheckReport, Checked, escaped};
+use crate::output::{CheckReport, StackDiagnostics, escaped};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Fix, Severity};
 use crate::rules::framework::rule::Group;
@@ -110,7 +110,7 @@ fn level(severity: Severity) -> &'static str {
 /// Builds the SARIF locations of one stack's findings.
 struct Locator<'a> {
     report: &'a CheckReport<'a>,
-    stack: &'a Checked<'a>,
+    stack: &'a StackDiagnostics<'a>,
     outlines: Outlines<'a>,
 }
 

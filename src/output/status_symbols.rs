@@ -6,7 +6,7 @@ use termcolor::{Color, ColorSpec, WriteColor};
 
 /// A status sign. The text next to it has the same meaning, so the sign is never the only cue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Sign {
+pub enum StatusSymbol {
     /// The plan or the check succeeds.
     Works,
     /// The deploy succeeds, but has a risk.
@@ -25,7 +25,7 @@ pub enum Sign {
     Unknown,
 }
 
-impl Sign {
+impl StatusSymbol {
     /// The sign itself, one column wide.
     pub fn sign(self) -> &'static str {
         match self {
@@ -191,7 +191,7 @@ mod tests {
 
     use termcolor::NoColor;
 
-    use super::{Sign, Signs};
+    use super::{Signs, StatusSymbol};
 
     fn shown(plain: bool, parts: &[&str]) -> String {
         let mut out = Signs::new(NoColor::new(Vec::new()));
@@ -221,14 +221,14 @@ mod tests {
     #[test]
     fn every_sign_has_a_plain_form_and_a_word() {
         let all = [
-            Sign::Works,
-            Sign::Risk,
-            Sign::Fails,
-            Sign::Create,
-            Sign::Update,
-            Sign::Restart,
-            Sign::Remove,
-            Sign::Unknown,
+            StatusSymbol::Works,
+            StatusSymbol::Risk,
+            StatusSymbol::Fails,
+            StatusSymbol::Create,
+            StatusSymbol::Update,
+            StatusSymbol::Restart,
+            StatusSymbol::Remove,
+            StatusSymbol::Unknown,
         ];
         let plain: Vec<String> = all.iter().map(|it| shown(true, &[it.sign()])).collect();
         assert_eq!(plain, ["ok", "!", "x", "+", "~", "*", "-", "?"]);

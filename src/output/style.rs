@@ -7,7 +7,7 @@ use std::io;
 
 use termcolor::{Color, ColorSpec, WriteColor};
 
-use crate::output::status_symbols::Sign;
+use crate::output::status_symbols::StatusSymbol;
 
 /// The role of a piece of text in a report.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,7 +23,7 @@ pub(super) enum Style {
     Old,
     /// A value that a change adds.
     New,
-    Sign(Sign),
+    Sign(StatusSymbol),
 }
 
 impl Style {

@@ -15,7 +15,7 @@ use crate::output::links::WebLinks;
 use crate::output::markdown::{plain, with_code};
 use crate::output::not_checked;
 use crate::output::plan::TerminalPage;
-use crate::output::status_symbols::Sign;
+use crate::output::status_symbols::StatusSymbol;
 use crate::output::text::few;
 
 /// A stack that Docker rejects, and that a report therefore leaves out.
@@ -147,7 +147,7 @@ impl<T> Swarms<T> {
         out: &mut dyn Write,
         write: impl Fn(&T, &mut dyn Write) -> io::Result<()>,
     ) -> io::Result<()> {
-        let status = Sign::from(conclusion.status).emoji();
+        let status = StatusSymbol::from(conclusion.status).emoji();
         writeln!(out, "### {status} {}", with_code(&conclusion.verdict))?;
         if !conclusion.findings.is_empty() {
             writeln!(out)?;

@@ -7,7 +7,7 @@ use termcolor::WriteColor;
 use unicode_width::UnicodeWidthStr;
 
 use crate::output::escaped;
-use crate::output::status_symbols::Sign;
+use crate::output::status_symbols::StatusSymbol;
 use crate::output::style::Style;
 
 /// The number of spaces between two columns.
@@ -34,11 +34,11 @@ pub(crate) struct ColumnTable {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(in crate::output) struct TableCell {
     pub text: String,
-    pub status: Option<Sign>,
+    pub status: Option<StatusSymbol>,
     /// A dimmed remark. It follows the text in parentheses, or else takes the next line.
     pub detail: Option<String>,
     /// A line that starts with this status, and is in its color.
-    pub mark: Option<(Sign, String)>,
+    pub mark: Option<(StatusSymbol, String)>,
 }
 
 /// One line of a cell: its text with a style, and a dimmed rest.
@@ -63,12 +63,12 @@ impl From<String> for TableCell {
 
 impl TableCell {
     /// Creates a cell in the color of `status`. The status itself is not added to the text.
-    pub(in crate::output) fn with_status(text: &str, status: Sign) -> Self {
+    pub(in crate::output) fn with_status(text: &str, status: StatusSymbol) -> Self {
         Self { status: Some(status), ..Self::from(text) }
     }
 
     /// Creates a cell with only a problem, such as `✗ 2 pending`.
-    pub(in crate::output) fn of_problem(status: Sign, problem: &str) -> Self {
+    pub(in crate::output) fn of_problem(status: StatusSymbol, problem: &str) -> Self {
         Self::with_status(&format!("{} {problem}", status.sign()), status)
     }
 
@@ -77,7 +77,7 @@ impl TableCell {
     }
 
     /// Adds a line with a problem.
-    pub(in crate::output) fn with_mark(self, status: Sign, problem: &str) -> Self {
+    pub(in crate::output) fn with_mark(self, status: StatusSymbol, problem: &str) -> Self {
         Self { mark: Some((status, Self::of_problem(status, problem).text)), ..self }
     }
 
@@ -87,7 +87,7 @@ impl TableCell {
     }
 
     /// Returns the status of its problem, if it has one.
-    pub(in crate::output) fn problem(&self) -> Option<Sign> {
+    pub(in crate::output) fn problem(&self) -> Option<StatusSymbol> {
         self.status.or(self.mark.as_ref().map(|(status, _)| *status))
     }
 

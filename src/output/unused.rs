@@ -18,7 +18,7 @@ use swarm_plan_core::stack::Object;
 use swarm_plan_core::unused::{ObjectUsers, Unused};
 
 use crate::masking::escape::write_json;
-use crate::output::status_symbols::Sign;
+use crate::output::status_symbols::StatusSymbol;
 use crate::output::text::{either, few, listed};
 
 /// The unused objects of a swarm, with the context that the output needs.
@@ -158,7 +158,8 @@ impl UnusedReport<'_> {
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
         let page = &mut TerminalPage { out, width };
-        let status = Sign::from(DeployStatus::of_survey(!self.unused.is_empty() || kept.is_some()));
+        let status =
+            StatusSymbol::from(DeployStatus::of_survey(!self.unused.is_empty() || kept.is_some()));
         if self.unused.is_empty() {
             if let Some(kept) = kept {
                 page.verdict(status, kept)?;

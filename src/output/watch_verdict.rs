@@ -11,7 +11,7 @@ use crate::analysis::outcome::DeployStatus;
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::diagnosis::{self, WatchEvidence, has_log, long_error};
 use crate::output::plan::TerminalPage;
-use crate::output::status_symbols::Sign;
+use crate::output::status_symbols::StatusSymbol;
 use crate::output::text::few;
 use crate::output::watch::{NO_NETWORKS, WatchEnd, WatchView, with_current_error};
 use crate::output::watch_note::WatchNote;
@@ -88,7 +88,7 @@ impl WatchVerdict<'_> {
     /// Writes the first line, and the notes below it.
     fn headline(&self, text: &str, page: &mut TerminalPage) -> io::Result<()> {
         let has_risk = self.notes.iter().any(WatchNote::is_risk);
-        let status = Sign::from(DeployStatus::of_watched(self.end.is_good(), has_risk));
+        let status = StatusSymbol::from(DeployStatus::of_watched(self.end.is_good(), has_risk));
         page.verdict(status, &format!("{}: {text}", self.view.name))?;
         self.notes.iter().try_for_each(|it| page.line(2, &it.text(&self.view.nodes)))
     }

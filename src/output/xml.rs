@@ -7,7 +7,7 @@ use indexmap::IndexMap;
 use quick_xml::Writer;
 use quick_xml::events::{BytesDecl, Event};
 
-use crate::output::{CheckReport, Checked, escaped};
+use crate::output::{CheckReport, StackDiagnostics, escaped};
 use crate::rules::framework::diagnostic::Diagnostic;
 
 /// Writes `<?xml version="1.0" encoding="UTF-8"?>`.
@@ -23,12 +23,12 @@ pub(super) fn fit(text: &str) -> Cow<'_, str> {
 }
 
 /// Findings of one file, each with the stack that it was found in.
-pub(super) type FileFindings<'a> = Vec<(&'a Checked<'a>, &'a Diagnostic)>;
+pub(super) type FileFindings<'a> = Vec<(&'a StackDiagnostics<'a>, &'a Diagnostic)>;
 
 /// Groups the findings by file name, in order of first occurrence.
 pub(super) fn by_file<'a>(
     report: &CheckReport,
-    stacks: &'a [Checked<'a>],
+    stacks: &'a [StackDiagnostics<'a>],
 ) -> IndexMap<Cow<'a, str>, FileFindings<'a>> {
     let mut files: IndexMap<Cow<str>, FileFindings> = IndexMap::new();
     for stack in stacks {

@@ -10,7 +10,7 @@ use divan::Bencher;
 use divan::counter::ItemsCount;
 use serde_json::json;
 use swarm_plan::cluster::{Cluster, Node};
-use swarm_plan::scheduler::{Choice, Demand, Live, NetworkDrivers, Options, State, schedule};
+use swarm_plan::scheduler::{Demand, Live, NetworkDrivers, Options, State, TieBreaker, schedule};
 use swarm_plan::source::{Named, Spanned};
 use swarm_plan::swarm::spec::ServiceSpec;
 
@@ -199,7 +199,7 @@ fn whole(bencher: Bencher, size: Size, rich: bool) {
 
 fn place<'a>(mut state: State<'a>, demands: &[Demand<'a>], count: u64) -> State<'a> {
     for demand in demands {
-        let (mut live, mut choice) = (Live::default(), Choice::ByName);
+        let (mut live, mut choice) = (Live::default(), TieBreaker::ByName);
         state.pass(demand, &mut live, &BTreeMap::new(), count, &mut choice);
     }
     state

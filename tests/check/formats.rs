@@ -6,7 +6,7 @@ use quick_xml::Reader;
 use quick_xml::events::{BytesStart, Event};
 use serde_json::Value;
 use swarm_plan::diagnostic::{Diagnostic, Edit, Effect, Fix, Safety, Severity};
-use swarm_plan::output::{CheckFormat, CheckView, Checked, fingerprints};
+use swarm_plan::output::{CheckFormat, CheckView, StackDiagnostics, fingerprints};
 use swarm_plan::source::{Sources, Span};
 
 use crate::support::{Case, Findings, expect_file, read, report, root};
@@ -312,7 +312,7 @@ fn markdown_escapes_names_and_limits_its_length() {
 /// The fingerprints of a stack's findings, each with its rule.
 fn prints(text: &str) -> Vec<(&'static str, String)> {
     let findings = Case::of(text).check();
-    let stacks = [Checked::new(&findings.sources, &findings.analysis.diagnostics)];
+    let stacks = [StackDiagnostics::new(&findings.sources, &findings.analysis.diagnostics)];
     let prints = fingerprints(CheckView::of(&stacks)).remove(0).diagnostics;
     let mut all: Vec<_> = findings.rules().into_iter().zip(prints).collect();
     all.sort();
@@ -335,13 +335,15 @@ fn fingerprints_are_stable_when_lines_move() {
         assert_eq!(prints(&other), known, "{other}");
     }
     let (sources, mut found) = odd();
-    let before =
-        fingerprints(CheckView::of(&[Checked::new(&sources, &found)])).remove(0).diagnostics;
+    let before = fingerprints(CheckView::of(&[StackDiagnostics::new(&sources, &found)]))
+        .remove(0)
+        .diagnostics;
     for finding in &mut found {
         finding.message = "in other words".into();
     }
-    let after =
-        fingerprints(CheckView::of(&[Checked::new(&sources, &found)])).remove(0).diagnostics;
+    let after = fingerprints(CheckView::of(&[StackDiagnostics::new(&sources, &found)]))
+        .remove(0)
+        .diagnostics;
     assert_eq!(before, after);
     let other = prints(&text.replace("A: true", "B: true"));
     assert_eq!(other.iter().filter(|it| !known.contains(it)).count(), 1, "{other:?}");
@@ -353,8 +355,11 @@ fn hiding_a_finding_does_not_change_other_fingerprints() {
     let id = sources.add("stack.yml", "a: 1\na: 1\n");
     let (one, two) = (Span::new(id, 0, 1), Span::new(id, 5, 6));
     let found = [finding(one, "odd"), finding(two, "odd")];
-    let both = fingerprints(CheckView::of(&[Checked::new(&sources, &found)])).remove(0).diagnostics;
-    let second = Checked { unshown: &found[..1], ..Checked::new(&sources, &found[1..]) };
+    let both = fingerprints(CheckView::of(&[StackDiagnostics::new(&sources, &found)]))
+        .remove(0)
+        .diagnostics;
+    let second =
+        StackDiagnostics { unshown: &found[..1], ..StackDiagnostics::new(&sources, &found[1..]) };
     assert_eq!(fingerprints(CheckView::of(&[second])).remove(0).diagnostics, both[1..]);
     assert_ne!(both[0], both[1]);
 }

@@ -7,7 +7,7 @@ use std::process::Command;
 use serde_json::Value;
 use swarm_plan::diagnostic::{Diagnostic, Severity};
 use swarm_plan::edit::Patch;
-use swarm_plan::output::{CheckFormat, CheckView, Checked};
+use swarm_plan::output::{CheckFormat, CheckView, StackDiagnostics};
 use swarm_plan::source::{Sources, Span};
 use tempfile::TempDir;
 use termcolor::NoColor;
@@ -180,7 +180,7 @@ fn suggested_commands_run_as_pasted() {
 #[test]
 fn a_report_fits_its_terminal() {
     let findings = Case::of(STACK).check();
-    let stacks = [Checked::new(&findings.sources, &findings.analysis.diagnostics)];
+    let stacks = [StackDiagnostics::new(&findings.sources, &findings.analysis.diagnostics)];
     for width in [60, 80, 200] {
         let mut out = NoColor::new(Vec::new());
         CheckFormat::Human.write(CheckView { width, ..CheckView::of(&stacks) }, &mut out).unwrap();

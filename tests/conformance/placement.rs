@@ -8,7 +8,7 @@ use swarm_plan::cluster::{
     self, Amount, Availability, Cluster, Csi, Generic, NodeStatus, Platform, Plugin, Sharing,
     TaskState, Volume, VolumeAvailability,
 };
-use swarm_plan::scheduler::{self, Deploy, Failure, Fate, Options, Schedule, Scheduled};
+use swarm_plan::scheduler::{self, Deploy, Failure, Options, Schedule, Scheduled, TaskDisposition};
 use swarm_plan::source::{Named, Span, Spanned};
 use swarm_plan::swarm::spec::{ServiceSpec, Specs};
 use swarm_plan::swarm::validate;
@@ -91,14 +91,16 @@ fn outcome(service: &Scheduled, doc: &Value) -> Value {
             *counts.entry(kind).or_default().entry(node(task.node.unwrap())).or_default() += 1;
         };
         match &task.fate {
-            Fate::Placed => {
+            TaskDisposition::Placed => {
                 count("new");
                 count("nodes");
             }
-            Fate::Kept => count("nodes"),
-            Fate::Leaving => count("leaving"),
-            Fate::Removed | Fate::Replaced | Fate::Ended => continue,
-            Fate::Pending(_) => {
+            TaskDisposition::Kept => count("nodes"),
+            TaskDisposition::Leaving => count("leaving"),
+            TaskDisposition::Removed | TaskDisposition::Replaced | TaskDisposition::Ended => {
+                continue;
+            }
+            TaskDisposition::Pending(_) => {
                 let message = service.sentence_of(task).unwrap().to_string();
                 match task.node {
                     Some(it) => _ = pending_on.insert(node(it), message),
@@ -108,7 +110,7 @@ fn outcome(service: &Scheduled, doc: &Value) -> Value {
             }
         }
         let at = node(task.node.unwrap());
-        if task.fate != Fate::Leaving {
+        if task.fate != TaskDisposition::Leaving {
             slots.entry(at.clone()).or_default().extend(task.slot);
         }
         let names = task.resources.iter().map(|(kind, name)| format!("{kind}={name}"));
@@ -265,7 +267,7 @@ pub(super) fn service(doc: &Value) -> ServiceSpec {
 }
 
 fn plain<T>(value: T) -> Spanned<T> {
-    Spanned { value, place: swarm_plan::source::Place::default() }
+    Spanned { value, place: swarm_plan::source::ValueLocation::default() }
 }
 
 /// The plugins built into dockerd.

@@ -6,10 +6,10 @@ use std::panic;
 use std::path::Path;
 
 use serde_json::{Map, Value, json};
-use swarm_plan::cluster::running::Running;
+use swarm_plan::cluster::running::DeployedState;
 use swarm_plan::plan::diff::{self, Object};
 use swarm_plan::source::SourceId;
-use swarm_plan::stack::Fact;
+use swarm_plan::stack::StackProblemDetails;
 use swarm_plan::swarm::spec::{ServiceSpec, Specs};
 use swarm_plan::value::release::Release;
 use swarm_plan::yaml;
@@ -112,7 +112,7 @@ fn check_redeploy(case: &Case, answer: &Answer, tally: &mut Tally) {
             continue;
         }
         let sent: Specs = serde_json::from_value(before.expected).unwrap();
-        let running = Running::of_specs("the swarm", &sent, &|_| true);
+        let running = DeployedState::of_specs("the swarm", &sent, &|_| true);
         let request = diff::Request {
             name: case.namespace(),
             stack: &answer.stack,
@@ -188,9 +188,9 @@ fn warnings(case: &Case, answer: &Answer, tally: &mut Tally) {
     let (mut unsupported, mut deprecated, mut log) = (Vec::new(), Vec::new(), Vec::new());
     for problem in &answer.stack.problems {
         match &problem.fact {
-            Fact::UnsupportedKey { key } => unsupported.push(key.clone()),
-            Fact::DeprecatedKey { key, .. } => deprecated.push(key.clone()),
-            Fact::PortAddressIgnored { warnings, .. } => {
+            StackProblemDetails::UnsupportedKey { key } => unsupported.push(key.clone()),
+            StackProblemDetails::DeprecatedKey { key, .. } => deprecated.push(key.clone()),
+            StackProblemDetails::PortAddressIgnored { warnings, .. } => {
                 log.extend(warnings.iter().map(|it| format!("warning: {it}")));
             }
             _ => {}

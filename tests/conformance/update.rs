@@ -6,8 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::{Map, Value, json};
 use swarm_plan::cluster::TaskState;
 use swarm_plan::rollout::{
-    self, Action, Behaviour, Containers, Course, Event, Fault, FaultKind, Scenario, Step, Timeline,
-    UpdateState, What,
+    self, Action, Behaviour, Containers, Event, Fault, FaultKind, RolloutEventKind, RolloutSummary,
+    Scenario, Step, Timeline, UpdateState,
 };
 use swarm_plan::scheduler::NetworkDrivers;
 use swarm_plan::swarm::spec::ServiceSpec;
@@ -49,7 +49,7 @@ fn judge(name: &str, case: &Value, tally: &mut Tally) {
     }
 }
 
-fn summary(course: &Course) -> Value {
+fn summary(course: &RolloutSummary) -> Value {
     let (mut states, mut images) = (BTreeMap::<String, u64>::new(), BTreeMap::<_, u64>::new());
     for (state, image) in &course.last {
         *states.entry(state.as_str().to_uppercase()).or_default() += 1;
@@ -80,23 +80,27 @@ fn line(timeline: &Timeline, event: &Event) -> Option<String> {
     let task = event.task.map(|it| timeline.name(it)).unwrap_or_default();
     let word = |it: TaskState| it.as_str().to_uppercase();
     let what = match &event.what {
-        What::Step(step) => format!("step {service} {step}"),
-        What::Refused(words) => format!("rejected {service} {words}"),
-        What::Update(status) => {
+        RolloutEventKind::Step(step) => format!("step {service} {step}"),
+        RolloutEventKind::Refused(words) => format!("rejected {service} {words}"),
+        RolloutEventKind::Update(status) => {
             let task = status.task.map(|_| "<task>").unwrap_or_default();
             format!("update_status {service} {} ({}{task})", status.state, status.message)
         }
-        What::Created(desired) => {
+        RolloutEventKind::Created(desired) => {
             let image = &timeline.tasks[event.task? as usize].image;
             format!("create {task} {image} desired={}", word(*desired))
         }
-        What::Wanted(from, to) => format!("desired {task} {}->{}", word(*from), word(*to)),
-        What::State(_, TaskState::Preparing | TaskState::Starting, ..) => return None,
-        What::State(_, TaskState::Assigned, ..) => format!("state {task} ASSIGNED"),
-        What::State(_, to, _, "") => format!("state {task} {}", word(*to)),
-        What::State(_, to, _, error) => format!("state {task} {} err={error}", word(*to)),
-        What::Waits(message) => format!("err {task} {message}"),
-        What::Deleted => format!("delete {task}"),
+        RolloutEventKind::Wanted(from, to) => {
+            format!("desired {task} {}->{}", word(*from), word(*to))
+        }
+        RolloutEventKind::State(_, TaskState::Preparing | TaskState::Starting, ..) => return None,
+        RolloutEventKind::State(_, TaskState::Assigned, ..) => format!("state {task} ASSIGNED"),
+        RolloutEventKind::State(_, to, _, "") => format!("state {task} {}", word(*to)),
+        RolloutEventKind::State(_, to, _, error) => {
+            format!("state {task} {} err={error}", word(*to))
+        }
+        RolloutEventKind::Waits(message) => format!("err {task} {message}"),
+        RolloutEventKind::Deleted => format!("delete {task}"),
     };
     Some(format!("{} {what}", event.at))
 }
@@ -146,7 +150,9 @@ fn play(doc: &Value) -> Timeline {
     let timeline = rollout::play(&scenario);
     assert!(timeline == rollout::play(&scenario), "the simulation is not deterministic");
     assert!(timeline.events.is_sorted_by_key(|it| it.at));
-    let over = |it: &Course| it.update.as_ref().is_some_and(|it| it.state != UpdateState::Updating);
+    let over = |it: &RolloutSummary| {
+        it.update.as_ref().is_some_and(|it| it.state != UpdateState::Updating)
+    };
     assert!(timeline.services.iter().all(|it| !over(it) || it.stuck.is_empty()));
     timeline
 }

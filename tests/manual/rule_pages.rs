@@ -10,7 +10,7 @@ use regex::{Captures, Regex};
 use serde_json::Value;
 use swarm_plan::diagnostic::{Diagnostic, Safety};
 use swarm_plan::hidden::hidden;
-use swarm_plan::output::{CheckFormat, CheckView, Checked};
+use swarm_plan::output::{CheckFormat, CheckView, StackDiagnostics};
 use swarm_plan::rule::{Preset, Rule};
 use swarm_plan::rules::{self, Entry};
 use termcolor::NoColor;
@@ -137,7 +137,8 @@ fn report_in_memory(case: &Case, id: &str) -> String {
     let Findings { sources, mut analysis } = case.check();
     analysis.diagnostics.retain(|it| it.rule == id);
     let hidden = &hidden(&sources, &analysis.stack, &case.environment);
-    let stacks = [Checked { hidden, ..Checked::new(&sources, &analysis.diagnostics) }];
+    let stacks =
+        [StackDiagnostics { hidden, ..StackDiagnostics::new(&sources, &analysis.diagnostics) }];
 
     let mut out = NoColor::new(Vec::new());
     let view = CheckView { folder: Path::new(FOLDER), ..CheckView::of(&stacks) };

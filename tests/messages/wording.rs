@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use swarm_plan::diagnostic::Diagnostic;
 use swarm_plan::rules;
 use swarm_plan::source::Unreadable;
-use swarm_plan::source::{Place, Sources, Span};
+use swarm_plan::source::{Sources, Span, ValueLocation};
 use swarm_plan::stack::check::{Segment, Violation, ViolationKind};
 use swarm_plan::stack::fact::Other;
 use swarm_plan::stack::fault::{CredentialFault, Misread, MountFault, Undecodable};
@@ -14,7 +14,7 @@ use swarm_plan::stack::keys::{NEWEST, Names, ROOT, SERVICE, Type};
 use swarm_plan::stack::refused::{
     Amount, Choice, HealthTime, NameFault, Refused, TemplateFault, Templated,
 };
-use swarm_plan::stack::{Fact, Object, Problem, Step};
+use swarm_plan::stack::{Object, Problem, StackProblemDetails, Step};
 use swarm_plan::swarm::spec::ServiceSpec;
 use swarm_plan::swarm::validate;
 use swarm_plan::value::release::Release;
@@ -44,10 +44,11 @@ const FORBIDDEN: &[&str] = &[
 
 /// Returns one problem of each kind and variant that rules distinguish. Add new kinds to `number`
 /// too.
-fn facts() -> Vec<Fact> {
+#[expect(clippy::too_many_lines, reason = "a table")]
+fn facts() -> Vec<StackProblemDetails> {
     let text = || "x".to_owned();
     let mut facts = vec![
-        Fact::Syntax {
+        StackProblemDetails::Syntax {
             message: "x".into(),
             repeats_value: false,
             help: None,
@@ -55,52 +56,66 @@ fn facts() -> Vec<Fact> {
             docker: "x".into(),
             repair: None,
         },
-        Fact::SecondDocument,
-        Fact::DuplicateKey { key: text(), first: Span::default(), answer: None },
-        Fact::DuplicateKey { key: "<<".to_owned(), first: Span::default(), answer: None },
-        Fact::KeyNotText { is_top: false },
-        Fact::NotFinite { number: "NaN" },
-        Fact::NotMapping { found: "a list" },
-        Fact::UnsupportedVersion { found: text() },
-        Fact::VersionMismatch { first: text(), found: text() },
-        Fact::ForbiddenKey { key: "mem_limit".to_owned(), advice: "x" },
-        Fact::Interpolation { expression: text(), text: "x".into() },
-        Fact::RequiredVariable { name: text(), message: text() },
-        Fact::Cast {
+        StackProblemDetails::SecondDocument,
+        StackProblemDetails::DuplicateKey { key: text(), first: Span::default(), answer: None },
+        StackProblemDetails::DuplicateKey {
+            key: "<<".to_owned(),
+            first: Span::default(),
+            answer: None,
+        },
+        StackProblemDetails::KeyNotText { is_top: false },
+        StackProblemDetails::NotFinite { number: "NaN" },
+        StackProblemDetails::NotMapping { found: "a list" },
+        StackProblemDetails::UnsupportedVersion { found: text() },
+        StackProblemDetails::VersionMismatch { first: text(), found: text() },
+        StackProblemDetails::ForbiddenKey { key: "mem_limit".to_owned(), advice: "x" },
+        StackProblemDetails::Interpolation { expression: text(), text: "x".into() },
+        StackProblemDetails::RequiredVariable { name: text(), message: text() },
+        StackProblemDetails::Cast {
             wanted: "integer",
             empty: true,
             variable: text(),
             reason: cast::Reason::Boolean { text: text() },
         },
-        Fact::Cast {
+        StackProblemDetails::Cast {
             wanted: "integer",
             empty: false,
             variable: text(),
             reason: cast::Reason::Boolean { text: text() },
         },
-        Fact::OutOfRange { number: "-1".to_owned(), bits: 32 },
-        Fact::OutOfRange { number: "1".to_owned(), bits: 64 },
-        Fact::Wrapped { number: text(), becomes: text() },
-        Fact::Undecodable { found: text(), fault: Undecodable::Mapping },
-        Fact::EnvFileMissing { path: text(), reason: Unreadable::Missing, is_ignored: false },
-        Fact::EnvFileLine { path: text(), line: 1, reason: env_file::Reason::TooLong },
-        Fact::DriverAndFile,
-        Fact::UnsupportedKey { key: text() },
-        Fact::UnsupportedKey { key: "restart".to_owned() },
-        Fact::DeprecatedKey { key: text(), advice: "x" },
-        Fact::IgnoredKey { key: text() },
-        Fact::HomeUnset,
-        Fact::PortAddressIgnored { address: text(), warnings: Vec::new() },
-        Fact::IgnoredOption { option: text() },
-        Fact::BindWithoutSource,
-        Fact::ImageMissing,
-        Fact::ImageInvalid { reason: image::Reason::Format },
-        Fact::UnknownMode { mode: text() },
-        Fact::ReplicasWithoutReplicated { mode: text() },
-        Fact::TestAndDisable,
-        Fact::MountMismatch { reason: MountFault::Type },
-        Fact::CredentialSpec { reason: CredentialFault::NoConfig { config: text() } },
-        Fact::InvalidStackName { name: text() },
+        StackProblemDetails::OutOfRange { number: "-1".to_owned(), bits: 32 },
+        StackProblemDetails::OutOfRange { number: "1".to_owned(), bits: 64 },
+        StackProblemDetails::Wrapped { number: text(), becomes: text() },
+        StackProblemDetails::Undecodable { found: text(), fault: Undecodable::Mapping },
+        StackProblemDetails::EnvFileMissing {
+            path: text(),
+            reason: Unreadable::Missing,
+            is_ignored: false,
+        },
+        StackProblemDetails::EnvFileLine {
+            path: text(),
+            line: 1,
+            reason: env_file::Reason::TooLong,
+        },
+        StackProblemDetails::DriverAndFile,
+        StackProblemDetails::UnsupportedKey { key: text() },
+        StackProblemDetails::UnsupportedKey { key: "restart".to_owned() },
+        StackProblemDetails::DeprecatedKey { key: text(), advice: "x" },
+        StackProblemDetails::IgnoredKey { key: text() },
+        StackProblemDetails::HomeUnset,
+        StackProblemDetails::PortAddressIgnored { address: text(), warnings: Vec::new() },
+        StackProblemDetails::IgnoredOption { option: text() },
+        StackProblemDetails::BindWithoutSource,
+        StackProblemDetails::ImageMissing,
+        StackProblemDetails::ImageInvalid { reason: image::Reason::Format },
+        StackProblemDetails::UnknownMode { mode: text() },
+        StackProblemDetails::ReplicasWithoutReplicated { mode: text() },
+        StackProblemDetails::TestAndDisable,
+        StackProblemDetails::MountMismatch { reason: MountFault::Type },
+        StackProblemDetails::CredentialSpec {
+            reason: CredentialFault::NoConfig { config: text() },
+        },
+        StackProblemDetails::InvalidStackName { name: text() },
     ];
     for reason in [
         Misread::Duration(duration::Reason::Invalid { text: text() }),
@@ -110,33 +125,38 @@ fn facts() -> Vec<Fact> {
         Misread::Command(shlex::Reason::UnclosedQuote),
         Misread::Restart(restart::Reason::Count),
     ] {
-        facts.push(Fact::Value { text: text(), reason });
+        facts.push(StackProblemDetails::Value { text: text(), reason });
     }
     for object in [Object::Network, Object::Volume, Object::Secret, Object::Config] {
         let (name, known) = (text(), Vec::new());
-        facts.push(Fact::ExternalConflict { object, key: "driver" });
-        facts.push(Fact::ExternalNameDeprecated { object });
-        facts.push(Fact::Undefined { object, name, known });
+        facts.push(StackProblemDetails::ExternalConflict { object, key: "driver" });
+        facts.push(StackProblemDetails::ExternalNameDeprecated { object });
+        facts.push(StackProblemDetails::Undefined { object, name, known });
     }
     for object in [Object::Secret, Object::Config] {
-        facts.push(Fact::FileUnreadable {
+        facts.push(StackProblemDetails::FileUnreadable {
             object,
             path: text(),
             reason: Unreadable::Missing,
             is_ignored: false,
         });
-        facts.push(Fact::DuplicateTarget { object, name: text(), of: text() });
+        facts.push(StackProblemDetails::DuplicateTarget { object, name: text(), of: text() });
         for size in [0, 1_024_000] {
-            facts.push(Fact::FileSize { object, size });
+            facts.push(StackProblemDetails::FileSize { object, size });
         }
     }
     for object in [Object::Network, Object::Secret, Object::Config] {
         let (name, known) = (text(), Vec::new());
-        facts.push(Fact::ExternalMissing { object, name, known, scope: None });
+        facts.push(StackProblemDetails::ExternalMissing { object, name, known, scope: None });
     }
     let (object, scope) = (Object::Network, Some("local".to_owned()));
-    facts.push(Fact::ExternalMissing { object, name: text(), known: Vec::new(), scope });
-    facts.extend(violations().map(|it| Fact::Shape(Box::new(it))));
+    facts.push(StackProblemDetails::ExternalMissing {
+        object,
+        name: text(),
+        known: Vec::new(),
+        scope,
+    });
+    facts.extend(violations().map(|it| StackProblemDetails::Shape(Box::new(it))));
     facts.extend(refusals());
     facts
 }
@@ -174,7 +194,7 @@ fn violations() -> impl Iterator<Item = Violation> {
     ];
     found.into_iter().map(|(path, kind)| Violation {
         span: Span::default(),
-        place: Place::default(),
+        place: ValueLocation::default(),
         path,
         kind,
         docker: "x".to_owned(),
@@ -184,7 +204,7 @@ fn violations() -> impl Iterator<Item = Violation> {
 }
 
 /// Returns the problems that the Docker CLI accepts but the manager refuses.
-fn refusals() -> impl Iterator<Item = Fact> {
+fn refusals() -> impl Iterator<Item = StackProblemDetails> {
     let text = || "x".to_owned();
     let fault = template_fault();
     let mut reasons = vec![
@@ -221,7 +241,7 @@ fn refusals() -> impl Iterator<Item = Fact> {
         reasons.push(Refused::TargetTaken { object, names, target: text() });
     }
     let other = || Some(Other { span: Span::default(), service: Some("x".to_owned()) });
-    reasons.into_iter().map(move |reason| Fact::Refused { reason, other: other() })
+    reasons.into_iter().map(move |reason| StackProblemDetails::Refused { reason, other: other() })
 }
 
 /// Returns the manager's error for an unknown template placeholder.
@@ -238,51 +258,51 @@ fn template_fault() -> TemplateFault {
 
 /// Numbers the kinds of problems. The match is exhaustive, so a new kind fails to compile until it
 /// is added.
-fn number(fact: &Fact) -> usize {
+fn number(fact: &StackProblemDetails) -> usize {
     match fact {
-        Fact::Syntax { .. } => 0,
-        Fact::SecondDocument => 1,
-        Fact::DuplicateKey { .. } => 2,
-        Fact::KeyNotText { .. } => 3,
-        Fact::NotFinite { .. } => 4,
-        Fact::NotMapping { .. } => 5,
-        Fact::UnsupportedVersion { .. } => 6,
-        Fact::VersionMismatch { .. } => 7,
-        Fact::ForbiddenKey { .. } => 8,
-        Fact::Shape(_) => 9,
-        Fact::Interpolation { .. } => 10,
-        Fact::RequiredVariable { .. } => 11,
-        Fact::Cast { .. } => 12,
-        Fact::Value { .. } => 13,
-        Fact::OutOfRange { .. } => 14,
-        Fact::Wrapped { .. } => 15,
-        Fact::Undecodable { .. } => 16,
-        Fact::EnvFileMissing { .. } => 17,
-        Fact::EnvFileLine { .. } => 18,
-        Fact::ExternalConflict { .. } => 19,
-        Fact::DriverAndFile => 20,
-        Fact::ExternalNameDeprecated { .. } => 21,
-        Fact::UnsupportedKey { .. } => 22,
-        Fact::DeprecatedKey { .. } => 23,
-        Fact::IgnoredKey { .. } => 24,
-        Fact::HomeUnset => 25,
-        Fact::PortAddressIgnored { .. } => 26,
-        Fact::IgnoredOption { .. } => 27,
-        Fact::BindWithoutSource => 28,
-        Fact::ImageMissing => 29,
-        Fact::ImageInvalid { .. } => 30,
-        Fact::Undefined { .. } => 31,
-        Fact::FileUnreadable { .. } => 32,
-        Fact::FileSize { .. } => 33,
-        Fact::UnknownMode { .. } => 34,
-        Fact::ReplicasWithoutReplicated { .. } => 35,
-        Fact::TestAndDisable => 36,
-        Fact::MountMismatch { .. } => 37,
-        Fact::DuplicateTarget { .. } => 38,
-        Fact::CredentialSpec { .. } => 39,
-        Fact::Refused { .. } => 40,
-        Fact::ExternalMissing { .. } => 41,
-        Fact::InvalidStackName { .. } => 42,
+        StackProblemDetails::Syntax { .. } => 0,
+        StackProblemDetails::SecondDocument => 1,
+        StackProblemDetails::DuplicateKey { .. } => 2,
+        StackProblemDetails::KeyNotText { .. } => 3,
+        StackProblemDetails::NotFinite { .. } => 4,
+        StackProblemDetails::NotMapping { .. } => 5,
+        StackProblemDetails::UnsupportedVersion { .. } => 6,
+        StackProblemDetails::VersionMismatch { .. } => 7,
+        StackProblemDetails::ForbiddenKey { .. } => 8,
+        StackProblemDetails::Shape(_) => 9,
+        StackProblemDetails::Interpolation { .. } => 10,
+        StackProblemDetails::RequiredVariable { .. } => 11,
+        StackProblemDetails::Cast { .. } => 12,
+        StackProblemDetails::Value { .. } => 13,
+        StackProblemDetails::OutOfRange { .. } => 14,
+        StackProblemDetails::Wrapped { .. } => 15,
+        StackProblemDetails::Undecodable { .. } => 16,
+        StackProblemDetails::EnvFileMissing { .. } => 17,
+        StackProblemDetails::EnvFileLine { .. } => 18,
+        StackProblemDetails::ExternalConflict { .. } => 19,
+        StackProblemDetails::DriverAndFile => 20,
+        StackProblemDetails::ExternalNameDeprecated { .. } => 21,
+        StackProblemDetails::UnsupportedKey { .. } => 22,
+        StackProblemDetails::DeprecatedKey { .. } => 23,
+        StackProblemDetails::IgnoredKey { .. } => 24,
+        StackProblemDetails::HomeUnset => 25,
+        StackProblemDetails::PortAddressIgnored { .. } => 26,
+        StackProblemDetails::IgnoredOption { .. } => 27,
+        StackProblemDetails::BindWithoutSource => 28,
+        StackProblemDetails::ImageMissing => 29,
+        StackProblemDetails::ImageInvalid { .. } => 30,
+        StackProblemDetails::Undefined { .. } => 31,
+        StackProblemDetails::FileUnreadable { .. } => 32,
+        StackProblemDetails::FileSize { .. } => 33,
+        StackProblemDetails::UnknownMode { .. } => 34,
+        StackProblemDetails::ReplicasWithoutReplicated { .. } => 35,
+        StackProblemDetails::TestAndDisable => 36,
+        StackProblemDetails::MountMismatch { .. } => 37,
+        StackProblemDetails::DuplicateTarget { .. } => 38,
+        StackProblemDetails::CredentialSpec { .. } => 39,
+        StackProblemDetails::Refused { .. } => 40,
+        StackProblemDetails::ExternalMissing { .. } => 41,
+        StackProblemDetails::InvalidStackName { .. } => 42,
     }
 }
 
@@ -296,7 +316,7 @@ fn every_kind_of_problem_is_reported_by_exactly_one_rule() {
         let problem = Problem::at(fact, Span::default()).refused(Release::default(), Step::Manager);
         let words = wording(&problem, &sources);
         // A wrapped number is recorded, but never reported.
-        let expected = usize::from(!matches!(problem.fact, Fact::Wrapped { .. }));
+        let expected = usize::from(!matches!(problem.fact, StackProblemDetails::Wrapped { .. }));
         assert_eq!(words.len(), expected, "{:?} is worded {:?}", problem.fact, words);
         for finding in words {
             assert!(

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
-use swarm_plan::cluster::running::Running;
+use swarm_plan::cluster::running::DeployedState;
 use swarm_plan::disk::Disk;
 use swarm_plan::plan::diff::{self, Object};
 use swarm_plan::source::Sources;
@@ -44,7 +44,7 @@ fn differences(text: &str, name: &str, environment: &Environment, original: &Spe
     let names =
         |specs: &Specs| specs.services.values().map(|it| it.name.clone()).collect::<BTreeSet<_>>();
     assert_eq!(names(&specs), names(original), "{text}");
-    let running = Running::of_specs("original", original, &|_| true);
+    let running = DeployedState::of_specs("original", original, &|_| true);
     let request = diff::Request {
         name,
         stack: &stack,

@@ -16,18 +16,18 @@ use std::{env, fs, io};
 use serde_json::Value;
 use swarm_plan::analysis::{self, Analysis, Request};
 use swarm_plan::cluster;
-use swarm_plan::cluster::running::Running;
+use swarm_plan::cluster::running::DeployedState;
 use swarm_plan::diagnostic::{Diagnostic, Safety};
 use swarm_plan::fix::{self, Fixed};
 use swarm_plan::found::Found;
-use swarm_plan::output::{CheckFormat, CheckView, Checked};
+use swarm_plan::output::{CheckFormat, CheckView, StackDiagnostics};
 use swarm_plan::project::{Project, Tree};
 use swarm_plan::rule::{Check, Options, Preset};
 use swarm_plan::rules;
 use swarm_plan::settings::{self, Levels};
 use swarm_plan::source::{Files, SourceId, Sources};
 use swarm_plan::stack::environment::Environment;
-use swarm_plan::stack::neighbors::{Neighbor, Neighbors, Tie, of_stack};
+use swarm_plan::stack::neighbors::{Neighbor, Neighbors, SameSwarmEvidence, of_stack};
 use swarm_plan::stack::{self, Problem, Stack};
 use swarm_plan::swarm::convert::{self, Existing};
 
@@ -335,11 +335,14 @@ impl Case {
             disk: self,
         };
         let stack = stack::load(&mut sources, &input);
-        Neighbor { stack: Arc::new(of_stack(&stack, "blog", "blog.yml")), tie: Tie::Deployed }
+        Neighbor {
+            stack: Arc::new(of_stack(&stack, "blog", "blog.yml")),
+            tie: SameSwarmEvidence::Deployed,
+        }
     }
 
     /// Returns the state of the swarm after deploying the stack file `text`.
-    fn running(&self, text: &str) -> Running {
+    fn running(&self, text: &str) -> DeployedState {
         let mut sources = Sources::default();
         let files = [sources.add("old.yml", text)];
         let old = PreviousFiles(self);
@@ -358,7 +361,7 @@ impl Case {
             disk: &old,
             read_data: true,
         });
-        Running::of_specs("old.yml", &specs, &|_| true)
+        DeployedState::of_specs("old.yml", &specs, &|_| true)
     }
 
     fn levels(&self, names: &[&String]) -> Levels {
@@ -461,8 +464,8 @@ impl Findings {
 
     pub fn report(&self, format: CheckFormat) -> String {
         let silenced = &self.analysis.silenced;
-        let stack = Checked::new(&self.sources, &self.analysis.diagnostics);
-        write(Checked { silenced, ..stack }, format)
+        let stack = StackDiagnostics::new(&self.sources, &self.analysis.diagnostics);
+        write(StackDiagnostics { silenced, ..stack }, format)
     }
 }
 
@@ -481,10 +484,10 @@ pub fn wording(problem: &Problem, sources: &Sources) -> Vec<Diagnostic> {
 
 /// Renders a report without colors.
 pub fn report(sources: &Sources, diagnostics: &[Diagnostic], format: CheckFormat) -> String {
-    write(Checked::new(sources, diagnostics), format)
+    write(StackDiagnostics::new(sources, diagnostics), format)
 }
 
-fn write(stack: Checked, format: CheckFormat) -> String {
+fn write(stack: StackDiagnostics, format: CheckFormat) -> String {
     let mut out = termcolor::NoColor::new(Vec::new());
     let stacks = &[stack];
     format.write(CheckView::of(stacks), &mut out).unwrap();

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan::cluster::Cluster;
-use swarm_plan::scheduler::{self, Deploy, Fate, Options, Schedule};
+use swarm_plan::scheduler::{self, Deploy, Options, Schedule, TaskDisposition};
 use swarm_plan::swarm::spec::ServiceSpec;
 
 use crate::swarm::docker::{self, TURNED_AWAY};
@@ -47,10 +47,10 @@ pub fn planned(schedule: &Schedule, cluster: &Cluster) -> Outcomes {
         for task in &service.tasks {
             let node = task.node.map(|it| cluster.nodes[it as usize].hostname.value.clone());
             match (&task.fate, node) {
-                (Fate::Placed | Fate::Kept, Some(node)) => {
+                (TaskDisposition::Placed | TaskDisposition::Kept, Some(node)) => {
                     *outcome.nodes.entry(node).or_default() += 1;
                 }
-                (Fate::Pending(_), node) => {
+                (TaskDisposition::Pending(_), node) => {
                     let message = service.sentence_of(task).unwrap().to_string();
                     match node {
                         Some(node) => _ = outcome.pending_on.insert(node, message),

@@ -7,7 +7,7 @@ use std::thread::{self, sleep};
 use std::time::{Duration, Instant};
 
 use swarm_plan::rollout::{self, Action, Behaviour, Containers, Scenario, Step, Timeline};
-use swarm_plan::scheduler::{self, Choice, NetworkDrivers};
+use swarm_plan::scheduler::{self, NetworkDrivers, TieBreaker};
 use swarm_plan::swarm::spec::ServiceSpec;
 
 use crate::conformance::Tally;
@@ -310,8 +310,9 @@ fn simulate(speed: Speed, case: &Case, inventory: &str) -> Vec<SimulatedUpdate> 
         steps: vec![Step { at: 0, action: Action::Update(&spec.name, spec) }],
         until: 0,
     };
-    let ways =
-        [Choice::ByName, Choice::Reverse].into_iter().chain((0..RANDOM_ORDERS).map(Choice::random));
+    let ways = [TieBreaker::ByName, TieBreaker::Reverse]
+        .into_iter()
+        .chain((0..RANDOM_ORDERS).map(TieBreaker::random));
     ways.map(|way| {
         scenario.until = 120_000;
         let whole = rollout::play_by(&scenario, way.clone());

@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use swarm_plan::diagnostic::{Diagnostic, Safety, Severity};
 use swarm_plan::rules;
 use swarm_plan::source::{SourceId, Span};
-use swarm_plan::stack::unknown::{Elsewhere, PartialStack, Unknown};
+use swarm_plan::stack::unknown::{Elsewhere, PartialStack, UnknownDeployInputs};
 use swarm_plan::stack::{Stack, config_verdict};
 use swarm_plan::yaml::{self, Node, Value};
 
@@ -27,7 +27,7 @@ fn certain(case: &Case) -> BTreeSet<(&'static str, &'static str)> {
     found
 }
 
-fn with_unknown(case: &Case, unknown: Unknown) -> Case {
+fn with_unknown(case: &Case, unknown: UnknownDeployInputs) -> Case {
     Case { environment: case.environment.clone().with_unknown(unknown), ..case.clone() }
 }
 
@@ -65,15 +65,21 @@ fn making_an_input_unknown_adds_no_error_and_no_safe_fix() {
             continue;
         }
         let before = certain(&case);
-        let open = Unknown { variables: true, ..Unknown::default() };
+        let open = UnknownDeployInputs { variables: true, ..UnknownDeployInputs::default() };
         let files = Elsewhere { repository: None, created: vec!["/".into()] };
         let partial = Some(PartialStack::MissingFile("base.yml".to_owned()));
-        let mut without_files = with_unknown(&case, Unknown { files, ..open.clone() });
+        let mut without_files = with_unknown(&case, UnknownDeployInputs { files, ..open.clone() });
         without_files.beside.clear();
         let mut variants = vec![
             ("files".to_owned(), without_files),
-            ("name".to_owned(), with_unknown(&case, Unknown { name: true, ..open.clone() })),
-            ("base".to_owned(), with_unknown(&case, Unknown { partial, ..open.clone() })),
+            (
+                "name".to_owned(),
+                with_unknown(&case, UnknownDeployInputs { name: true, ..open.clone() }),
+            ),
+            (
+                "base".to_owned(),
+                with_unknown(&case, UnknownDeployInputs { partial, ..open.clone() }),
+            ),
         ];
         let text = &case.files[0].1;
         let mut spans = BTreeSet::new();
@@ -190,8 +196,10 @@ fn an_unknown_value_adds_no_error_or_warning() {
     let (mut failures, mut count) = (BTreeSet::new(), 0);
     let sweep = Sweep::one_in(25);
     for (name, case) in valid_cases(sweep) {
-        let case =
-            with_unknown(&case.all_rules(), Unknown { variables: true, ..Unknown::default() });
+        let case = with_unknown(
+            &case.all_rules(),
+            UnknownDeployInputs { variables: true, ..UnknownDeployInputs::default() },
+        );
         let findings = case.check().analysis.diagnostics;
         let (before, shown) = (warnings(&findings), stand_ins(&findings));
         // The finding of a more specific rule may have hidden that of a general one.

@@ -6,7 +6,7 @@ use std::fmt::Write;
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::problem::FileStep;
 use swarm_plan_core::stack::{
-    Fact, Object, Problem, Refusal, Step as DeployStep, config_verdict, verdict,
+    Object, Problem, Refusal, StackProblemDetails, Step as DeployStep, config_verdict, verdict,
 };
 use swarm_plan_core::swarm::spec::Specs;
 
@@ -87,7 +87,7 @@ fn check_refusals(before: &Analysis, after: &Analysis, edited: &Edited) -> Resul
     let declares =
         |it: &Analysis, name: &str| it.stack.secrets.iter().any(|it| it.name.value == name);
     let lacks_new_secret = |problem: &Problem| {
-        matches!(&problem.fact, Fact::ExternalMissing { object: Object::Secret, name, .. }
+        matches!(&problem.fact, StackProblemDetails::ExternalMissing { object: Object::Secret, name, .. }
             if declares(after, name) && !declares(before, name))
     };
     let accepts = |it: &Analysis| {

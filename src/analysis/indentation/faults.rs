@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::check::{self, Formats, Violation, ViolationKind};
 use swarm_plan_core::stack::keys::{NEWEST, Type};
-use swarm_plan_core::stack::{Fact, Stack};
+use swarm_plan_core::stack::{Stack, StackProblemDetails};
 use swarm_plan_core::yaml::{Document, Node};
 
 /// Indentation has no effect on the format of a value.
@@ -22,7 +22,7 @@ pub(super) struct UndeclaredName<'a> {
 impl<'a> UndeclaredName<'a> {
     pub(super) fn all(stack: &'a Stack) -> Vec<Self> {
         let names = stack.problems.iter().filter_map(|problem| match &problem.fact {
-            Fact::Undefined { object, name, .. } => {
+            StackProblemDetails::Undefined { object, name, .. } => {
                 Some(Self { span: problem.span, section: format!("{}s", object.word()), name })
             }
             _ => None,

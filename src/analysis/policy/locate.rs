@@ -1,7 +1,7 @@
 //! Finds where the stack files set a value of the merged service.
 
 use serde_json::Value as Json;
-use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::yaml::{Node, Value};
 
@@ -11,9 +11,9 @@ use crate::analysis::policy::view::PolicyView;
 #[derive(Clone, Copy)]
 pub(super) struct Located {
     /// The key of the value, or the item of a list.
-    pub key: Place,
+    pub key: ValueLocation,
     /// A scalar itself. For a mapping or a list, the same as `key`.
-    pub value: Place,
+    pub value: ValueLocation,
 }
 
 /// Returns the place of the value at `path` in the view of a service. If the files do not have
@@ -55,7 +55,7 @@ fn descend(
     mut node: &Node,
     path: &[String],
     view: &PolicyView,
-    item: Option<Place>,
+    item: Option<ValueLocation>,
 ) -> Option<(usize, Located)> {
     let mut deepest = None;
     let mut merged = Some(&view.config);
@@ -78,7 +78,7 @@ fn member<'a>(parent: &'a Json, segment: &str) -> Option<&'a Json> {
 
 /// The place of the variable, port, mount, secret or config that a path leads into. The merge
 /// reorders these, and one range of ports becomes several items.
-fn item_place(service: &Service, view: &PolicyView, path: &[String]) -> Option<Place> {
+fn item_place(service: &Service, view: &PolicyView, path: &[String]) -> Option<ValueLocation> {
     let [key, item, ..] = path else { return None };
     let index = item.parse::<usize>().ok();
     match key.as_str() {
@@ -95,16 +95,19 @@ fn child<'a>(
     node: &'a Node,
     segment: &str,
     merged: Option<&Json>,
-    item: Option<Place>,
-) -> Option<(Place, &'a Node)> {
+    item: Option<ValueLocation>,
+) -> Option<(ValueLocation, &'a Node)> {
     if let Some(map) = node.as_map() {
         let entry = map.entry(segment)?;
-        return Some((Place { via: entry.key.via, ..Place::at(entry.key.span) }, &entry.node));
+        return Some((
+            ValueLocation { via: entry.key.via, ..ValueLocation::at(entry.key.span) },
+            &entry.node,
+        ));
     }
 
     let mut items = node.as_list()?.iter();
     let found = match (item, segment.parse::<usize>(), merged.and_then(Json::as_str)) {
-        (Some(Place { span, .. }), ..) => items.find(|it| {
+        (Some(ValueLocation { span, .. }), ..) => items.find(|it| {
             it.span().source == span.source && it.span().range().contains(&span.start())
         }),
         (None, Ok(_), Some(text)) => items.find(|it| it.as_text() == Some(text)),

@@ -16,7 +16,9 @@ use indexmap::IndexMap;
 use jsonschema::error::ValidationErrorKind;
 use jsonschema::{PatternOptions, ValidationError, Validator};
 use serde_json::Value as Json;
-use swarm_plan_core::source::{self, Files, Named, Place, SourceId, Sources, Span, Unreadable};
+use swarm_plan_core::source::{
+    self, Files, Named, SourceId, Sources, Span, Unreadable, ValueLocation,
+};
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::{self, Service, Stack};
 use swarm_plan_core::yaml::{self, Node, Value};
@@ -173,7 +175,12 @@ impl CompiledPolicy {
     }
 
     /// The finding for the first violation at a place, without its notes.
-    fn violation(&self, service: &str, place: Place, error: &ValidationError) -> Diagnostic {
+    fn violation(
+        &self,
+        service: &str,
+        place: ValueLocation,
+        error: &ValidationError,
+    ) -> Diagnostic {
         let PolicyDeclaration { id, schema, message, level, .. } = &self.declaration;
         let message = message.clone().unwrap_or_else(|| default_message(service, error));
 

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Map, Value as Json};
 use swarm_plan_core::secret;
-use swarm_plan_core::source::{Named, Place, Sources};
+use swarm_plan_core::source::{Named, Sources, ValueLocation};
 use swarm_plan_core::stack::model::Variable;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::yaml::{Node, Value};
@@ -33,7 +33,7 @@ pub(super) struct PolicyView {
     /// What is unknown, by JSON pointer.
     gaps: BTreeMap<String, UnknownValuePart>,
     /// The places of the items that remain in `ports`, `volumes`, `secrets` and `configs`.
-    pub items: BTreeMap<&'static str, Vec<Place>>,
+    pub items: BTreeMap<&'static str, Vec<ValueLocation>>,
 }
 
 /// Decides which values of a stack are unknown to policies.
@@ -45,7 +45,7 @@ pub(super) struct PolicyVisibility<'a> {
 
 impl PolicyVisibility<'_> {
     /// Returns the part of the `value` written at `place` that a policy cannot know.
-    fn gap(&self, place: Place, value: &str) -> Option<UnknownValuePart> {
+    fn gap(&self, place: ValueLocation, value: &str) -> Option<UnknownValuePart> {
         if place.is_unset() || self.confidential.has_value(place.span, value) {
             Some(UnknownValuePart::Value)
         } else {
@@ -62,7 +62,7 @@ impl PolicyVisibility<'_> {
     }
 
     /// Whether the name in a `NAME=value` at `place` is written out in the repository.
-    fn knows_name(&self, place: Place, name: &str) -> bool {
+    fn knows_name(&self, place: ValueLocation, name: &str) -> bool {
         let written = self.sources.get(place.span.source).text.get(place.span.range());
         let written = written.unwrap_or_default().trim_start_matches(['"', '\'']);
         let before = written.split('=').next().unwrap_or_default().trim_end_matches(['"', '\'']);
@@ -161,13 +161,13 @@ impl PolicyVisibility<'_> {
     fn hide_items(
         &self,
         key: &'static str,
-        mut places: Vec<Place>,
+        mut places: Vec<ValueLocation>,
         written: &[&Node],
         view: &mut PolicyView,
     ) {
         let items = written.iter().filter_map(|it| it.get(key)?.as_list()).flatten();
         let hidden: Vec<_> = items.filter(|it| self.has_gap(it)).map(Node::span).collect();
-        let is_known = |place: &Place| {
+        let is_known = |place: &ValueLocation| {
             let at = place.span;
             !hidden.iter().any(|it| it.source == at.source && it.range().contains(&at.start()))
         };

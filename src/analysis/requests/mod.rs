@@ -56,9 +56,9 @@ pub(crate) struct Entrance {
 
 /// The entrances of services, by their names in the swarm.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Entrances(BTreeMap<String, Entrance>);
+pub(crate) struct InboundRoutes(BTreeMap<String, Entrance>);
 
-impl Entrances {
+impl InboundRoutes {
     /// Knows nothing beyond the specs.
     pub(crate) const NONE: &Self = &Self(BTreeMap::new());
 

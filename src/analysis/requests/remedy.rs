@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use swarm_plan_core::image;
 use swarm_plan_core::swarm::spec::{Mode, PortConfig, ServiceSpec};
 
-use crate::analysis::requests::{Entrances, RequestPath};
+use crate::analysis::requests::{InboundRoutes, RequestPath};
 
 /// One change to a stack.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -33,7 +33,7 @@ pub(crate) struct OutageRemedy<'a> {
     pub is_partial: bool,
 }
 
-impl Entrances {
+impl InboundRoutes {
     /// Returns the remedy for those of the services that lose requests even while a task runs.
     ///
     /// That happens if Traefik notices new tasks late, or if a task without a health check gets requests before it is

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use globset::{Glob, GlobSet, GlobSetBuilder};
-use swarm_plan_core::source::{Place, SourceId, Span, Spanned};
+use swarm_plan_core::source::{SourceId, Span, Spanned, ValueLocation};
 use swarm_plan_core::value::release::Release;
 use toml::Spanned as Toml;
 use toml::de::{DeTable, DeValue};
@@ -467,7 +467,7 @@ impl Reader {
             self.wrong_type(value, "a string in quotes");
             return None;
         };
-        Some(Spanned::new(text.to_owned(), Place::at(self.span(value.span()))))
+        Some(Spanned::new(text.to_owned(), ValueLocation::at(self.span(value.span()))))
     }
 
     fn table<'a, 'b>(&mut self, value: &'b Value<'a>) -> Option<&'b DeTable<'a>> {

@@ -9,7 +9,7 @@ mod ports;
 mod weight;
 
 pub(crate) use ports::{PortFacts, PortsOutcome, severity_of_blocked_port};
-pub(crate) use weight::{Blame, Effect, Weight};
+pub(crate) use weight::{Blame, Effect, ProblemAssessment};
 
 use indexmap::IndexSet;
 
@@ -23,7 +23,7 @@ pub(crate) struct Entry {
     pub stack: String,
     /// `None` if no rule reports it, for example because the rule is turned off.
     pub rule: Option<&'static str>,
-    pub weight: Weight,
+    pub weight: ProblemAssessment,
 }
 
 /// The options that decide which problems make a command fail.
@@ -101,19 +101,19 @@ impl Entry {
 
     /// Returns the entry for a node, a stack or a service that needs attention, whether or not anything is deployed.
     pub(crate) fn of_trouble(name: &str) -> Self {
-        let weight = Weight::without_finding(Effect::Risk, Blame::Deploy);
+        let weight = ProblemAssessment::without_finding(Effect::Risk, Blame::Deploy);
         Self { stack: name.to_owned(), rule: None, weight }
     }
 
     /// Returns the entry for a finding in a list of nodes.
     pub(crate) fn of_inventory(finding: &Diagnostic) -> Self {
-        let weight = Weight::of_listed(finding, None);
+        let weight = ProblemAssessment::of_listed(finding, None);
         Self { stack: "the inventory".to_owned(), rule: Some(finding.rule), weight }
     }
 
     /// Returns the entry for a stack that Docker rejects.
     pub(crate) fn of_rejection(stack: &str) -> Self {
-        let weight = Weight::without_finding(Effect::Rejects, Blame::Deploy);
+        let weight = ProblemAssessment::without_finding(Effect::Rejects, Blame::Deploy);
         Self { stack: stack.to_owned(), rule: None, weight }
     }
 }
@@ -129,11 +129,11 @@ impl Policy {
     }
 
     /// Whether a problem makes the command fail.
-    pub(crate) fn rejects(self, weight: Weight) -> bool {
+    pub(crate) fn rejects(self, weight: ProblemAssessment) -> bool {
         self.rejects_deploy(weight) || self.reaches_threshold(weight)
     }
 
-    fn rejects_deploy(self, weight: Weight) -> bool {
+    fn rejects_deploy(self, weight: ProblemAssessment) -> bool {
         let counts = match self.deploys {
             FailingDeploys::None => false,
             FailingDeploys::New => matches!(weight.blame(), Blame::Change | Blame::Deploy),
@@ -143,7 +143,7 @@ impl Policy {
         counts && weight.effect().is_failure()
     }
 
-    fn reaches_threshold(self, weight: Weight) -> bool {
+    fn reaches_threshold(self, weight: ProblemAssessment) -> bool {
         weight.blame() == Blame::Change && self.fail_on.is_some_and(|it| weight.severity() >= it)
     }
 }
@@ -256,12 +256,14 @@ fn worst_failure(entries: &[&Entry]) -> Option<DeployFailure> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Blame, Effect, Entry, FailingDeploys, Objection, Policy, Reason, Verdict, Weight};
+    use super::{
+        Blame, Effect, Entry, FailingDeploys, Objection, Policy, ProblemAssessment, Reason, Verdict,
+    };
     use crate::analysis::outcome::DeployStatus;
     use crate::rules::framework::diagnostic::Severity;
 
     fn verdict(effect: Effect, blame: Blame, policy: Policy) -> Verdict {
-        let weight = Weight::without_finding(effect, blame);
+        let weight = ProblemAssessment::without_finding(effect, blame);
         Verdict::of(&[Entry { stack: "shop".to_owned(), rule: None, weight }], policy)
     }
 

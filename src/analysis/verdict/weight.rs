@@ -4,13 +4,13 @@ use crate::analysis::outcome::DeployStatus;
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::TrackedFinding;
-use crate::rules::framework::rule::Stops;
+use crate::rules::framework::rule::FailureScope;
 
 /// What a problem does to a deploy, from the least to the most serious.
 ///
-/// [`Stops`] says what would fail if a finding holds. The effect also takes its certainty into account: an invalid
-/// port `Rejects` the deploy, but is only a `Risk` if it is the default in `${PORT:-99999}` and the deploy may set
-/// `PORT`. The `Effect` of a fix is unrelated.
+/// [`FailureScope`] says what would fail if a finding holds. The effect also takes its certainty into account: an
+/// invalid port `Rejects` the deploy, but is only a `Risk` if it is the default in `${PORT:-99999}` and the deploy may
+/// set `PORT`. The `Effect` of a fix is unrelated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Effect {
     None,
@@ -47,7 +47,7 @@ pub(crate) enum Blame {
 /// looks at. The effect is [`Effect::Rejects`], because Docker refuses the deploy. The blame is [`Blame::Change`],
 /// because the base did not have the mistake.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Weight {
+pub(crate) struct ProblemAssessment {
     severity: Severity,
     effect: Effect,
     blame: Blame,
@@ -74,11 +74,11 @@ impl Effect {
     }
 }
 
-impl Weight {
+impl ProblemAssessment {
     /// Weighs a finding that gives its deploy this `status`.
     pub(crate) fn in_deploy(finding: &TrackedFinding, status: DeployStatus, blame: Blame) -> Self {
         let effect = match Effect::of_status(status) {
-            Effect::Breaks if finding.stops == Stops::Deploy => Effect::Rejects,
+            Effect::Breaks if finding.stops == FailureScope::Deploy => Effect::Rejects,
             effect => effect,
         };
         Self { severity: finding.severity, effect, blame }
@@ -90,7 +90,7 @@ impl Weight {
         let effect = match facts {
             _ if rules::is_doubt(finding.rule, severity) => Effect::Unknown,
             _ if severity < Severity::Warning => Effect::None,
-            Some(it) if it.fails_deploy() && it.stops == Stops::Deploy => Effect::Rejects,
+            Some(it) if it.fails_deploy() && it.stops == FailureScope::Deploy => Effect::Rejects,
             Some(it) if it.fails_deploy() => Effect::Breaks,
             None if rules::is_refusal(finding.rule, severity) => Effect::Rejects,
             _ => Effect::Risk,

@@ -3,7 +3,7 @@
 use rustc_hash::FxHashSet;
 use swarm_plan_core::source::Sources;
 
-use crate::analysis::{self, Judgment};
+use crate::analysis::{self, DeployAnalysis};
 use crate::change::age::running::SwarmEdits;
 use crate::change::age::{age_in_base, compare_with};
 use crate::change::old_state::{OldStack, OldState};
@@ -18,13 +18,13 @@ use crate::rules::framework::suppression::Silenced;
 /// If `old` comes from stack files, the findings of those files decide. A running swarm has no files, so the ages
 /// follow from what the deploy would edit in it.
 pub(in crate::change) fn set_ages(
-    outcome: &mut Judgment,
+    outcome: &mut DeployAnalysis,
     old: &OldState,
     sources: &Sources,
     inputs: &DeployInputs,
     least: Severity,
 ) {
-    let Judgment { diff: Some(diff), report, .. } = outcome else { return };
+    let DeployAnalysis { diff: Some(diff), report, .. } = outcome else { return };
     let findings = &mut report.findings;
 
     if let Some(old_files) = &old.stack {

@@ -7,7 +7,7 @@
 use std::cell::OnceCell;
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::plan::diff::{self, Change, Diff, Field};
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::environment::Environment;
@@ -25,7 +25,7 @@ use crate::rules;
 use crate::rules::framework::age::{Age, WhyExisting, WhyNew};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::{FindingOrigin, TrackedFinding};
-use crate::rules::framework::rule::{Check, Group, Stops};
+use crate::rules::framework::rule::{Check, FailureScope, Group};
 
 /// The objects that a deploy creates in a running swarm, and the fields that it edits.
 pub(super) struct SwarmEdits<'a> {
@@ -96,7 +96,7 @@ impl<'a> SwarmEdits<'a> {
             changes.find(|it| it.object == diff::Object::Service && it.key.as_ref() == Some(key))
         });
         let gets_tasks = service.is_some_and(|it| starts_tasks(it) && !is_down(it, self.diff));
-        finding.fails_deploy() && (finding.stops == Stops::Deploy || gets_tasks)
+        finding.fails_deploy() && (finding.stops == FailureScope::Deploy || gets_tasks)
     }
 
     fn edits_location_of(&self, finding: &TrackedFinding) -> bool {
@@ -160,7 +160,7 @@ impl ExportComparison {
 
 /// Returns the swarm before the deploy. A snapshot stores hashes in place of values, so unchanged values are restored
 /// from the new specs to give the same findings on both sides.
-fn swarm_with_known_values(diff: &Diff) -> Running {
+fn swarm_with_known_values(diff: &Diff) -> DeployedState {
     let mut swarm = diff.running.clone();
     for new_spec in diff.specs.services.values() {
         if let Some(service) = swarm.services.get_mut(&new_spec.name) {
@@ -200,7 +200,7 @@ fn is_edited(change: &Change, field: &Field, diff: &Diff) -> bool {
 }
 
 /// Exports the stack of `inputs` from a state, and runs the rules on it.
-fn analyze_export(state: Running, inputs: &DeployInputs) -> AnalyzedDeploy {
+fn analyze_export(state: DeployedState, inputs: &DeployInputs) -> AnalyzedDeploy {
     let mut sources = inputs.sources.clone();
     let text = Exporter::with_defaults(state).export(&inputs.name, true);
     let request = Request {

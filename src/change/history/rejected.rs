@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use swarm_plan_core::source::{Files, Named, Span};
 use swarm_plan_core::stack::model::text;
-use swarm_plan_core::stack::{Fact, FileObject, Problem, Stack, Step};
+use swarm_plan_core::stack::{FileObject, Problem, Stack, StackProblemDetails, Step};
 use swarm_plan_core::swarm::convert::Existing;
 
 use crate::analysis::{self, DeployContext, JudgmentScope, PreparationDepth, RulesToRun};
@@ -22,7 +22,7 @@ use crate::deploy::{DeployInputs, Workspace};
 use crate::repository::disk::{Disk, clean, is_in_index};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::TrackedFinding;
-use crate::rules::framework::rule::Stops;
+use crate::rules::framework::rule::FailureScope;
 
 /// How far Docker gets with a version of a stack, whatever was deployed before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -60,12 +60,12 @@ impl Acceptance {
         let prepared = analysis::prepare(&mut sources, context);
         let scope = JudgmentScope { rules: RulesToRun::Verdict, simulation: None };
         let mut certain_errors = analysis::judge(&prepared, &sources, scope).report.findings;
-        certain_errors.retain(|it| it.is_certain && it.stops == Stops::Deploy);
+        certain_errors.retain(|it| it.is_certain && it.stops == FailureScope::Deploy);
 
         let mut acceptance = Self::Accepted;
         for problem in &prepared.stack.problems {
             // The files were not read, so a config that is empty or too large only has its size.
-            let is_size = matches!(problem.fact, Fact::FileSize { .. });
+            let is_size = matches!(problem.fact, StackProblemDetails::FileSize { .. });
             if is_size && is_confirmed(problem, Step::Configs, &certain_errors) {
                 return Self::Rejected;
             }
@@ -108,7 +108,8 @@ fn overlap(one: Span, other: Span) -> bool {
 
 /// Whether a problem is about a file that is untracked or ignored today. The deploy probably had that file too.
 fn lacks_untracked_file(problem: &Problem) -> bool {
-    let (Fact::FileUnreadable { path, .. } | Fact::EnvFileMissing { path, .. }) = &problem.fact
+    let (StackProblemDetails::FileUnreadable { path, .. }
+    | StackProblemDetails::EnvFileMissing { path, .. }) = &problem.fact
     else {
         return false;
     };

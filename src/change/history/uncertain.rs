@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
 use swarm_plan_core::swarm::spec::Specs;
 
-use crate::analysis::{Judgment, PreparationDepth};
+use crate::analysis::{DeployAnalysis, PreparationDepth};
 use crate::change::history::StackHistory;
 use crate::change::history::rejected::Acceptance;
 use crate::change::history::timeline::{
@@ -18,7 +18,7 @@ use crate::deploy::DeployInputs;
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::{FindingOrigin, TrackedFinding};
-use crate::rules::framework::rule::Stops;
+use crate::rules::framework::rule::FailureScope;
 
 /// The corrections for a base that might not be what runs.
 pub(in crate::change) struct UncertainBase {
@@ -33,7 +33,7 @@ impl UncertainBase {
     pub(in crate::change) fn find(
         new: &DeployInputs,
         old: &OldState,
-        outcome: &Judgment,
+        outcome: &DeployAnalysis,
     ) -> Option<Self> {
         let history = old.edited_history()?;
         let diff = outcome.diff.as_ref()?;
@@ -205,7 +205,7 @@ fn specs_before_rejected_base(
 /// Whether a finding about a change fails `diff`. The hook reports the same finding as a warning.
 fn would_fail(finding: &TrackedFinding) -> bool {
     finding.origin == FindingOrigin::Change
-        && (finding.severity == Severity::Error || finding.stops != Stops::Nothing)
+        && (finding.severity == Severity::Error || finding.stops != FailureScope::Nothing)
 }
 
 /// Returns a warning that a finding applies under a `condition`, which starts the message.
@@ -217,9 +217,9 @@ pub(super) fn conditional_warning(finding: &TrackedFinding, condition: &str) -> 
     warning.clear_notes();
     warning.is_certain = false;
     warning.is_error_in_diff = false;
-    warning.stops = Stops::Nothing;
+    warning.stops = FailureScope::Nothing;
 
-    warning.impact = rules::definition(finding.rule).impact.of_finding(Stops::Nothing);
+    warning.impact = rules::definition(finding.rule).impact.of_finding(FailureScope::Nothing);
     warning.offer_ignore_comment();
     warning
 }

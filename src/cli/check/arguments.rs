@@ -5,13 +5,13 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 use swarm_plan_core::value::release::Version;
 
-use crate::cli::args::{DeployWords, FindingsFormat, Global, SeverityArg, Stack};
+use crate::cli::args::{DeployWords, FindingsFormat, GlobalArgs, SeverityArg, StackArgs};
 use crate::cli::check::push::Push;
 use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::project::OpenProjects;
 use crate::cli::rule_selection::RuleOptions;
-use crate::cli::swarm_args::Live;
+use crate::cli::swarm_args::LiveArgs;
 use crate::deploy;
 use crate::repository::discovery::root_of;
 use crate::repository::disk::{Checkout, Disk, history};
@@ -39,14 +39,14 @@ pub(in crate::cli) struct Arguments {
     #[command(flatten)]
     pub job: GateOptions,
     #[command(flatten)]
-    pub stack: Stack,
+    pub stack: StackArgs,
     #[command(flatten)]
     pub deploy: DeployWords,
     /// Assume that the deploy first removes the services that are not in the files
     #[arg(long, hide = true, num_args = 0..=1, require_equals = true, default_missing_value = "true")]
     pub prune: Option<bool>,
     #[command(flatten)]
-    pub live: Live,
+    pub live: LiveArgs,
     /// Assume that all nodes run this version of Docker, such as `29.7.2`
     #[arg(long, value_name = "VERSION", value_parser = engine_version)]
     pub engine: Option<Version>,
@@ -119,7 +119,7 @@ impl Arguments {
     }
 
     /// Whether the report has this optional section.
-    pub(super) fn shows(&self, section: CheckSection, global: &Global) -> bool {
+    pub(super) fn shows(&self, section: CheckSection, global: &GlobalArgs) -> bool {
         global.verbose || self.asks_for(section)
     }
 
@@ -143,7 +143,7 @@ impl Arguments {
     /// # Errors
     ///
     /// If the current directory or the settings cannot be read.
-    pub(in crate::cli) fn with_revision(mut self, global: &Global) -> Result<Self, Error> {
+    pub(in crate::cli) fn with_revision(mut self, global: &GlobalArgs) -> Result<Self, Error> {
         // After `-c`, the word is the name of the stack.
         if self.new != Some(None) || !self.stack.files.is_empty() {
             return Ok(self);

@@ -1,11 +1,13 @@
 //! The report of one stack, in the form that the output formats take.
 
-use swarm_plan_core::hidden::Hidden;
+use swarm_plan_core::hidden::Redactions;
 
 use crate::deploy::StackDeploy;
 use crate::deploy::report::StackReport;
 use crate::deploy_tools::Tool;
-use crate::output::{About, Checked, FindingMetadata, ReportedDeploy, ReportedStack, Secrets};
+use crate::output::{
+    FindingMetadata, ReportedDeploy, ReportedStack, Secrets, StackDescription, StackDiagnostics,
+};
 use crate::repository::discovery::{DeployEvidence, is_repository};
 use crate::repository::disk::Disk;
 use crate::rules::framework::diagnostic::Diagnostic;
@@ -20,7 +22,7 @@ pub(super) struct CheckedStack {
     /// Its findings have moved to the other fields.
     pub(super) report: StackReport,
     /// The stack's name, files and origin.
-    pub(super) about: About,
+    pub(super) about: StackDescription,
     /// The program that deploys the stack.
     pub(super) tool: Tool,
     pub(super) evidence: DeployEvidence,
@@ -102,18 +104,18 @@ impl CheckedStack {
 
     /// Returns a view for counting findings. It masks no secrets, so it must not be used to quote
     /// the files.
-    pub(super) fn summary_view(&self) -> Checked<'_> {
-        Checked {
+    pub(super) fn summary_view(&self) -> StackDiagnostics<'_> {
+        StackDiagnostics {
             silenced: &self.report.silenced,
             unshown: &self.unshown,
             accepted: self.accepted,
-            ..Checked::new(&self.report.sources, &self.diagnostics)
+            ..StackDiagnostics::new(&self.report.sources, &self.diagnostics)
         }
     }
 }
 
 impl Secrets for StackReport {
-    fn locate(&self) -> &Hidden {
+    fn locate(&self) -> &Redactions {
         self.hidden()
     }
 }

@@ -1,6 +1,6 @@
 //! Decides which corrections a report suggests to the owner of a repository.
 
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::check::arguments::{Arguments, CheckSection};
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::output::Corrections;
@@ -14,7 +14,11 @@ use crate::rules::{self, id};
 /// These correct our picture of the deploy, not the stack file. Discovery may have guessed the wrong files, a
 /// missing file may exist only where the deploy runs, and a line that Docker rejects may be a template, such as
 /// `replicas: <count>`.
-pub(super) fn suggest(checked: &[CheckedStack], args: &Arguments, global: &Global) -> Corrections {
+pub(super) fn suggest(
+    checked: &[CheckedStack],
+    args: &Arguments,
+    global: &GlobalArgs,
+) -> Corrections {
     // A hook would repeat the guesses at every commit.
     let shows_guesses = args.shows(CheckSection::All, global)
         && !args.changed

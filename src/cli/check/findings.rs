@@ -3,8 +3,8 @@
 use std::mem;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::analysis::verdict::{Entry, Objection, Policy, Verdict, Weight};
-use crate::cli::args::Global;
+use crate::analysis::verdict::{Entry, Objection, Policy, ProblemAssessment, Verdict};
+use crate::cli::args::GlobalArgs;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::check::fix::FixApplier;
@@ -38,7 +38,7 @@ pub(super) fn judge(
     mut fixer: Option<&mut FixApplier>,
     levels: SeverityThresholds,
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> CheckResults {
     let SelectedStacks { stacks, change, .. } = selected;
@@ -97,7 +97,7 @@ fn checked_stacks(reports: Vec<StackReport>, selected: &mut SelectedStacks) -> V
 
 impl CheckResults {
     /// Hides the findings that the change does not add, and with `--quiet` those that do not fail.
-    fn hide_unwanted(&mut self, global: &Global) {
+    fn hide_unwanted(&mut self, global: &GlobalArgs) {
         if let Some(novelty) = &mut self.novelty {
             novelty::hide_kept(&mut self.stacks, novelty);
         }
@@ -117,13 +117,13 @@ impl CheckResults {
                 Entry {
                     stack: stack.report.label.clone(),
                     rule: Some(finding.rule),
-                    weight: Weight::of_listed(finding, Some(&mark.facts)),
+                    weight: ProblemAssessment::of_listed(finding, Some(&mark.facts)),
                 }
             }));
         }
 
         for failure in self.novelty.iter().flat_map(|it| &it.failures) {
-            let weight = Weight::of_old_failure(failure.is_refusal);
+            let weight = ProblemAssessment::of_old_failure(failure.is_refusal);
             entries.push(Entry { stack: failure.stack.clone(), rule: None, weight });
         }
         entries

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use swarm_plan_core::hidden::{Hidden, MaskingClues};
+use swarm_plan_core::hidden::{MaskingClues, Redactions};
 use swarm_plan_core::plural;
 use swarm_plan_core::source::{SourceId, Sources};
 use swarm_plan_core::stack::Stack;
@@ -14,7 +14,7 @@ use crate::analysis::Analysis;
 use crate::analysis::fix::{self, Fixed};
 use crate::analysis::tally::FindingTally;
 use crate::change::{RepositoryChange, age};
-use crate::cli::args::{ColorArg, Global};
+use crate::cli::args::{ColorArg, GlobalArgs};
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::change_fixes;
 use crate::cli::check::patch::{self, FixPatch, PatchText};
@@ -71,7 +71,11 @@ pub(super) struct FixApplier {
 
 impl FixApplier {
     /// Returns `None` unless `--fix` or `--diff` was given.
-    pub(super) fn from_args(args: &Arguments, global: &Global, least: Severity) -> Option<Self> {
+    pub(super) fn from_args(
+        args: &Arguments,
+        global: &GlobalArgs,
+        least: Severity,
+    ) -> Option<Self> {
         if !args.makes_fixes() {
             return None;
         }
@@ -307,7 +311,7 @@ impl FixApplier {
         inputs: &DeployInputs,
         before: &Sources,
         fixed: &Fixed,
-        hidden: &Hidden,
+        hidden: &Redactions,
     ) {
         let changed: Vec<_> = before
             .all()
@@ -324,7 +328,7 @@ impl FixApplier {
         let hidden_before = self.clues(inputs, &stack).hidden(&sources);
 
         for file in changed {
-            let version = |sources: &Sources, hidden: &Hidden| PatchText {
+            let version = |sources: &Sources, hidden: &Redactions| PatchText {
                 text: text(sources, file).to_owned(),
                 starred: output::starred(sources, file, &hidden.spans),
             };

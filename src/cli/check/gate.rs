@@ -5,7 +5,7 @@ use std::path::Path;
 use termcolor::NoColor;
 
 use crate::analysis::verdict::{Objection, Reason};
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::check::findings::CheckResults;
@@ -22,7 +22,7 @@ use crate::rules::framework::diagnostic::Severity;
 
 /// Adds the result of `diff` to a report. That command builds on this one, so the caller provides it.
 pub(in crate::cli) type AddDiffToReport =
-    fn(&Arguments, &Global, &mut GateReport) -> Result<(), Error>;
+    fn(&Arguments, &GlobalArgs, &mut GateReport) -> Result<(), Error>;
 
 /// The comparison of the deploys, joined with the findings of `check`.
 pub(super) struct CiGate<'a> {
@@ -36,7 +36,7 @@ impl<'a> CiGate<'a> {
     /// report as incomplete.
     pub(super) fn open(
         args: &'a Arguments,
-        global: &Global,
+        global: &GlobalArgs,
         checked: &mut [CheckedStack],
         fail_on: Severity,
         compare: AddDiffToReport,

@@ -8,11 +8,11 @@ use std::path::Path;
 use swarm_plan_core::source::{Files, decode};
 
 use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
-use crate::cli::args::Stack;
+use crate::cli::args::StackArgs;
 use crate::cli::error::Error;
 use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::{choose, terminal};
-use crate::output::{About, escaped, few};
+use crate::output::{StackDescription, escaped, few};
 use crate::repository::discovery::{Reason, SkippedFile, is_retired, resembles_stack};
 
 /// The maximum number of skipped files listed in the error "no stack files found".
@@ -57,7 +57,7 @@ pub(in crate::cli) fn is_worth_naming(file: &SkippedFile, files: &dyn Files) -> 
 }
 
 /// Returns the line that `-v` prints for a stack: its name, its files and its origin.
-pub(super) fn describe_checked(stack: &About) -> String {
+pub(super) fn describe_checked(stack: &StackDescription) -> String {
     format!(
         "checks {}: {} ({})",
         escaped(&stack.name),
@@ -67,7 +67,7 @@ pub(super) fn describe_checked(stack: &About) -> String {
 }
 
 /// Returns the error for a command that finds no stack with these options.
-pub(in crate::cli) fn no_stacks(args: &Stack, projects: &mut OpenProjects) -> Error {
+pub(in crate::cli) fn no_stacks(args: &StackArgs, projects: &mut OpenProjects) -> Error {
     if let Some(name) = &args.name {
         return choose::unknown(name, projects);
     }

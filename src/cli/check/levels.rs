@@ -1,6 +1,6 @@
 //! The severities from which `check` fails, compares, shows and fixes findings.
 
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::check::arguments::{Arguments, CheckSection};
 use crate::rules::framework::diagnostic::Severity;
 
@@ -19,7 +19,7 @@ pub(super) struct SeverityThresholds {
 
 impl SeverityThresholds {
     /// Joins the options with the `fail-on` of the settings, which they override.
-    pub(super) fn new(args: &Arguments, global: &Global, configured: Option<Severity>) -> Self {
+    pub(super) fn new(args: &Arguments, global: &GlobalArgs, configured: Option<Severity>) -> Self {
         let fail_on = args.fail_on.map(Severity::from).or(configured).unwrap_or(Severity::Error);
         let compared = fail_on.min(Severity::Warning);
         let shown = if args.shows(CheckSection::All, global) { Severity::Hint } else { compared };

@@ -28,7 +28,7 @@ mod stack_selection;
 pub(super) use arguments::Arguments;
 pub(super) use left_out::{is_worth_naming, no_stacks, not_checked as skipped_files};
 
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::check::findings::judge;
 use crate::cli::check::fix::FixApplier;
 use crate::cli::check::gate::CiGate;
@@ -42,7 +42,7 @@ use crate::cli::terminal::Terminal;
 /// Selects the stacks, judges them and prints the findings. Fails if an input cannot be read or fixed.
 pub(super) fn run(
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     compare: gate::AddDiffToReport,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::change::{ChangeProximity, ChangeRequest, Consequences, RepositoryChange};
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::check::hook;
@@ -16,13 +16,13 @@ use crate::cli::terminal;
 use crate::deploy::StackDeploy;
 use crate::deploy::report::{RepositoryFinding, RepositoryReport, StackReport, StacksToCheck};
 use crate::output::views::status_findings::located;
-use crate::output::{ChangeOmissions, Checked, OldFailure, masked, place};
+use crate::output::{ChangeOmissions, OldFailure, StackDiagnostics, masked, place};
 use crate::repository::discovery::root_of;
 use crate::repository::disk::revision::TreeSource;
 use crate::repository::disk::{Disk, history};
 use crate::repository::phase::Phase;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::Stops;
+use crate::rules::framework::rule::FailureScope;
 
 /// Finds the base of the change, and which of `today`'s stacks the change touches.
 ///
@@ -32,7 +32,7 @@ use crate::rules::framework::rule::Stops;
 pub(super) fn open(
     today: &mut StacksToCheck,
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     apply_options: &dyn Fn(&mut StackDeploy),
     projects: &mut OpenProjects,
 ) -> Result<RepositoryChange, Error> {
@@ -177,7 +177,10 @@ pub(super) fn unnamed_impacts(report: &RepositoryReport) -> Vec<String> {
     let mut sentences = BTreeSet::new();
     for stack in &report.stacks {
         for impact in &stack.unnamed_impacts {
-            let secrets = Checked { hidden: stack.hidden(), ..Checked::new(&stack.sources, &[]) };
+            let secrets = StackDiagnostics {
+                hidden: stack.hidden(),
+                ..StackDiagnostics::new(&stack.sources, &[])
+            };
             sentences.insert(masked(&secrets, &located(impact, &stack.sources)));
         }
     }
@@ -189,9 +192,9 @@ fn old_failure(stack: &StackReport, deploy: Option<&Consequences>) -> Option<Old
     let fails = deploy.is_some_and(|it| it.fails);
     let is_idle = |service: &String| !fails && deploy.is_none_or(|it| it.idle.contains(service));
     let old = stack.findings.iter().filter(|it| !it.is_new() && it.fails_deploy());
-    let old =
-        old.filter(|it| it.stops != Stops::Tasks || !it.service.as_ref().is_some_and(is_idle));
-    let worst = old.min_by_key(|it| it.stops != Stops::Deploy);
+    let old = old
+        .filter(|it| it.stops != FailureScope::Tasks || !it.service.as_ref().is_some_and(is_idle));
+    let worst = old.min_by_key(|it| it.stops != FailureScope::Deploy);
 
     let is_new_problem = |it: &RepositoryFinding| it.is_new() && it.severity >= Severity::Warning;
     if worst.is_none() && (!fails || stack.findings.iter().any(is_new_problem)) {
@@ -200,7 +203,7 @@ fn old_failure(stack: &StackReport, deploy: Option<&Consequences>) -> Option<Old
 
     Some(OldFailure {
         stack: stack.label.clone(),
-        is_refusal: worst.is_some_and(|it| it.stops == Stops::Deploy),
+        is_refusal: worst.is_some_and(|it| it.stops == FailureScope::Deploy),
         finding: worst.map(|it| place_and_rule(it, stack)),
     })
 }

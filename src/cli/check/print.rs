@@ -7,7 +7,7 @@ use termcolor::WriteColor;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::verdict::{Reason, Verdict};
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::check::arguments::{Arguments, CheckSection};
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::check::findings::CheckResults;
@@ -18,7 +18,7 @@ use crate::cli::error::Error;
 use crate::cli::statistics;
 use crate::cli::terminal::{self, Terminal};
 use crate::deploy;
-use crate::output::{Again, CheckOptions, CheckReport, CheckScope, ReportFormat};
+use crate::output::{CheckOptions, CheckReport, CheckScope, ReportFormat, RerunArgs};
 use crate::repository::discovery::root_of;
 use crate::repository::disk::Disk;
 use crate::repository::phase::Phase;
@@ -27,7 +27,7 @@ use crate::rules::framework::diagnostic::Severity;
 /// Decides whether, where and how the findings are printed.
 pub(super) struct CheckPrinter<'a> {
     args: &'a Arguments,
-    global: &'a Global,
+    global: &'a GlobalArgs,
     format: ReportFormat,
     levels: SeverityThresholds,
     /// The absolute current directory.
@@ -37,7 +37,7 @@ pub(super) struct CheckPrinter<'a> {
     /// In columns.
     width: usize,
     /// The arguments that suggested commands repeat; `None` if the report suggests no command.
-    again: Option<Again>,
+    again: Option<RerunArgs>,
     /// The start of the time that `--verbose` reports.
     started: Instant,
 }
@@ -46,7 +46,7 @@ impl<'a> CheckPrinter<'a> {
     /// Fails if the current directory cannot be read.
     pub(super) fn new(
         args: &'a Arguments,
-        global: &'a Global,
+        global: &'a GlobalArgs,
         levels: SeverityThresholds,
         width: usize,
     ) -> Result<Self, Error> {

@@ -4,11 +4,11 @@ use std::path::Path;
 
 use clap::ValueEnum;
 
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::check::arguments::{Arguments, CheckSection};
 use crate::cli::check::hook;
 use crate::deploy;
-use crate::output::Again;
+use crate::output::RerunArgs;
 use crate::repository::discovery::root_of;
 use crate::repository::disk::Disk;
 
@@ -16,7 +16,7 @@ use crate::repository::disk::Disk;
 ///
 /// The commands that a report suggests repeat them. After `check -c prod.yml`, a bare `check --fix` could edit
 /// other stacks than the one in the report.
-pub(super) fn collect(args: &Arguments, global: &Global) -> Again {
+pub(super) fn collect(args: &Arguments, global: &GlobalArgs) -> RerunArgs {
     let mut options = Vec::new();
     let mut add = |name: &str, value: &str| options.extend([name.to_owned(), value.to_owned()]);
     let path = |it: &Path| it.display().to_string();
@@ -65,7 +65,7 @@ pub(super) fn collect(args: &Arguments, global: &Global) -> Again {
         None => {}
     }
 
-    Again { options, paths: args.paths.iter().map(|it| path(it)).collect() }
+    RerunArgs { options, paths: args.paths.iter().map(|it| path(it)).collect() }
 }
 
 /// Returns the start of the ID of the commit that a push builds on.

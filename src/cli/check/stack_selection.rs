@@ -11,7 +11,7 @@ use swarm_plan_core::source::Files;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::change::{ChangeProximity, RepositoryChange};
-use crate::cli::args::{Global, Stack};
+use crate::cli::args::{GlobalArgs, StackArgs};
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::{ineffective_overrides, left_out, novelty};
 use crate::cli::choose;
@@ -21,7 +21,7 @@ use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::{live, running_stacks, terminal};
 use crate::deploy::report::{Baseline, ReportOptions, RepositoryReport, StacksToCheck};
 use crate::deploy::{self, StackDeploy, Workspace, lookups};
-use crate::output::About;
+use crate::output::StackDescription;
 use crate::remote::progress::TransientProgressBar;
 use crate::repository::discovery::{DeployId, SkippedFile};
 use crate::repository::phase::Phase;
@@ -60,7 +60,7 @@ struct StackSelection {
 /// Finds the stacks that the arguments select, and applies the options to each of them.
 ///
 /// Fails if there is no stack (except with `--changed`), or if the settings or a rule id are invalid.
-pub(super) fn select(args: &Arguments, global: &Global) -> Result<SelectedStacks, Error> {
+pub(super) fn select(args: &Arguments, global: &GlobalArgs) -> Result<SelectedStacks, Error> {
     let _phase = Phase::start("choosing the stacks");
 
     let mut projects = OpenProjects::of(args.judged.checkout.clone(), global)?;
@@ -124,7 +124,7 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<SelectedStacks
 fn split_words(
     args: &Arguments,
     projects: &mut OpenProjects,
-) -> Result<(Vec<PathBuf>, Stack), Error> {
+) -> Result<(Vec<PathBuf>, StackArgs), Error> {
     let (words, options) = if args.changed {
         (args.paths.clone(), args.stack.clone())
     } else {
@@ -140,7 +140,7 @@ fn split_words(
 fn open_change(
     stacks: &mut StacksToCheck,
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     apply_options: &dyn Fn(&mut StackDeploy),
     projects: &mut OpenProjects,
 ) -> Result<Option<RepositoryChange>, Error> {
@@ -178,7 +178,7 @@ fn set_up_shown(
     stacks: &mut StacksToCheck,
     change: Option<&RepositoryChange>,
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
 ) -> Option<Severity> {
     // The steps below take a slice, so these stacks leave their list for a moment.
     let is_shown =
@@ -209,8 +209,8 @@ fn set_up_shown(
 fn find_selected_stacks(
     args: &Arguments,
     words: &[PathBuf],
-    options: &Stack,
-    global: &Global,
+    options: &StackArgs,
+    global: &GlobalArgs,
     projects: &mut OpenProjects,
 ) -> Result<StackSelection, Error> {
     let mut selection = StackSelection::default();
@@ -277,7 +277,7 @@ fn describe(deploys: &[StackDeploy]) {
     let mut settings_files = BTreeSet::new();
     let mut inventories = BTreeSet::new();
     for deploy in deploys {
-        let about = About { name: deploy.label(), ..deploy.about() };
+        let about = StackDescription { name: deploy.label(), ..deploy.about() };
         terminal::complain(&left_out::describe_checked(&about));
 
         if let Some(nodes) = &deploy.swarm.nodes
@@ -294,7 +294,7 @@ fn describe(deploys: &[StackDeploy]) {
     }
 }
 
-fn apply_options(deploy: &mut StackDeploy, args: &Arguments, options: &Stack) {
+fn apply_options(deploy: &mut StackDeploy, args: &Arguments, options: &StackArgs) {
     choose::with_options(deploy, options);
     deploy.options.levels.engine = args.engine;
     deploy.options.requested_flags = args.deploy.flags(args.prune);

@@ -10,10 +10,10 @@ use std::sync::Arc;
 
 use clap::Args;
 use swarm_plan_core::stack;
-use swarm_plan_core::stack::environment::Given;
+use swarm_plan_core::stack::environment::DeployTimeVariables;
 
 use crate::analysis::prepare;
-use crate::cli::args::{Global, Stack};
+use crate::cli::args::{GlobalArgs, StackArgs};
 use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
@@ -31,7 +31,7 @@ pub(super) struct Arguments {
     #[arg(value_name = "STACK")]
     pub word: Option<PathBuf>,
     #[command(flatten)]
-    pub stack: Stack,
+    pub stack: StackArgs,
     /// Do not replace variables with their values
     #[arg(long)]
     pub skip_interpolation: bool,
@@ -44,7 +44,7 @@ pub(super) struct Arguments {
 /// Prints the merged files of one stack, or Docker's error if `docker stack config` would reject them.
 pub(super) fn run(
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let deploy = choose::one(args.word.as_slice(), &args.stack, &mut OpenProjects::new(global)?)?;
@@ -55,7 +55,8 @@ pub(super) fn run(
     }
 
     // Docker treats a variable that is not in the environment as unset, so none is unknown here.
-    let mut inputs = deploy.with_known_inputs().with_given(Given::default()).read()?;
+    let mut inputs =
+        deploy.with_known_inputs().with_given(DeployTimeVariables::default()).read()?;
     let mask = mask_for_terminal(&inputs, &args.stack);
     let stack = if args.skip_interpolation { inputs.load_uninterpolated() } else { inputs.load() };
 
@@ -71,7 +72,7 @@ pub(super) fn run(
 
 /// Returns a deploy with only the values of the shell and of `--env-file`. A script that the repository has for the same
 /// files may deploy them to another environment.
-fn as_given(found: StackDeploy, args: &Stack) -> StackDeploy {
+fn as_given(found: StackDeploy, args: &StackArgs) -> StackDeploy {
     let DeploySource { files, name, root, .. } = Arc::unwrap_or_clone(found.source);
     let source = DeploySource {
         files,
@@ -86,7 +87,7 @@ fn as_given(found: StackDeploy, args: &Stack) -> StackDeploy {
 }
 
 /// Returns the mask for a printed stack. It hides nothing in a pipe or a file, whose content is deployed.
-pub(super) fn mask_for_terminal(inputs: &DeployInputs, args: &Stack) -> Mask {
+pub(super) fn mask_for_terminal(inputs: &DeployInputs, args: &StackArgs) -> Mask {
     if !io::stdout().is_terminal() || args.show_secrets {
         return Mask::default();
     }

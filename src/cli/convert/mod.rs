@@ -14,7 +14,7 @@ use clap::Args;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::environment::Environment;
 
-use crate::cli::args::{Global, ListFormat};
+use crate::cli::args::{GlobalArgs, ListFormat};
 use crate::cli::error::{Error, shown};
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
@@ -57,7 +57,7 @@ pub(super) struct Arguments {
 /// Converts the project, writes the new files and prints the report. If a command is given, runs that instead.
 pub(super) fn run(
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let mut request = request(args)?;

@@ -7,10 +7,10 @@ use clap::{Args, ValueEnum};
 use swarm_plan_core::value::release::Version;
 
 use crate::analysis::verdict::{FailingDeploys, Policy};
-use crate::cli::args::{self, Global};
+use crate::cli::args::{self, GlobalArgs};
 use crate::cli::check;
 use crate::cli::rule_selection::RuleOptions;
-use crate::cli::swarm_args::Live;
+use crate::cli::swarm_args::LiveArgs;
 use crate::output::views::order::OrderSections;
 use crate::output::{ReportOptions, View};
 use crate::repository::disk::DirectoryOverlay;
@@ -24,7 +24,7 @@ pub(in crate::cli) struct Arguments {
     #[arg(value_names = ["OLD", "NEW"], num_args = 1..=2)]
     pub sides: Vec<PathBuf>,
     #[command(flatten)]
-    pub stack: args::Stack,
+    pub stack: args::StackArgs,
     /// Compare with this Git revision, even if a stack or a file has the same name
     #[arg(long, value_name = "REVISION", group = "old")]
     pub git: Option<String>,
@@ -43,7 +43,7 @@ pub(in crate::cli) struct Arguments {
     #[arg(long, value_name = "FILE", group = "old")]
     pub snapshot: Option<PathBuf>,
     #[command(flatten)]
-    pub live: Live,
+    pub live: LiveArgs,
     /// Simulate `--prune`, which removes services that are no longer in the stack file
     #[arg(long, value_name = "BOOL", hide_possible_values = true, num_args = 0..=1, require_equals = true, default_missing_value = "true")]
     pub prune: Option<bool>,
@@ -107,7 +107,7 @@ impl From<check::Arguments> for Arguments {
             changed: true,
             new: check.new.is_some(),
             snapshot: None,
-            live: Live { live: false, ..check.live },
+            live: LiveArgs { live: false, ..check.live },
             prune: check.prune,
             deploy: check.deploy,
             rules: check.rules,
@@ -145,7 +145,7 @@ pub(in crate::cli) enum DiffSection {
 
 impl Arguments {
     /// Returns the sections and the width of the report.
-    fn view(&self, global: &Global, width: usize) -> View {
+    fn view(&self, global: &GlobalArgs, width: usize) -> View {
         let shows =
             |it| global.verbose || self.show.iter().any(|at| [it, DiffSection::All].contains(at));
         View {
@@ -156,7 +156,7 @@ impl Arguments {
     }
 
     /// Returns the sections about the order of the updates.
-    pub(super) fn order_sections(&self, global: &Global) -> OrderSections {
+    pub(super) fn order_sections(&self, global: &GlobalArgs) -> OrderSections {
         OrderSections {
             updates: global.verbose
                 || self.show.iter().any(|it| matches!(it, DiffSection::Updates | DiffSection::All)),
@@ -174,7 +174,7 @@ impl Arguments {
     }
 
     /// Returns the options of the report, for a terminal of `width` columns.
-    pub(super) fn report_options(&self, global: &Global, width: usize) -> ReportOptions {
+    pub(super) fn report_options(&self, global: &GlobalArgs, width: usize) -> ReportOptions {
         ReportOptions {
             format: self.format.into(),
             view: self.view(global, width),

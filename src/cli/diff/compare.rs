@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::value::namespace::Namespace;
 
@@ -13,7 +13,7 @@ use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::{DeployContext, PlanRequest, prepare};
 use crate::change::StackImpact;
 use crate::change::old_state::OldState;
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::pair::{OldSideSource, StackPair};
 use crate::cli::diff::saved::{self, CurrentChanges};
@@ -44,7 +44,7 @@ pub(super) type Inspector<'a> = &'a mut dyn FnMut(&ReviewedComparison, &mut Comp
 /// Compares one pair after another.
 pub(super) struct Comparer<'a> {
     args: &'a Arguments,
-    global: &'a Global,
+    global: &'a GlobalArgs,
     options: ReportOptions,
     if_same: IfSame,
     /// The stacks so far, for `--output` and `--check`.
@@ -56,7 +56,7 @@ pub(super) struct Comparer<'a> {
 impl<'a> Comparer<'a> {
     pub(super) fn new(
         args: &'a Arguments,
-        global: &'a Global,
+        global: &'a GlobalArgs,
         options: ReportOptions,
         if_same: IfSame,
     ) -> Self {
@@ -312,7 +312,7 @@ fn check_size(inputs: &DeployInputs) -> Result<(), Error> {
 }
 
 /// Fails if `--assume` is invalid.
-fn options(args: &Arguments, global: &Global) -> Result<ComparisonOptions, Error> {
+fn options(args: &Arguments, global: &GlobalArgs) -> Result<ComparisonOptions, Error> {
     let assumptions = planning::assumptions(&args.assume)?;
     Ok(ComparisonOptions {
         simulation: Some(PlanRequest { assumptions, is_brief: false }),
@@ -332,7 +332,7 @@ fn old_state(
     new: &DeployInputs,
     workspace: &Workspace,
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
 ) -> Result<OldState, Error> {
     // The old side runs on the same nodes, but shares no loaded stack.
     let workspace = Workspace::of(workspace.inventories.clone());
@@ -357,7 +357,7 @@ fn of_file(
     mut new: DeployInputs,
     workspace: &Workspace,
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
 ) -> Result<OldState, Error> {
     let name = path.display().to_string();
     let old = new.deploy.clone().with_files(vec![path]);
@@ -389,5 +389,8 @@ fn of_swarm(snapshot: &Snapshot, name: &str) -> Result<OldState, Error> {
     if snapshot.services.is_none() {
         return Err(Error::usage(format!("{name} does not contain the services of the swarm")));
     }
-    Ok(OldState::swarm(Running { name: name.to_owned(), ..Running::of_snapshot(snapshot) }))
+    Ok(OldState::swarm(DeployedState {
+        name: name.to_owned(),
+        ..DeployedState::of_snapshot(snapshot)
+    }))
 }

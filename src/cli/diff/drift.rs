@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::plan::diff::Outcome;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
@@ -21,14 +21,14 @@ use crate::deploy::StackDeploy;
 use crate::deploy::drift::{self, DriftedKeys};
 use crate::deploy_tools::command::SwarmSelection;
 use crate::output::{
-    About, ComparedChange, ComparedStack, NO_NETWORKS, ReviewedComparison, StackState,
+    ComparedChange, ComparedStack, NO_NETWORKS, ReviewedComparison, StackDescription, StackState,
     UndeclaredObjects, few,
 };
 use crate::rules;
 
 /// What a swarm shows besides the differences of its services.
 pub(super) struct SwarmOverview {
-    running: Running,
+    running: DeployedState,
     swarm: Arc<SwarmSelection>,
     /// The nodes, stacks and services that need attention, each with the words that follow its name.
     troubles: Vec<(String, String)>,
@@ -60,7 +60,7 @@ impl SwarmOverview {
         let mut has_differences = false;
         for StackPair { old, new, .. } in pairs {
             let Some(deploy) = new else { continue };
-            let About { name, files, .. } = deploy.about();
+            let StackDescription { name, files, .. } = deploy.about();
             if !stacks(&self.running).contains_key(name.as_str()) {
                 self.troubles.push((name, format!("is not deployed ({})", few(&files))));
                 continue;
@@ -126,8 +126,11 @@ impl SwarmOverview {
     }
 
     fn add_section(self, change: &mut ComparedChange) {
-        let mut section =
-            ComparedStack::new(About::default(), "The swarm".to_owned(), StackState::Unchanged);
+        let mut section = ComparedStack::new(
+            StackDescription::default(),
+            "The swarm".to_owned(),
+            StackState::Unchanged,
+        );
         let workers =
             self.lost_workers.into_iter().map(|it| (it, "this worker is down".to_owned()));
         for (name, text) in self.troubles.into_iter().chain(workers) {
@@ -182,8 +185,8 @@ pub(super) fn undeclared(pairs: &[StackPair]) -> UndeclaredObjects {
 }
 
 /// Returns the running swarm, or `None` if its services cannot be read.
-fn running(pairs: &[StackPair]) -> Option<Running> {
-    snapshot(pairs).filter(|it| it.services.is_some()).map(Running::of_snapshot)
+fn running(pairs: &[StackPair]) -> Option<DeployedState> {
+    snapshot(pairs).filter(|it| it.services.is_some()).map(DeployedState::of_snapshot)
 }
 
 fn snapshot(pairs: &[StackPair]) -> Option<&Snapshot> {
@@ -194,7 +197,7 @@ fn snapshot(pairs: &[StackPair]) -> Option<&Snapshot> {
 }
 
 /// Returns the names of the services of each running stack.
-fn stacks(running: &Running) -> BTreeMap<&str, Vec<String>> {
+fn stacks(running: &DeployedState) -> BTreeMap<&str, Vec<String>> {
     let mut stacks: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for (name, it) in &running.services {
         if let Some(stack) = it.spec.labels.get(NAMESPACE_LABEL) {

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use crate::change::history::stack_commits::{Candidate, StackCommits};
-use crate::cli::args::{Global, PlanFormatArg};
+use crate::cli::args::{GlobalArgs, PlanFormatArg};
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::pair::OldSideSource;
 use crate::cli::diff::run::compare_all;
@@ -33,7 +33,7 @@ const COMPARING: &str = "comparing commits";
 struct HistoryReview<'a> {
     root: PathBuf,
     args: Arguments,
-    global: &'a Global,
+    global: &'a GlobalArgs,
     search: StackCommits,
 }
 
@@ -41,7 +41,7 @@ struct HistoryReview<'a> {
 pub(super) fn run(
     wanted: usize,
     mut args: Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let format = PlanFormat::from(args.format);

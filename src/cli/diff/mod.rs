@@ -20,7 +20,7 @@ pub(super) use arguments::Arguments;
 use swarm_plan_core::parallel::in_parallel;
 
 use crate::analysis::verdict::Objection;
-use crate::cli::args::{self, Global};
+use crate::cli::args::{self, GlobalArgs};
 use crate::cli::diff::pair::StackPair;
 use crate::cli::diff::sides::sides;
 use crate::cli::error::Error;
@@ -34,7 +34,7 @@ use crate::rules::framework::diagnostic::Severity;
 /// Finds the two sides of each stack, compares them and prints the changes. Fails if a side cannot be read.
 pub(super) fn run(
     mut args: Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     if let Some(path) = &args.output {
@@ -63,7 +63,7 @@ pub(super) fn run(
 /// Puts the comparison into the report of a CI job. Fails if a side cannot be read.
 pub(super) fn for_gate(
     mut args: Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     report: &mut GateReport,
 ) -> Result<(), Error> {
     args.format = args::PlanFormatArg::Markdown;

@@ -8,7 +8,7 @@ use swarm_plan_core::value::shell;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::change::{ChangeProximity, ChangeRequest, RepositoryChange, StackImpact, skipped_stack};
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::diff::arguments::{Arguments, DiffSection, PathSide};
 use crate::cli::diff::pair::{OldSideSource, StackPair, UnattributedChange};
 use crate::cli::error::Error;
@@ -33,7 +33,7 @@ pub(super) fn pairs(
     mut today: StacksToCheck,
     is_named: bool,
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     projects: &mut OpenProjects,
 ) -> Result<(Vec<StackPair>, UnattributedChange), Error> {
     let directory = match today.chosen.first() {
@@ -74,7 +74,7 @@ fn open_change<'a>(
     directory: &Path,
     is_named: bool,
     args: &'a Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     projects: &mut OpenProjects,
 ) -> Result<(&'a str, RepositoryChange), Error> {
     let options = choose::with_stack_name(&args.sides, &args.stack)?;
@@ -204,7 +204,7 @@ fn old_side<'a>(
     args: &'a Arguments,
     root: &Path,
     new: &Checkout,
-    global: &Global,
+    global: &GlobalArgs,
 ) -> Result<(&'a str, Vec<TreeSource>), Error> {
     if let Some(PathSide::OldDirectory { name, overlay }) = &args.path_side {
         return Ok((name, vec![TreeSource::Directory(overlay.clone())]));
@@ -230,7 +230,7 @@ fn old_side<'a>(
 
 /// Returns the commits that a revision or a range compares the work tree with. Tells the user if the comparison
 /// includes commits that the branch lacks.
-fn bases(root: &Path, name: &str, global: &Global) -> Result<Vec<String>, Error> {
+fn bases(root: &Path, name: &str, global: &GlobalArgs) -> Result<Vec<String>, Error> {
     let start = history::start_of_range(root, name).map_err(Error::usage)?;
     if start == "HEAD" {
         return Ok(history::parents(root));

@@ -1,7 +1,7 @@
 //! Compares all stacks of `diff`, decides the verdict, and prints the report. Every form of the command takes this path.
 
 use crate::analysis::verdict::{Objection, Policy, Verdict};
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::compare::{Comparer, IfSame};
 use crate::cli::diff::drift::{self, SwarmOverview};
@@ -33,7 +33,7 @@ pub(super) fn report(
     sides: Sides,
     new_side: &Checkout,
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let mut options = args.report_options(global, terminal.room());
@@ -64,7 +64,7 @@ pub(super) fn report(
 pub(super) fn compare_all(
     Sides { pairs, one, rest }: Sides,
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     options: ReportOptions,
 ) -> Result<Compared, Error> {
     let _phase = Phase::start("comparing");

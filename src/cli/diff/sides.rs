@@ -4,10 +4,10 @@ use std::cmp::Reverse;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::cluster::snapshot::Snapshot;
 
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::diff::arguments::{Arguments, PathSide};
 use crate::cli::diff::pair::{OldSideSource, StackPair, UnattributedChange};
 use crate::cli::diff::revision;
@@ -41,7 +41,7 @@ pub(super) struct Sides {
 pub(super) fn sides(
     args: &Arguments,
     projects: &mut OpenProjects,
-    global: &Global,
+    global: &GlobalArgs,
 ) -> Result<Sides, Error> {
     let (old_file, words) = split_words(args)?;
     let workspace = Workspace::of(projects.texts.clone());
@@ -83,7 +83,7 @@ fn choose_stacks(
     words: &[PathBuf],
     args: &Arguments,
     projects: &mut OpenProjects,
-    global: &Global,
+    global: &GlobalArgs,
 ) -> Result<(Option<OldSideSource>, Vec<StackDeploy>), Error> {
     let _phase = Phase::start("choosing the stacks");
 
@@ -144,7 +144,7 @@ fn revision_and_file(
     path: &Path,
     args: &Arguments,
     projects: &OpenProjects,
-    global: &Global,
+    global: &GlobalArgs,
 ) -> Result<(OldSideSource, StackDeploy), Error> {
     let root = root_of(&projects.here, &Disk);
     let mut earlier = words::open(&root, &TreeSource::Commit(name.to_owned()), args, global)?;
@@ -165,11 +165,11 @@ fn against_swarm(
     others: &[StackDeploy],
     workspace: &Workspace,
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
 ) -> Result<Sides, Error> {
     let old = read_swarm_as_old_side(&mut deploys, args, global)?;
     if let OldSideSource::Live(snapshot) = &old {
-        let manager = (args.live.engine.target()?, Running::of_snapshot(snapshot));
+        let manager = (args.live.engine.target()?, DeployedState::of_snapshot(snapshot));
         lookups::enable(
             &mut deploys,
             &workspace.files,
@@ -217,7 +217,7 @@ fn split_words(args: &Arguments) -> Result<(Option<&Path>, &[PathBuf]), Error> {
 fn read_swarm_as_old_side(
     deploys: &mut [StackDeploy],
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
 ) -> Result<OldSideSource, Error> {
     let _phase = Phase::start("reading the swarm");
 

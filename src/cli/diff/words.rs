@@ -6,7 +6,7 @@ use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::value::shell;
 
 use crate::change::earlier;
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::choose;
 use crate::cli::diff::arguments::{Arguments, PathSide};
 use crate::cli::error::Error;
@@ -38,7 +38,7 @@ enum Word {
 /// If an argument names nothing, or if `--changed` has no revision.
 pub(super) fn resolve<'a>(
     args: &mut Arguments,
-    global: &'a Global,
+    global: &'a GlobalArgs,
 ) -> Result<OpenProjects<'a>, Error> {
     let mut projects = OpenProjects::new(global)?;
     let root = root_of(&projects.here, &Disk);
@@ -71,7 +71,7 @@ fn names_sides(
     args: &Arguments,
     root: &Path,
     projects: &mut OpenProjects,
-    global: &Global,
+    global: &GlobalArgs,
 ) -> Result<bool, Error> {
     let ([word], [_, ..]) = (&args.sides[..], &args.stack.files[..]) else { return Ok(true) };
     if word.exists() {
@@ -100,7 +100,7 @@ pub(super) fn open<'a>(
     root: &Path,
     source: &TreeSource,
     args: &Arguments,
-    global: &'a Global,
+    global: &'a GlobalArgs,
 ) -> Result<OpenProjects<'a>, Error> {
     let named = global.settings.iter().chain(&args.stack.nodes).chain(&args.stack.env_files);
     let tree = earlier::revision(&Checkout::WorkTree, root, source)?

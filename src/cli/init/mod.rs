@@ -15,7 +15,7 @@ use std::path::{Path, PathBuf};
 use swarm_plan_core::source::Files;
 use swarm_plan_core::value::interpolation::{Operator, substitute};
 
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::error::shown;
@@ -47,7 +47,7 @@ const MAX_SWARMS: usize = 8;
 /// Creates the settings and the inventory unless they exist, and says what to do next.
 pub(super) fn run(
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     // `directory_of` takes the path of a file, so any name in the folder serves.

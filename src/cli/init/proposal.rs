@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
 use crate::cli::init::stack_list::StackList;
 use crate::cli::init::trial::SettingsTrial;
@@ -21,7 +21,7 @@ const MAX_TRIALS: usize = 4;
 pub(super) fn propose<'a>(
     project: &'a Project,
     folder: &'a Path,
-    global: &Global,
+    global: &GlobalArgs,
 ) -> Result<StackList<'a>, Error> {
     let mut list = StackList { project, folder, is_complete: true, disabled: BTreeSet::new() };
     let without_list = SettingsTrial::run("", folder, global)?;

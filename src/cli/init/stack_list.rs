@@ -8,7 +8,7 @@ use crate::cli::project::indexes_below;
 use crate::deploy::StackDeploy;
 use crate::deploy_tools::{DeployMethod, ResolveImage, Tool};
 use crate::output::escaped;
-use crate::repository::discovery::{Deployment, Origin, Project, looks_like_mark, name_of};
+use crate::repository::discovery::{Origin, Project, StackDefinition, looks_like_mark, name_of};
 
 const HEAD: &str =
     "# To confirm your stacks, correct this list and remove the first `# ` from each line.\n";
@@ -80,19 +80,19 @@ impl StackList<'_> {
     fn skipped_entries(&self) -> impl Iterator<Item = String> {
         let files = self.project.skipped().filter(|it| it.may_be_deployed || it.has_swarm_keys);
         files.filter(|it| self.project.path(&it.path).starts_with(self.folder)).map(|file| {
-            let stack = Deployment { files: vec![file.path], ..Deployment::default() };
+            let stack = StackDefinition { files: vec![file.path], ..StackDefinition::default() };
             commented_out(&entry(&self.name_and_files(&stack), "skipped"))
         })
     }
 
     /// Whether the deploy command of a stack is still read. Its entry must then not repeat the command's flags, which
     /// would override later edits of the script.
-    fn keeps_command(&self, stack: &Deployment) -> bool {
+    fn keeps_command(&self, stack: &StackDefinition) -> bool {
         !self.is_complete && matches!(stack.from, Origin::Deployed { .. })
     }
 
     /// Returns the lines of the entry for a stack.
-    fn keys(&self, stack: &Deployment, deploy: &StackDeploy) -> Vec<String> {
+    fn keys(&self, stack: &StackDefinition, deploy: &StackDeploy) -> Vec<String> {
         let keeps_command = self.keeps_command(stack);
         let mut keys = self.name_and_files(stack);
         // Env files also match each of several entries for one stack with its command.
@@ -111,7 +111,7 @@ impl StackList<'_> {
         keys
     }
 
-    fn name_and_files(&self, stack: &Deployment) -> Vec<String> {
+    fn name_and_files(&self, stack: &StackDefinition) -> Vec<String> {
         let name = name_of(&self.project.root, stack).unwrap_or_default();
         vec![format!("name = {}", string(&name)), format!("files = {}", self.paths(&stack.files))]
     }
@@ -143,7 +143,7 @@ fn commented_out(lines: &str) -> String {
 }
 
 /// Says where a stack was found, such as `deploy.sh:3`.
-fn source(stack: &Deployment, deploy: &StackDeploy) -> String {
+fn source(stack: &StackDefinition, deploy: &StackDeploy) -> String {
     match &stack.from {
         Origin::Look => "inferred from its files".to_owned(),
         Origin::Deployed { path, line } | Origin::Settings { path, line } => {

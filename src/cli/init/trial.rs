@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use swarm_plan_core::source::Files;
 
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
 use crate::cli::project::{OpenProjects, SearchDepth, indexes_below};
 use crate::deploy::report::{ReportOptions, StacksToCheck};
@@ -35,7 +35,7 @@ enum TrialError {
 
 impl SettingsTrial {
     /// Checks the stacks below the absolute `folder` as if its settings file had this `text`.
-    pub(super) fn run(text: &str, folder: &Path, global: &Global) -> Result<Self, Error> {
+    pub(super) fn run(text: &str, folder: &Path, global: &GlobalArgs) -> Result<Self, Error> {
         let settings = ProposedSettings { path: folder.join(NAME), text };
         let mut projects = OpenProjects::with_settings_from(&settings, folder, global)?;
         let project = projects.around(folder, SearchDepth::Whole)?;

@@ -6,9 +6,9 @@ use clap::{Args, ValueEnum};
 use swarm_plan_core::plan::Assumptions;
 use swarm_plan_core::value::duration;
 
-use crate::cli::args::{self, DeployWords, Global, Stack};
+use crate::cli::args::{self, DeployWords, GlobalArgs, StackArgs};
 use crate::cli::error::Error;
-use crate::cli::swarm_args::Live;
+use crate::cli::swarm_args::LiveArgs;
 use crate::output::PlanSection;
 
 #[derive(Debug, Args)]
@@ -18,14 +18,14 @@ pub(in crate::cli) struct Arguments {
     #[arg(value_name = "STACK")]
     pub words: Vec<PathBuf>,
     #[command(flatten)]
-    pub stack: Stack,
+    pub stack: StackArgs,
     #[command(flatten)]
     pub deploy: DeployWords,
     /// Simulate `--prune`, which removes services that are no longer in the stack file
     #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = "true")]
     pub prune: Option<bool>,
     #[command(flatten)]
-    pub live: Live,
+    pub live: LiveArgs,
     /// Simulate the failure of a node, or of all nodes with a zone or label such as `zone=b`.
     /// Starts from the current state with `--live`, and otherwise from the state after the deploy
     #[arg(long, value_name = "NODE", value_delimiter = ',')]
@@ -58,7 +58,7 @@ impl Arguments {
     }
 
     /// Returns the optional sections of the report.
-    pub(super) fn sections(&self, global: &Global) -> Vec<PlanSection> {
+    pub(super) fn sections(&self, global: &GlobalArgs) -> Vec<PlanSection> {
         let all = if global.verbose { &[Section::All][..] } else { &[] };
         self.show.iter().chain(all).flat_map(|it| it.shown()).copied().collect()
     }

@@ -12,7 +12,7 @@ mod simulate;
 pub(super) use arguments::{Arguments, assumptions};
 pub(super) use named_nodes::check_policy;
 
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::check::no_stacks;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
@@ -28,7 +28,7 @@ use crate::repository::phase::Phase;
 /// Groups the stacks by swarm, and prints one report on all swarms. Fails if an input cannot be read.
 pub(super) fn run(
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let mut projects = OpenProjects::new(global)?;
@@ -49,7 +49,7 @@ pub(super) fn run(
 /// Returns the stacks selected on the command line. Fails if no stack is found.
 fn choose_stacks(
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     projects: &mut OpenProjects,
 ) -> Result<Vec<StackDeploy>, Error> {
     let _phase = Phase::start("choosing the stacks");
@@ -79,7 +79,7 @@ fn from_what_runs(
     chosen: Vec<StackDeploy>,
     args: &Arguments,
     projects: &mut OpenProjects,
-    global: &Global,
+    global: &GlobalArgs,
 ) -> Result<Vec<StackDeploy>, Error> {
     let is_whole =
         args.words.is_empty() && args.stack.files.is_empty() && args.stack.name.is_none();

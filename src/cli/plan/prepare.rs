@@ -6,7 +6,7 @@ use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::plan::{self, WhatIf};
 
 use crate::analysis::simulation;
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::error::{Error, shown};
 use crate::cli::plan::arguments::Arguments;
 use crate::cli::plan::named_nodes::{UnavailableNodes, check_policy};
@@ -46,7 +46,7 @@ pub(super) fn prepare(
     mut deploys: SwarmDeploys,
     failures: &UnavailableNodes,
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     projects: &mut OpenProjects,
 ) -> Result<PreparedSwarm, Error> {
     let _phase = Phase::start("judging");
@@ -106,7 +106,7 @@ fn enable_lookups(
     deploys: &mut SwarmDeploys,
     cluster: &Cluster,
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
 ) -> Result<(), Error> {
     let manager = match cluster.running.as_deref() {
         Some(running) if args.live.live => Some((args.live.engine.target()?, running.clone())),

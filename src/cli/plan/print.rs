@@ -3,7 +3,7 @@
 use termcolor::WriteColor;
 
 use crate::analysis::verdict::{Entry, Policy, Verdict};
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
 use crate::cli::plan::arguments::Arguments;
 use crate::cli::plan::prepare::PreparedSwarm;
@@ -25,7 +25,7 @@ pub(super) fn report(
     swarms: &[PreparedSwarm],
     simulations: &[Option<SimulatedSwarm>],
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<Verdict, Error> {
     let _phase = Phase::start("printing");

@@ -7,8 +7,8 @@ use swarm_plan_core::swarm::unknown::ServiceUnknowns;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::outcome::{self, DeployStatus, PlanBasis};
-use crate::analysis::verdict::{Entry, Policy, Verdict, Weight};
-use crate::cli::args::Global;
+use crate::analysis::verdict::{Entry, Policy, ProblemAssessment, Verdict};
+use crate::cli::args::GlobalArgs;
 use crate::cli::error::{Error, shown};
 use crate::cli::plan::arguments::{Arguments, assumptions};
 use crate::cli::plan::prepare::PreparedSwarm;
@@ -49,7 +49,7 @@ impl<'p> SimulatedSwarm<'p> {
     pub(super) fn new(
         prepared: &'p PreparedSwarm,
         args: &Arguments,
-        global: &Global,
+        global: &GlobalArgs,
     ) -> Result<Option<Self>, Error> {
         let PreparedSwarm { planned, source, rejections, .. } = prepared;
         if planned.accepted.is_empty() {
@@ -140,7 +140,7 @@ impl<'p> SimulatedSwarm<'p> {
 fn simulate<'p>(
     prepared: &'p PreparedSwarm,
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
 ) -> Result<(Plan<'p>, bool), Error> {
     let PreparedSwarm { planned, what_if, title, .. } = prepared;
     if let Some(message) = planned.swarm.whole().excess() {
@@ -160,7 +160,7 @@ fn simulate<'p>(
 
 /// Returns the result of a simulation, for a verdict.
 pub(super) fn simulation_entry(stack: &str, status: DeployStatus) -> Entry {
-    Entry { stack: stack.to_owned(), rule: None, weight: Weight::of_simulation(status) }
+    Entry { stack: stack.to_owned(), rule: None, weight: ProblemAssessment::of_simulation(status) }
 }
 
 /// Names a stage in the progress bar.

@@ -6,7 +6,7 @@ use clap::Args;
 use swarm_plan_core::value::duration;
 
 use crate::cli::args::ListFormat;
-use crate::cli::swarm_args::Engine;
+use crate::cli::swarm_args::EngineArgs;
 
 #[derive(Debug, Args)]
 pub(in crate::cli) struct Arguments {
@@ -24,7 +24,7 @@ pub(in crate::cli) struct Arguments {
     #[arg(long = "env-file", value_name = "FILE")]
     pub env_files: Vec<std::path::PathBuf>,
     #[command(flatten)]
-    pub engine: Engine,
+    pub engine: EngineArgs,
     /// Exit with code 1 if the deploy has not finished within this time, such as `10m`
     #[arg(long, value_name = "TIME", value_parser = time)]
     pub timeout: Option<Duration>,

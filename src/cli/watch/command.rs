@@ -7,7 +7,7 @@ use std::process::{Command, Stdio};
 use swarm_plan_core::shell::deploy::DeployArguments;
 
 use crate::cli::error::Error;
-use crate::cli::swarm_args::Engine;
+use crate::cli::swarm_args::EngineArgs;
 use crate::remote::engine::ClientOptions;
 use crate::repository::phase::Phase;
 
@@ -79,12 +79,12 @@ impl WatchedCommand {
     }
 
     /// Returns the Engine that the command deploys to, unless `requested` names one.
-    pub(super) fn engine(&self, requested: &Engine) -> Engine {
+    pub(super) fn engine(&self, requested: &EngineArgs) -> EngineArgs {
         if requested.host.is_some() || requested.context.is_some() {
             return requested.clone();
         }
         let client = self.client.clone();
-        Engine { host: self.host.clone(), context: self.context.clone(), client }
+        EngineArgs { host: self.host.clone(), context: self.context.clone(), client }
     }
 }
 

@@ -5,11 +5,11 @@ use std::path::{Path, PathBuf};
 
 use swarm_plan_core::watch::Service;
 
-use crate::cli::args::{Global, Stack};
+use crate::cli::args::{GlobalArgs, StackArgs};
 use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::project::OpenProjects;
-use crate::cli::swarm_args::Engine;
+use crate::cli::swarm_args::EngineArgs;
 use crate::cli::watch::again;
 use crate::cli::watch::arguments::Arguments;
 use crate::cli::watch::command::WatchedCommand;
@@ -23,8 +23,8 @@ use crate::repository::phase::Phase;
 /// The facts about a deploy that are known before its command runs.
 pub(super) struct WatchedDeploy<'a> {
     pub args: &'a Arguments,
-    pub global: &'a Global,
-    pub engine: Engine,
+    pub global: &'a GlobalArgs,
+    pub engine: EngineArgs,
     /// The name of the stack; `None` for a script.
     pub name: Option<String>,
     /// The values of `-c`.
@@ -35,7 +35,7 @@ pub(super) struct WatchedDeploy<'a> {
 
 impl<'a> WatchedDeploy<'a> {
     /// Fails if the command can wait forever, or if its stack files cannot be found.
-    pub(super) fn new(args: &'a Arguments, global: &'a Global) -> Result<Self, Error> {
+    pub(super) fn new(args: &'a Arguments, global: &'a GlobalArgs) -> Result<Self, Error> {
         let _phase = Phase::start("choosing the stacks");
         let command_line = WatchedCommand::read(&args.command).unwrap_or_default();
         if command_line.waits {
@@ -138,7 +138,7 @@ impl<'a> WatchedDeploy<'a> {
             return Ok(None);
         }
 
-        let stack = Stack {
+        let stack = StackArgs {
             files: files.clone(),
             name: name.map(str::to_owned),
             env_files: self.args.env_files.clone(),

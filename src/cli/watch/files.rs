@@ -8,9 +8,9 @@ use swarm_plan_core::plan::diff::{Change, Remark};
 
 use crate::analysis::RulesToRun;
 use crate::analysis::{JudgmentScope, PlanRequest, judge, prepare};
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
-use crate::cli::swarm_args::Engine;
+use crate::cli::swarm_args::EngineArgs;
 use crate::cli::{live, refusal};
 use crate::deploy::drift::{self, DriftedKeys};
 use crate::deploy::{DeployInputs, LiveSwarm, StackDeploy};
@@ -48,8 +48,8 @@ impl DeclaredState {
     /// Reads the stack files and queries the swarm. Returns `None` if the swarm's inventory is invalid.
     pub(super) fn read(
         deploy: &StackDeploy,
-        engine: &Engine,
-        global: &Global,
+        engine: &EngineArgs,
+        global: &GlobalArgs,
     ) -> Result<Option<Self>, Error> {
         // The same swarm as for `diff --live`, so that both find the same differences.
         let mut snapshot = live::snapshot(engine, global)?.without_secrets();

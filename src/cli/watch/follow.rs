@@ -5,7 +5,7 @@ use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 use serde_json::Value;
-use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::cluster::snapshot::{SCHEMA, Snapshot};
 use swarm_plan_core::plan::moved::{MovedTask, moved_tasks};
 use swarm_plan_core::watch::{
@@ -236,7 +236,7 @@ impl<'a> ManagerSession<'a> {
         snapshot.services = Some(services);
         snapshot.tasks = Some(tasks);
         snapshot.reduce_tasks(self.session.now());
-        SwarmState { running: Running::of_snapshot(&snapshot), cluster }
+        SwarmState { running: DeployedState::of_snapshot(&snapshot), cluster }
     }
 
     /// Reads the services that are not followed, and their tasks. A followed service may depend on them.

@@ -17,7 +17,7 @@ mod versions;
 
 pub(super) use arguments::Arguments;
 
-use crate::cli::args::{Global, ListFormat};
+use crate::cli::args::{GlobalArgs, ListFormat};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::{self, Terminal};
@@ -31,7 +31,7 @@ use crate::remote::engine::may_hide_objects;
 /// manager or a stack file cannot be read.
 pub(super) fn run(
     args: &Arguments,
-    global: &Global,
+    global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let deploy = WatchedDeploy::new(args, global)?;

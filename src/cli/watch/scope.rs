@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use swarm_plan_core::watch::Service;
 
-use crate::cli::args::{Global, Stack};
+use crate::cli::args::{GlobalArgs, StackArgs};
 use crate::cli::choose;
 use crate::cli::project::OpenProjects;
 use crate::cli::watch::versions::ServicesSnapshot;
@@ -53,10 +53,10 @@ impl WatchScope {
     }
 
     /// Sorts the `changed` services by what the command, its scripts and the repository say.
-    pub(super) fn new(changed: Vec<Service>, command: &[String], global: &Global) -> Self {
+    pub(super) fn new(changed: Vec<Service>, command: &[String], global: &GlobalArgs) -> Self {
         let scripts = Scripts::read(command);
         let mut deploys = OpenProjects::new(global)
-            .and_then(|mut it| choose::all(&[], &Stack::default(), &mut it))
+            .and_then(|mut it| choose::all(&[], &StackArgs::default(), &mut it))
             .unwrap_or_default();
         if scripts.has_deploy || deploys.iter().any(|it| scripts.run(it)) {
             deploys.retain(|it| scripts.run(it));

@@ -6,10 +6,10 @@ use swarm_plan_core::cluster::{Cluster, NodeStatus, TaskState};
 use swarm_plan_core::watch::State;
 
 use crate::analysis::waiting;
-use crate::cli::args::Global;
+use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
 use crate::cli::live;
-use crate::cli::swarm_args::Engine;
+use crate::cli::swarm_args::EngineArgs;
 use crate::cli::watch::deploy::WatchedDeploy;
 use crate::cli::watch::files::{DeclaredState, StackFileMatch, secret_contents};
 use crate::cli::watch::follow::ManagerSession;
@@ -71,7 +71,7 @@ fn compare(
         return Ok(None);
     }
 
-    let quiet = Global { quiet: true, ..deploy.global.clone() };
+    let quiet = GlobalArgs { quiet: true, ..deploy.global.clone() };
     let mut all =
         StackFileMatch { differences: BTreeMap::new(), is_exact: true, sees_networks: true };
     for stack in stacks {
@@ -109,7 +109,7 @@ pub(super) fn add_evidence(
 
 /// Returns why each node refuses the pending tasks, by service. A swarm that cannot be read gives no
 /// reasons.
-fn refusals(end: &WatchEnd, engine: &Engine) -> BTreeMap<String, Vec<NodeRefusal>> {
+fn refusals(end: &WatchEnd, engine: &EngineArgs) -> BTreeMap<String, Vec<NodeRefusal>> {
     let pending = end.unconverged().into_iter().filter(|it| it.state == State::Pending);
     let names: Vec<&str> = pending.map(|it| it.service.as_str()).collect();
     if names.is_empty() {
@@ -120,7 +120,7 @@ fn refusals(end: &WatchEnd, engine: &Engine) -> BTreeMap<String, Vec<NodeRefusal
     waiting::explain(&cluster, &names, node_refusals)
 }
 
-fn read_cluster(engine: &Engine) -> Option<Cluster> {
+fn read_cluster(engine: &EngineArgs) -> Option<Cluster> {
     let target = engine.target().ok()?;
     live::cluster(&engine::read(&target).ok()?.snapshot).ok()
 }

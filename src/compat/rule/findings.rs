@@ -2,21 +2,21 @@
 
 use std::ops::Range;
 
-use swarm_plan_core::source::{Place, SourceId, Sources, Span};
+use swarm_plan_core::source::{SourceId, Sources, Span, ValueLocation};
 
 use crate::compat::found::Found;
 use crate::compat::rule::{Options, Rule};
 use crate::rules::framework::assumption::decide;
 use crate::rules::framework::collected::CollectedFindings;
 use crate::rules::framework::diagnostic::{Diagnostic, Spot};
-use crate::rules::framework::edit::{Patch, Site};
+use crate::rules::framework::edit::{Patch, YamlCursor};
 use crate::rules::framework::found::MOST;
 use crate::rules::framework::rule as private;
 
 /// Collects the findings of one rule, and gives it access to its options and the source files.
 #[derive(Debug)]
 pub struct Findings<'a> {
-    pub(super) inner: private::Findings<'a>,
+    pub(super) inner: private::RuleContext<'a>,
     out: &'a mut Found,
     /// The number of findings that `out` listed before this rule started.
     before: usize,
@@ -32,7 +32,7 @@ impl<'a> Findings<'a> {
         options: &'a Options,
         out: &'a mut Found,
     ) -> Self {
-        let inner = private::Findings::new(
+        let inner = private::RuleContext::new(
             &rule.properties(),
             sources,
             options,
@@ -64,24 +64,24 @@ impl<'a> Findings<'a> {
 
     /// Returns the mapping entry or list item at `span` for building a fix with [`crate::rules::framework::edit`].
     /// The span must be that of a key or of a whole value.
-    pub fn site(&self, span: Span) -> Option<Site<'a>> {
+    pub fn site(&self, span: Span) -> Option<YamlCursor<'a>> {
         self.inner.site(span)
     }
 
     /// Returns the file's root node for building a fix, or `None` if the rule has reached its limit
     /// of findings or the file has YAML errors.
-    pub fn top(&self, source: SourceId) -> Option<Site<'a>> {
+    pub fn top(&self, source: SourceId) -> Option<YamlCursor<'a>> {
         self.inner.top(source)
     }
 
     /// Like [`Self::site`], but also works in files with YAML errors. Do not use the result for a
     /// fix.
-    pub fn seen(&self, span: Span) -> Option<Site<'a>> {
+    pub fn seen(&self, span: Span) -> Option<YamlCursor<'a>> {
         self.inner.seen(span)
     }
 
     /// Returns the root node of each file for which [`Self::top`] has one.
-    pub fn tops(&self) -> impl Iterator<Item = Site<'a>> {
+    pub fn tops(&self) -> impl Iterator<Item = YamlCursor<'a>> {
         self.inner.tops()
     }
 
@@ -91,7 +91,7 @@ impl<'a> Findings<'a> {
     }
 
     /// Returns the span of a byte range within a value. See [`Search::place`](swarm_plan_core::stack::Search::place).
-    pub fn part(&self, value: &str, part: &Range<usize>, at: Place) -> Span {
+    pub fn part(&self, value: &str, part: &Range<usize>, at: ValueLocation) -> Span {
         self.inner.part(value, part, at)
     }
 

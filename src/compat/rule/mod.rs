@@ -10,7 +10,7 @@ mod findings;
 pub(crate) mod list;
 mod run;
 
-pub use crate::rules::framework::rule::{Deployment, Group, Mark, Options, Preset, Subjects};
+pub use crate::rules::framework::rule::{Group, Mark, Options, Preset, StackOnCluster, Subjects};
 pub use findings::Findings;
 
 use swarm_plan_core::cluster;
@@ -24,6 +24,10 @@ use crate::analysis::settings::Levels;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule as private;
 use crate::rules::framework::suppression::Directive;
+
+// The released API also has this name.
+#[doc(hidden)]
+pub use self::StackOnCluster as Deployment;
 
 /// A lint rule. Its documentation is the module comment of its file.
 #[derive(Debug)]
@@ -97,11 +101,11 @@ pub enum Check {
     /// Runs for each problem in the inventory.
     Inventory(fn(&cluster::Problem, &mut Findings)),
     /// Runs once for the stack on its cluster. Requires an inventory.
-    Cluster(fn(&Deployment, &mut Findings)),
+    Cluster(fn(&StackOnCluster, &mut Findings)),
     /// Runs for each service on the cluster. Requires an inventory.
-    Placement(fn(&Named<Service>, &Deployment, &mut Findings)),
+    Placement(fn(&Named<Service>, &StackOnCluster, &mut Findings)),
     /// Runs once for the changes that the deploy makes. Requires the running state of the cluster.
-    Change(fn(&Diff, &Deployment, &mut Findings)),
+    Change(fn(&Diff, &StackOnCluster, &mut Findings)),
     /// Runs for each suppression comment, after all other rules.
     Suppression(fn(&Directive, &mut Findings)),
     /// Runs several independent checks.

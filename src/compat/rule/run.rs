@@ -8,7 +8,7 @@ use swarm_plan_core::stack::Stack;
 
 use crate::analysis::cluster_rules::with_simulation;
 use crate::compat::found::Found;
-use crate::compat::rule::{Check, Deployment, Findings, Options, Rule};
+use crate::compat::rule::{Check, Findings, Options, Rule, StackOnCluster};
 use crate::rules::framework::suppression::Directive;
 
 impl Rule {
@@ -51,7 +51,7 @@ impl Rule {
     /// cluster and for placement otherwise.
     pub fn run_on(
         &'static self,
-        deployment: &Deployment,
+        deployment: &StackOnCluster,
         sources: &Sources,
         options: &Options,
         out: &mut Found,

@@ -3,7 +3,7 @@
 use crate::cluster::{
     Amount, Availability, Cluster, Csi, Generic, Kind, Node, NodeStatus, Platform, Plugin, Problem,
 };
-use crate::source::{Named, Place, SourceId, Span, Spanned};
+use crate::source::{Named, SourceId, Span, Spanned, ValueLocation};
 use crate::value::constraint::Role;
 use crate::yaml::{self, Value};
 use std::collections::BTreeMap;
@@ -72,7 +72,7 @@ fn at<'n>(item: &'n yaml::Node, path: &str) -> Option<&'n yaml::Node> {
 fn text(item: &yaml::Node, path: &str) -> Spanned<String> {
     match at(item, path) {
         Some(node) => Spanned::new(node.as_text().unwrap_or_default().to_owned(), node.place),
-        None => Spanned::new(String::new(), Place::at(item.span())),
+        None => Spanned::new(String::new(), ValueLocation::at(item.span())),
     }
 }
 
@@ -120,7 +120,7 @@ fn is_pretty_output(first_line: &str, text: &str) -> bool {
 fn node(item: &yaml::Node) -> Node {
     let amount = |path| {
         let node = at(item, path);
-        Some(Spanned::new(number(node), node.map_or(Place::at(item.span()), |it| it.place)))
+        Some(Spanned::new(number(node), node.map_or(ValueLocation::at(item.span()), |it| it.place)))
     };
     let platform = at(item, "Description.Platform")
         .map(|it| Platform { os: text(it, "OS").value, arch: text(it, "Architecture").value });
@@ -159,7 +159,7 @@ fn plugins(engine: &yaml::Node) -> Vec<Plugin> {
 /// Returns the node labels and then the engine labels, with their locations.
 fn label_places(item: &yaml::Node) -> Vec<Named<Spanned<String>>> {
     let label = |entry: &yaml::Entry| Named {
-        name: Spanned::new(entry.key.text.clone(), Place::at(entry.key.span)),
+        name: Spanned::new(entry.key.text.clone(), ValueLocation::at(entry.key.span)),
         value: Spanned::new(entry.node.as_text().unwrap_or_default().to_owned(), entry.node.place),
     };
 

@@ -27,7 +27,7 @@ pub use object::{
 };
 pub use problem::{Kind, Problem, Twice};
 
-use crate::cluster::running::Running;
+use crate::cluster::running::DeployedState;
 use crate::source::{Named, Spanned};
 use crate::swarm::convert::Existing;
 use crate::value::constraint::Role;
@@ -59,7 +59,7 @@ pub struct Cluster {
     pub services: Option<Vec<Named<Service>>>,
     pub tasks: Option<Vec<Task>>,
     /// The complete running state that a deploy is compared with, if it is available.
-    pub running: Option<Box<Running>>,
+    pub running: Option<Box<DeployedState>>,
 }
 
 impl Cluster {

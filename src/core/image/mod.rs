@@ -55,7 +55,7 @@ pub use open::page_port;
 pub use open::{is_open, is_open_page};
 #[doc(hidden)]
 pub use product::recognized;
-pub use product::{Kind, Known, Product, Tool, keeping, known, newest, serving};
+pub use product::{Kind, Product, RecognizedImage, Tool, keeping, known, newest, serving};
 #[doc(hidden)]
 pub use product::{has_role, program};
 #[doc(hidden)]
@@ -64,6 +64,10 @@ pub use settings::{Unread, unread, wants_executable, writes_settings};
 pub use traefik::{Unknown, labels as traefik_labels, options as traefik_options, unknown_option};
 pub use unchecked::accepts_any_certificate;
 pub use version::version;
+
+// The released API also has this name.
+#[doc(hidden)]
+pub use self::RecognizedImage as Known;
 
 /// Returns an image's name without its tag, its digest, and the host of Docker Hub or a mirror of
 /// it.

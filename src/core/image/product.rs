@@ -61,7 +61,7 @@ pub enum Tool {
 
 /// A product and the version of it that a service runs.
 #[derive(Clone, Copy, Debug)]
-pub struct Known<'a> {
+pub struct RecognizedImage<'a> {
     pub product: &'static Product,
     program: &'static Program,
     /// The tag, as written.
@@ -78,10 +78,10 @@ pub struct Known<'a> {
 
 /// Looks up an image, which may include a registry, tag and digest. Returns `None` if it is not in
 /// the table. The image can also be in a cache, or be a copy in a private registry.
-pub fn known(image: &str) -> Option<Known<'_>> {
+pub fn known(image: &str) -> Option<RecognizedImage<'_>> {
     thread_local! {
         /// The latest answers, without their tags. Most rules ask about each service.
-        static ANSWERS: RefCell<FxHashMap<String, Option<Known<'static>>>> = RefCell::default();
+        static ANSWERS: RefCell<FxHashMap<String, Option<RecognizedImage<'static>>>> = RefCell::default();
     }
 
     let known = ANSWERS.with_borrow(|it| it.get(image).copied()).unwrap_or_else(|| {
@@ -94,7 +94,7 @@ pub fn known(image: &str) -> Option<Known<'_>> {
         });
         known
     })?;
-    Some(Known { tag: tag(image), ..known })
+    Some(RecognizedImage { tag: tag(image), ..known })
 }
 
 /// The number of answers of [`known`] that a thread keeps.
@@ -103,7 +103,7 @@ const MAX_ANSWERS: usize = 1024;
 /// Finds an image in the table of programs, either by its public name or as a copy in a private registry,
 /// such as `registry.example.org/postgres:17`. Unlike [`known`], it leaves `tag` empty, so the result doesn't
 /// borrow from `image`.
-fn look_up(image: &str) -> Option<Known<'static>> {
+fn look_up(image: &str) -> Option<RecognizedImage<'static>> {
     let written = upstream(image);
     let tag = tag(image);
     let public = table::named(written);
@@ -134,7 +134,7 @@ fn look_up(image: &str) -> Option<Known<'static>> {
     let is_variant_unknown = tag.map_or(has_digest, |it| it.contains('$'));
     let newest = newest.map(|it| it.major);
     let open_variants = is_variant_unknown.then_some(rows);
-    Some(Known { product, program, tag: None, newest, name, is_copy, open_variants })
+    Some(RecognizedImage { product, program, tag: None, newest, name, is_copy, open_variants })
 }
 
 /// Returns the newest major version of an image if its tag follows that version. Returns `None` if
@@ -160,7 +160,7 @@ pub fn has_role(image: &str, role: Role) -> bool {
 
 /// Returns the single-writer product that stores its data in `folder`, if the path is specific to
 /// it, such as `/var/lib/mysql`. This identifies images derived from the product.
-pub fn keeping(folder: &str) -> Option<Known<'static>> {
+pub fn keeping(folder: &str) -> Option<RecognizedImage<'static>> {
     let is_named =
         ["/usr/share/", "/var/lib/", "/var/opt/"].iter().any(|it| folder.starts_with(it));
     if is_named { copy_with_data(folder, &|_| true) } else { None }
@@ -169,14 +169,17 @@ pub fn keeping(folder: &str) -> Option<Known<'static>> {
 /// Returns the single-writer product that stores its data in `folder`, and that one of the `variables` sets up. This
 /// identifies a database in an image with any name.
 #[doc(hidden)]
-pub fn recognized(folder: &str, variables: &[&str]) -> Option<Known<'static>> {
+pub fn recognized(folder: &str, variables: &[&str]) -> Option<RecognizedImage<'static>> {
     copy_with_data(folder, &|program| {
         program.first_start.iter().any(|it| variables.contains(&it.as_str()))
     })
 }
 
 /// Returns a copy of the first single-writer product that stores its data in `folder`, and that `fits`.
-fn copy_with_data(folder: &str, fits: &dyn Fn(&Program) -> bool) -> Option<Known<'static>> {
+fn copy_with_data(
+    folder: &str,
+    fits: &dyn Fn(&Program) -> bool,
+) -> Option<RecognizedImage<'static>> {
     let keeps = |row: &ImageRow| {
         row.product.single_writer && row.product.data.iter().any(|(_, path)| *path == folder)
     };
@@ -184,7 +187,7 @@ fn copy_with_data(folder: &str, fits: &dyn Fn(&Program) -> bool) -> Option<Known
     let ImageRow { program, product } = rows.find(|it| keeps(it) && fits(it.program))?;
 
     let name = product.names.first()?;
-    Some(Known {
+    Some(RecognizedImage {
         product,
         program,
         tag: None,
@@ -206,7 +209,7 @@ pub fn serving(port: u32) -> Option<&'static Product> {
     table::all().map(|it| it.product).find(|it| it.ports.contains(&port))
 }
 
-impl Known<'_> {
+impl RecognizedImage<'_> {
     /// Returns its row in the table of programs.
     #[doc(hidden)]
     pub fn program(&self) -> &'static Program {

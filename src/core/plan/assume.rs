@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use crate::cluster::running::{Content, Running, RunningObject, is_of};
+use crate::cluster::running::{Content, DeployedState, RunningObject, is_of};
 use crate::plan::stored_spec::comparable;
 use crate::stack::placeholder::Placeholders;
 use crate::swarm::convert::id_of;
@@ -21,7 +21,7 @@ pub fn assume(
     specs: &mut Specs,
     facts: &mut SpecFacts,
     names: &Placeholders,
-    running: &Running,
+    running: &DeployedState,
     earlier: &SpecFacts,
     namespace: &str,
 ) {
@@ -112,7 +112,12 @@ fn may_be_same(old: &Content, new: &Content) -> bool {
     }
 }
 
-fn assume_networks(specs: &mut Specs, names: &Placeholders, running: &Running, namespace: &str) {
+fn assume_networks(
+    specs: &mut Specs,
+    names: &Placeholders,
+    running: &DeployedState,
+    namespace: &str,
+) {
     let written = std::mem::take(&mut specs.networks);
     for (name, mut spec) in written.clone() {
         let mut existing = running.networks.values().map(|it| &it.spec);

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::plan::{Outcome, Plan, budget, place};
-use crate::scheduler::{Choice, Next, Options, Standing};
+use crate::scheduler::{Next, NodeLossSimulator, Options, TieBreaker};
 use crate::swarm::spec::{ServiceSpec, Specs};
 
 /// The maximum number of random orders to simulate.
@@ -41,13 +41,16 @@ impl Plan<'_> {
 
         let size = budget::size(&settled, &self.services);
         let random_orders = (MAX_WORK / size.max(1)).min(MAX_ORDERS);
-        let orders =
-            [(Choice::ByName, 1), (Choice::Reverse, 1), (Choice::random(1), random_orders)];
+        let orders = [
+            (TieBreaker::ByName, 1),
+            (TieBreaker::Reverse, 1),
+            (TieBreaker::random(1), random_orders),
+        ];
 
         // The fewest and the most tasks of each service that find a new node.
         let mut ranges: BTreeMap<usize, (usize, usize)> = BTreeMap::new();
         for (choice, rounds) in orders {
-            let mut standing = Standing::in_order(&specs, &settled, &options, choice);
+            let mut standing = NodeLossSimulator::in_order(&specs, &settled, &options, choice);
             for _ in 0..rounds {
                 widen_ranges(&mut ranges, &competing, &standing.lose(&lost));
             }

@@ -3,7 +3,7 @@
 use crate::cluster::TaskState;
 use crate::plan::service::Service;
 use crate::rollout::{Behaviour, Containers, Fault, FaultKind, Timeline, UpdateState};
-use crate::scheduler::Choice;
+use crate::scheduler::TieBreaker;
 use crate::sentence::Sentence;
 use crate::swarm::spec::ServiceSpec;
 use std::rc::Rc;
@@ -31,15 +31,15 @@ impl Crash {
 pub(super) fn crash(
     old: &[&ServiceSpec],
     service: &Service,
-    simulate: impl Fn(Choice) -> Timeline,
+    simulate: impl Fn(TieBreaker) -> Timeline,
 ) -> Crash {
-    let usual = crashed(old, service, &simulate(Choice::ByName));
+    let usual = crashed(old, service, &simulate(TieBreaker::ByName));
     let config = service.spec.update_config.as_ref();
     if config.is_none_or(|it| it.failure_action != "rollback") {
         return usual;
     }
 
-    let other = crashed(old, service, &simulate(Choice::Reverse));
+    let other = crashed(old, service, &simulate(TieBreaker::Reverse));
     let min_running = usual.min_running.min(other.min_running);
     Crash { min_running, ..usual }
 }

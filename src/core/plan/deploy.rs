@@ -9,8 +9,10 @@ use crate::cluster::{self, Cluster, TaskState};
 use crate::plan::assumptions::TaskConditions;
 use crate::plan::existing::{self, ExistingService};
 use crate::plan::service::{Service, is_pending, is_running};
-use crate::rollout::{self, Containers, Course, Effect, Left, Place, Scenario, Timeline};
-use crate::scheduler::{Choice, Fate, Options, Task};
+use crate::rollout::{
+    self, Containers, Effect, Left, RolloutSummary, Scenario, SlotOrNode, Timeline,
+};
+use crate::scheduler::{Options, Task, TaskDisposition, TieBreaker};
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::{Mode, ServiceSpec};
 use crate::value::constraint;
@@ -106,7 +108,7 @@ impl DeployInput<'_> {
     }
 
     /// Returns how the planned rollout breaks ties. Its services share one source of random numbers.
-    pub(super) fn planned_ties(&self) -> Choice {
+    pub(super) fn planned_ties(&self) -> TieBreaker {
         self.conditions.trial.steps.first().map(|(_, ties)| ties.clone()).unwrap_or_default()
     }
 
@@ -173,7 +175,7 @@ impl DeployInput<'_> {
     ) -> Vec<Timeline> {
         let containers = self.containers();
         let timelines: Vec<Timeline> = (0..random_order_count(size).max(2))
-            .map(|seed| self.simulate(None, &containers, Choice::random(seed as u64)))
+            .map(|seed| self.simulate(None, &containers, TieBreaker::random(seed as u64)))
             .collect();
 
         let planned: Vec<_> = services.iter().map(tasks_per_node).collect();
@@ -193,7 +195,7 @@ impl DeployInput<'_> {
         &self,
         substitute: Option<&ServiceSpec>,
         containers: &Containers,
-        choice: Choice,
+        choice: TieBreaker,
     ) -> Timeline {
         let targets: BTreeMap<&str, &ServiceSpec> = (self.wanted.iter().copied())
             .map(|spec| substitute.filter(|other| other.name == spec.name).unwrap_or(spec))
@@ -277,9 +279,10 @@ fn tasks_per_node(service: &Service) -> BTreeMap<Option<u32>, usize> {
 pub(super) fn apply_timeline(services: &mut [Service], timeline: &Timeline, cluster: &Cluster) {
     let initial_tasks = initial_tasks(timeline);
     // Reversed, so that the first of several services with the same name wins.
-    let summaries: FxHashMap<&str, (u32, &Course)> = (timeline.services.iter().enumerate().rev())
-        .map(|(index, summary)| (summary.service.as_str(), (index as u32, summary)))
-        .collect();
+    let summaries: FxHashMap<&str, (u32, &RolloutSummary)> =
+        (timeline.services.iter().enumerate().rev())
+            .map(|(index, summary)| (summary.service.as_str(), (index as u32, summary)))
+            .collect();
 
     for service in services {
         let Some((index, summary)) = summaries.get(service.name) else { continue };
@@ -288,7 +291,8 @@ pub(super) fn apply_timeline(services: &mut [Service], timeline: &Timeline, clus
         let unbound = summary.left.iter().find(|task| is_unassigned(task) && task.node.is_none());
         service.set_message(unbound.map(Left::sentence));
         if let Some(change) = &mut service.change {
-            change.replaced = service.tasks.iter().filter(|it| it.fate == Fate::Replaced).count();
+            change.replaced =
+                service.tasks.iter().filter(|it| it.fate == TaskDisposition::Replaced).count();
         }
     }
 }
@@ -326,15 +330,15 @@ fn constraints_of(spec: &ServiceSpec) -> Vec<constraint::Constraint> {
 /// Only the two ends of the timeline matter: a task that was both created and stopped during the
 /// deploy is omitted.
 fn final_tasks(
-    summary: &Course,
+    summary: &RolloutSummary,
     timeline: &Timeline,
     initial: &[InitialTask],
     cluster: &Cluster,
 ) -> Vec<Task> {
     let new_task = |place, node, fate| {
         let slot = match place {
-            Place::Slot(slot) => Some(slot),
-            Place::Node(_) => None,
+            SlotOrNode::Slot(slot) => Some(slot),
+            SlotOrNode::Node(_) => None,
         };
         Task { slot, node, fate, ties: 0, resources: Box::default() }
     };
@@ -347,13 +351,13 @@ fn final_tasks(
         occupied.insert(task.place);
         let fate = if is_unassigned(task) {
             // Tasks that are not bound to a node share the message of their service.
-            Fate::Pending(task.node.map(|_| String::from(task.sentence()).into()))
+            TaskDisposition::Pending(task.node.map(|_| String::from(task.sentence()).into()))
         } else if (task.task as usize) < timeline.starts.len() {
             // The timeline lists the initial tasks first, so this is one of them.
             kept.insert(task.task);
-            Fate::Kept
+            TaskDisposition::Kept
         } else {
-            Fate::Placed
+            TaskDisposition::Placed
         };
         tasks.push(new_task(task.place, task.node, fate));
     }
@@ -362,13 +366,13 @@ fn final_tasks(
     for task in initial.iter().filter(|task| !kept.contains(&task.index)) {
         let place = timeline.tasks[task.index as usize].place;
         let fate = if task.state > TaskState::Running {
-            Fate::Ended
+            TaskDisposition::Ended
         } else if cluster.nodes[task.node as usize].is_lost() {
-            Fate::Leaving
+            TaskDisposition::Leaving
         } else if occupied.contains(&place) {
-            Fate::Replaced
+            TaskDisposition::Replaced
         } else {
-            Fate::Removed
+            TaskDisposition::Removed
         };
         tasks.push(new_task(place, Some(task.node), fate));
     }

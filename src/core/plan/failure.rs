@@ -8,7 +8,7 @@ use crate::plan::OneShot;
 use crate::plan::assumptions::TaskConditions;
 use crate::plan::service::{Service, is_running};
 use crate::plan::{Plan, Policy, Quorum};
-use crate::scheduler::{Next, Options, Standing};
+use crate::scheduler::{Next, NodeLossSimulator, Options};
 use crate::sentence::Sentence;
 use crate::swarm::local_data::left_behind;
 use crate::swarm::spec::{Mode, ServiceSpec};
@@ -25,7 +25,7 @@ pub struct Failure {
     /// Whether the remaining managers have a quorum.
     pub has_quorum: bool,
     /// The tasks that ran on the lost nodes.
-    pub moves: Vec<Move>,
+    pub moves: Vec<DisplacedTask>,
     /// The services that had tasks on the lost nodes.
     pub hits: Vec<Hit>,
 }
@@ -48,7 +48,7 @@ pub enum Lost {
 
 /// A task on a lost node.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Move {
+pub struct DisplacedTask {
     /// An index into the plan's services.
     pub service: usize,
     pub slot: Option<u64>,
@@ -110,7 +110,7 @@ const DEFAULT_RESTART_DELAY: u64 = 5_000;
 impl Failure {
     /// Whether the quorum holds and every lost task, except global ones, runs again with its data.
     pub fn is_survived(&self) -> bool {
-        let stays = |it: &Move| match it.outcome {
+        let stays = |it: &DisplacedTask| match it.outcome {
             Outcome::To(_) => it.left_behind.is_empty(),
             Outcome::Gone => true,
             _ => false,
@@ -123,7 +123,7 @@ impl Plan<'_> {
     /// Returns the ports in host mode that leave the address of a node with this task. Tasks do not move back, so
     /// nothing answers there when the node returns.
     #[doc(hidden)]
-    pub fn moved_ports(&self, task: &Move) -> BTreeSet<u32> {
+    pub fn moved_ports(&self, task: &DisplacedTask) -> BTreeSet<u32> {
         let ports = self.services[task.service].spec.endpoint_spec.iter().flat_map(|it| &it.ports);
         let moved = ports.filter(|it| !it.is_ingress() && matches!(task.outcome, Outcome::To(_)));
         moved.map(|it| it.published_port).filter(|it| *it > 0).collect()
@@ -131,7 +131,7 @@ impl Plan<'_> {
 
     /// Returns the first task that takes a port in host mode to another node in [`Plan::what_if`].
     #[doc(hidden)]
-    pub fn first_moved_port(&self) -> Option<&Move> {
+    pub fn first_moved_port(&self) -> Option<&DisplacedTask> {
         self.what_if.as_ref()?.moves.iter().find(|it| !self.moved_ports(it).is_empty())
     }
 }
@@ -142,7 +142,7 @@ pub(super) struct FailureSimulator<'t, 'a> {
     services: &'t [Service<'a>],
     quorum: &'t Quorum,
     conditions: TaskConditions<'t>,
-    standing: Standing<'t>,
+    standing: NodeLossSimulator<'t>,
     /// The running tasks of each node, as pairs of service index and task index.
     tasks: Vec<Vec<(usize, usize)>>,
     /// Values for each service that are the same for every loss.
@@ -280,7 +280,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
             services,
             quorum,
             conditions,
-            standing: Standing::new(&specs, settled, options),
+            standing: NodeLossSimulator::new(&specs, settled, options),
             tasks,
             facts: services.iter().map(facts).collect(),
         }
@@ -358,7 +358,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
             let left_behind =
                 if outcome == Outcome::Gone { Vec::new() } else { left_behind.clone() };
             let slot = task.slot;
-            failure.moves.push(Move {
+            failure.moves.push(DisplacedTask {
                 service: index,
                 slot,
                 from,

@@ -5,8 +5,8 @@ use crate::plan::assumptions::TaskConditions;
 use crate::plan::pending::Reason;
 use crate::plan::place;
 use crate::plan::service::Service;
-use crate::scheduler::{EmptyCluster, FILTERS, Lack, Options};
-use crate::source::{Named, Place, Spanned};
+use crate::scheduler::{EmptyCluster, FILTERS, Options, UnmetNodeRequirement};
+use crate::source::{Named, Spanned, ValueLocation};
 use crate::swarm::node::has_too_few_cpus;
 use crate::swarm::spec::{Mode, Reservations, ServiceSpec};
 use crate::swarm::unknown::ServiceUnknowns;
@@ -138,7 +138,8 @@ impl<'a> PendingFixes<'a> {
     }
 
     fn activate(&self, service: &Service, reasons: &[Reason]) -> Option<Remedy> {
-        let nodes = nodes_that_lack(reasons, |it| matches!(it, Lack::Active { .. }));
+        let nodes =
+            nodes_that_lack(reasons, |it| matches!(it, UnmetNodeRequirement::Active { .. }));
         self.change_nodes(service, &nodes, |node| {
             node.availability.value = Availability::Active;
         })
@@ -146,12 +147,14 @@ impl<'a> PendingFixes<'a> {
     }
 
     fn label(&self, service: &Service, reasons: &[Reason]) -> Option<Remedy> {
-        let is_label = |it: &Lack| matches!(it, Lack::Constraint { text } if label(text).is_some());
+        let is_label = |it: &UnmetNodeRequirement| matches!(it, UnmetNodeRequirement::Constraint { text } if label(text).is_some());
         let mut nodes = nodes_that_lack(reasons, is_label);
         let first = reasons.iter().find(|it| it.nodes.first() == nodes.first())?;
         let lacks = first.refusals.iter().flat_map(|it| &it.lacks);
         let labels: Vec<(String, String)> = lacks
-            .filter_map(|it| if let Lack::Constraint { text } = it { label(text) } else { None })
+            .filter_map(|it| {
+                if let UnmetNodeRequirement::Constraint { text } = it { label(text) } else { None }
+            })
             .collect();
 
         nodes.retain(|it| first.nodes.contains(it));
@@ -204,14 +207,14 @@ impl<'a> PendingFixes<'a> {
 
         let lacks = || reasons.iter().flat_map(|it| &it.refusals).flat_map(|it| &it.lacks);
         let mut remedies = Vec::new();
-        if lacks().any(|it| matches!(it, Lack::Cpus { .. })) {
+        if lacks().any(|it| matches!(it, UnmetNodeRequirement::Cpus { .. })) {
             let set = |it: &mut Reservations, most| it.nano_cpus = most;
             let now = reserved.nano_cpus;
             if let Some(most) = self.largest_reservation(service, now, CPU_STEP, set) {
                 remedies.push(Remedy { fix: Fix::Cpus { now, most }, leaves: 0 });
             }
         }
-        if lacks().any(|it| matches!(it, Lack::Memory { .. })) {
+        if lacks().any(|it| matches!(it, UnmetNodeRequirement::Memory { .. })) {
             let set = |it: &mut Reservations, most| it.memory_bytes = most;
             let now = reserved.memory_bytes;
             if let Some(most) = self.largest_reservation(service, now, MEMORY_STEP, set) {
@@ -245,7 +248,7 @@ impl<'a> PendingFixes<'a> {
     fn max_replicas(&self, service: &Service, reasons: &[Reason]) -> Option<Remedy> {
         let mut lacks = reasons.iter().flat_map(|it| &it.refusals).flat_map(|it| &it.lacks);
         let now = lacks.find_map(|it| match it {
-            Lack::MaxReplicas { limit } => Some(*limit),
+            UnmetNodeRequirement::MaxReplicas { limit } => Some(*limit),
             _ => None,
         })?;
 
@@ -322,7 +325,7 @@ pub(super) fn largest_fitting(now: i64, step: i64, fits: impl Fn(i64) -> bool) -
 }
 
 /// Returns the nodes that reject the task only for reasons that match the predicate.
-fn nodes_that_lack(reasons: &[Reason], is: impl Fn(&Lack) -> bool) -> Vec<u32> {
+fn nodes_that_lack(reasons: &[Reason], is: impl Fn(&UnmetNodeRequirement) -> bool) -> Vec<u32> {
     let only = |it: &&Reason| {
         let mut lacks = it.refusals.iter().flat_map(|it| &it.lacks).peekable();
         lacks.peek().is_some() && lacks.all(&is)
@@ -350,7 +353,7 @@ pub(super) fn largest_node(cluster: &Cluster, nodes: impl Iterator<Item = u32>) 
 
 /// Returns a copy of `node` that is named `new-<number>`.
 pub(super) fn copy_of_node(node: &Named<Node>, number: usize) -> Named<Node> {
-    let name = Spanned::new(format!("new-{number}"), Place::default());
+    let name = Spanned::new(format!("new-{number}"), ValueLocation::default());
     let value = Node {
         id: name.clone(),
         hostname: name.clone(),

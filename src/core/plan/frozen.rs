@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::cluster::TaskState;
 use crate::plan::{Plan, Update};
-use crate::rollout::{Course, DeadEnd, Left, Stuck};
+use crate::rollout::{DeadEnd, Left, RolloutSummary, Stuck};
 
 /// Returns a new copy of a value on each call.
 #[doc(hidden)]
@@ -41,7 +41,7 @@ fn update(it: Update) -> FrozenValue<'static, Update> {
     })
 }
 
-fn course(it: Course) -> FrozenValue<'static, Course> {
+fn course(it: RolloutSummary) -> FrozenValue<'static, RolloutSummary> {
     let state = |(state, image): (TaskState, _)| -> FrozenValue<_> {
         let image = text(image);
         Box::new(move || (state, image()))
@@ -51,7 +51,7 @@ fn course(it: Course) -> FrozenValue<'static, Course> {
     };
     let stuck_task =
         |it| -> FrozenValue<_> { freeze!(it, Stuck { task, state, refused; message: text }) };
-    freeze!(it, Course {
+    freeze!(it, RolloutSummary {
         service, update, done_at, initial_running, min_running, max_running, end_running,
         max_alive, tasks_created, below_initial;
         last: each(state), left: each(left_task), stuck: each(stuck_task)

@@ -3,7 +3,7 @@
 use crate::cluster::TaskState;
 use crate::plan::assumptions::TaskConditions;
 use crate::plan::service::Service;
-use crate::rollout::{Behaviour, Containers, Fault, FaultKind, Settled, What};
+use crate::rollout::{Behaviour, Containers, Fault, FaultKind, RolloutEventKind, Settled};
 use crate::swarm::spec::Mode;
 
 /// One run of a job.
@@ -68,7 +68,7 @@ fn simulate_job(
         .events
         .iter()
         .filter(|event| event.service == Some(index_in_timeline))
-        .filter(|event| matches!(event.what, What::State(_, TaskState::Complete, ..)))
+        .filter(|event| matches!(event.what, RolloutEventKind::State(_, TaskState::Complete, ..)))
         .map(|event| event.at)
         .collect();
     let completed = completion_times.len() as u64;

@@ -1,7 +1,7 @@
 //! Looks up the results for one service. All lists are sorted by service index, so lookups use
 //! binary search.
 
-use crate::plan::{Failure, Hit, Job, Move, Pending, Plan, Update};
+use crate::plan::{DisplacedTask, Failure, Hit, Job, Pending, Plan, Update};
 
 impl Plan<'_> {
     /// Returns the index of the service with this full name.
@@ -34,7 +34,7 @@ impl Failure {
     }
 
     /// Returns the tasks of a service that ran on the lost nodes.
-    pub fn moves_of(&self, service: usize) -> &[Move] {
+    pub fn moves_of(&self, service: usize) -> &[DisplacedTask] {
         entries_of(&self.moves, service, |it| it.service)
     }
 }

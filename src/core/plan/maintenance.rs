@@ -7,8 +7,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::cluster::{Availability, Cluster, NodeStatus};
 use crate::plan::assumptions::TaskConditions;
 use crate::plan::failure::FailureSimulator;
-use crate::plan::{Failure, Lost, Move, Outcome, Plan, Quorum, Service, budget, is_running, place};
-use crate::scheduler::{self, Fate, Options};
+use crate::plan::{
+    DisplacedTask, Failure, Lost, Outcome, Plan, Quorum, Service, budget, is_running, place,
+};
+use crate::scheduler::{self, Options, TaskDisposition};
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::{Mode, ServiceSpec, Specs};
 use crate::value::constraint::Role;
@@ -202,7 +204,7 @@ impl Swarm<'_> {
     fn count_restarts(&mut self, drain: &mut Failure) -> Vec<usize> {
         let mut limited = Vec::new();
         let is_restart =
-            |it: &&mut Move| matches!(it.outcome, Outcome::To(_) | Outcome::Pending(..));
+            |it: &&mut DisplacedTask| matches!(it.outcome, Outcome::To(_) | Outcome::Pending(..));
         for task in drain.moves.iter_mut().filter(is_restart) {
             let policy = self.services[task.service].spec.task_template.restart_policy.as_ref();
             let Some(attempt_limit) = policy.and_then(|it| it.max_attempts).filter(|it| *it > 0)
@@ -234,7 +236,7 @@ impl Swarm<'_> {
     }
 
     /// Applies the moves of a drain, and then schedules the tasks that waited for the node.
-    fn drain_and_restore(&mut self, moves: &[Move]) {
+    fn drain_and_restore(&mut self, moves: &[DisplacedTask]) {
         for moves in moves.chunk_by(|a, b| a.service == b.service) {
             apply_moves(&mut self.services[moves[0].service], moves);
         }
@@ -254,7 +256,7 @@ impl Swarm<'_> {
 }
 
 /// Gives the running tasks of a service the nodes and fates that `moves` has for them.
-fn apply_moves(service: &mut Service, moves: &[Move]) {
+fn apply_moves(service: &mut Service, moves: &[DisplacedTask]) {
     let outcomes: BTreeMap<_, _> =
         moves.iter().map(|it| ((it.slot, Some(it.from)), &it.outcome)).collect();
 
@@ -263,9 +265,9 @@ fn apply_moves(service: &mut Service, moves: &[Move]) {
             Some(Outcome::To(node)) => task.node = Some(*node),
             Some(Outcome::Pending(..)) => {
                 task.node = None;
-                task.fate = Fate::Pending(None);
+                task.fate = TaskDisposition::Pending(None);
             }
-            Some(Outcome::Gone | Outcome::NotRestarted) => task.fate = Fate::Leaving,
+            Some(Outcome::Gone | Outcome::NotRestarted) => task.fate = TaskDisposition::Leaving,
             Some(Outcome::NoQuorum | Outcome::NotMoved) | None => {}
         }
     }

@@ -81,7 +81,7 @@ pub use crash::Crash;
 pub use deploy::refusal;
 #[doc(hidden)]
 pub use deploy::replaces_all_tasks;
-pub use failure::{Failure, Hit, Lost, Move, Outcome};
+pub use failure::{DisplacedTask, Failure, Hit, Lost, Outcome};
 pub use fix::{Fix, Remedy};
 #[doc(hidden)]
 pub use frozen::FrozenValue;
@@ -110,6 +110,10 @@ use crate::plan::planner::Planner;
 use crate::scheduler::{self, OrderMatters, PlacementSearch, SchedulingTrial};
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::{Mode, ServiceSpec, Specs};
+
+// The released API also has this name.
+#[doc(hidden)]
+pub use self::DisplacedTask as Move;
 
 /// The input of [`plan`].
 #[derive(Clone, Copy, Debug)]

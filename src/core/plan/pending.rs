@@ -4,7 +4,7 @@ use crate::plan::budget::max_fixed_services;
 use crate::plan::fix::{self, PendingFixes, Remedy};
 use crate::plan::place::PlacedServices;
 use crate::plan::service::{Service, is_pending, is_running};
-use crate::scheduler::{FILTERS, Lack, Refusal, Schedule, Scheduled, Verdict};
+use crate::scheduler::{FILTERS, Refusal, Schedule, Scheduled, UnmetNodeRequirement, Verdict};
 use crate::sentence::Sentence;
 use crate::swarm::spec::Mode;
 use rustc_hash::FxHashMap;
@@ -146,9 +146,11 @@ pub fn grouped(verdicts: impl IntoIterator<Item = Verdict>) -> Vec<Reason> {
 /// Returns a score for how much would have to change for these nodes to accept the task.
 fn distance(reason: &Reason) -> usize {
     let lacks = reason.refusals.iter().flat_map(|it| &it.lacks);
-    let weigh = |it: &Lack| match it {
-        Lack::Active { .. } => 1,
-        Lack::Ready { .. } | Lack::Constraint { .. } | Lack::Platform { .. } => 3,
+    let weigh = |it: &UnmetNodeRequirement| match it {
+        UnmetNodeRequirement::Active { .. } => 1,
+        UnmetNodeRequirement::Ready { .. }
+        | UnmetNodeRequirement::Constraint { .. }
+        | UnmetNodeRequirement::Platform { .. } => 3,
         _ => 2,
     };
     lacks.map(weigh).sum()

@@ -9,8 +9,8 @@ use crate::plan::deploy::{self, DeployInput, ExistingServices};
 use crate::plan::existing::OutdatedTasks;
 use crate::plan::service::{Change, Down, Service, is_pending, is_running};
 use crate::rollout::{Effect, Timeline};
-use crate::scheduler::{self, EmptyCluster, Fate, Options, Schedule};
-use crate::source::{Named, Place, Span, Spanned};
+use crate::scheduler::{self, EmptyCluster, Options, Schedule, TaskDisposition};
+use crate::source::{Named, Span, Spanned, ValueLocation};
 use crate::swarm::spec::ServiceSpec;
 use rustc_hash::{FxHashMap, FxHashSet};
 use std::collections::BTreeMap;
@@ -201,7 +201,7 @@ fn expected_change(name: &str, existing: &ExistingServices, cluster: &Cluster) -
 /// Whether some task leaves its node while another is pending.
 fn may_free_room_for_pending(services: &[Service]) -> bool {
     let mut tasks = services.iter().flat_map(|service| &service.tasks);
-    tasks.any(|task| matches!(task.fate, Fate::Removed | Fate::Leaving))
+    tasks.any(|task| matches!(task.fate, TaskDisposition::Removed | TaskDisposition::Leaving))
         && services.iter().any(|service| service.waiting() > 0)
 }
 
@@ -255,7 +255,7 @@ fn specs_by_name<'a>(
 fn apply_second_schedule(services: &mut [Service], second: &Schedule) {
     for (service, later) in services.iter_mut().zip(&second.services) {
         let mut found: FxHashMap<_, _> = FxHashMap::default();
-        for task in later.tasks.iter().filter(|it| it.fate == Fate::Placed) {
+        for task in later.tasks.iter().filter(|it| it.fate == TaskDisposition::Placed) {
             // A task of a global service is identified by its node instead of a slot.
             let node = if task.slot.is_none() { task.node } else { None };
             found.insert((task.slot, node), task);
@@ -328,7 +328,7 @@ fn settled_tasks(services: &[Service], cluster: &Cluster) -> Vec<Task> {
             let state = match task.fate {
                 _ if is_running(task) => TaskState::Running,
                 // Record it as shut down, so that its slot does not look unused.
-                Fate::Leaving => TaskState::Shutdown,
+                TaskDisposition::Leaving => TaskState::Shutdown,
                 _ => continue,
             };
             tasks.push(Task {
@@ -348,5 +348,5 @@ fn settled_tasks(services: &[Service], cluster: &Cluster) -> Vec<Task> {
 }
 
 fn unspanned(text: &str) -> Spanned<String> {
-    Spanned::new(text.to_owned(), Place::default())
+    Spanned::new(text.to_owned(), ValueLocation::default())
 }

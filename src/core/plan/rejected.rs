@@ -2,7 +2,7 @@
 
 use crate::cluster::Cluster;
 use crate::plan::service::{Service, is_running};
-use crate::scheduler::Fate;
+use crate::scheduler::TaskDisposition;
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::node::{Rejection, has_too_few_cpus, rejection};
 
@@ -42,7 +42,7 @@ fn cpus(service: &Service, cluster: &Cluster) -> Option<Rejection> {
 
 /// Returns whether the deploy gives new tasks of the service to nodes.
 fn starts_tasks(service: &Service) -> bool {
-    let has_new_task = service.tasks.iter().any(|it| it.fate == Fate::Placed);
+    let has_new_task = service.tasks.iter().any(|it| it.fate == TaskDisposition::Placed);
     service.key.is_some() && !service.is_refused() && has_new_task
 }
 

@@ -2,7 +2,7 @@
 
 use crate::plan::OneShot;
 use crate::plan::Why;
-use crate::scheduler::{Fate, Scheduled, Task};
+use crate::scheduler::{Scheduled, Task, TaskDisposition};
 use crate::sentence::Sentence;
 use crate::swarm::node::Rejection;
 use crate::swarm::spec::{Mode, ServiceSpec};
@@ -154,10 +154,10 @@ impl<'a> Service<'a> {
 
 /// Whether a task is running after the deploy.
 pub fn is_running(task: &Task) -> bool {
-    matches!(task.fate, Fate::Kept | Fate::Placed)
+    matches!(task.fate, TaskDisposition::Kept | TaskDisposition::Placed)
 }
 
 /// Whether a task stays pending.
 pub fn is_pending(task: &Task) -> bool {
-    matches!(task.fate, Fate::Pending(..))
+    matches!(task.fate, TaskDisposition::Pending(..))
 }

@@ -3,7 +3,7 @@
 use rustc_hash::FxHashSet;
 
 use crate::cluster::Cluster;
-use crate::plan::{Breach, Failure, INGRESS, Move, Plan, Service, is_pending};
+use crate::plan::{Breach, DisplacedTask, Failure, INGRESS, Plan, Service, is_pending};
 use crate::scheduler::{self, Demand, DeployPosition, NetworkDrivers, Options};
 use crate::swarm::spec::{ServiceSpec, Specs};
 
@@ -119,7 +119,7 @@ fn clear_results(service: &mut Service) {
 /// Removes the `hidden` services from a failure. If a shown service `competes` for resources, those
 /// that lack room stay.
 fn drop_hidden_moves(failure: &mut Failure, hidden: &[bool], competes: bool) {
-    let lacks_room = |task: &Move| {
+    let lacks_room = |task: &DisplacedTask| {
         let message = task.outcome.message();
         message.is_some_and(|it| it.to_string().contains("insufficient resources"))
     };

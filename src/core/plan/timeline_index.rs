@@ -2,7 +2,7 @@
 
 use crate::cluster::TaskState;
 use crate::plan::{Happens, Step, Track};
-use crate::rollout::{Course, Event, Place, Timeline, What};
+use crate::rollout::{Event, RolloutEventKind, RolloutSummary, SlotOrNode, Timeline};
 use rustc_hash::FxHashSet;
 use std::collections::BTreeMap;
 
@@ -14,7 +14,7 @@ pub(super) struct TimelineIndex<'t> {
 
 /// The part of a timeline that belongs to one service.
 struct ServiceEvents<'t> {
-    course: &'t Course,
+    course: &'t RolloutSummary,
     events: Vec<&'t Event>,
     /// The tasks that ran at the start.
     initially_running: Vec<u32>,
@@ -43,7 +43,7 @@ impl<'t> TimelineIndex<'t> {
         Self { timeline, services: services.collect() }
     }
 
-    pub(super) fn course(&self, service: &str) -> Option<&'t Course> {
+    pub(super) fn course(&self, service: &str) -> Option<&'t RolloutSummary> {
         Some(self.services.get(service)?.course)
     }
 
@@ -59,14 +59,18 @@ impl<'t> TimelineIndex<'t> {
             let Some(id) = event.task else { continue };
             let Some(task) = self.timeline.tasks.get(id as usize) else { continue };
             let what = match &event.what {
-                What::Created(_) => Happens::Made,
-                What::Wanted(_, TaskState::Shutdown | TaskState::Remove) => Happens::Stops,
-                What::State(_, TaskState::Running, ..) => Happens::Runs,
-                What::State(_, TaskState::Failed | TaskState::Rejected, ..) => Happens::Fails,
-                What::State(TaskState::Running, ..) => Happens::Stopped,
+                RolloutEventKind::Created(_) => Happens::Made,
+                RolloutEventKind::Wanted(_, TaskState::Shutdown | TaskState::Remove) => {
+                    Happens::Stops
+                }
+                RolloutEventKind::State(_, TaskState::Running, ..) => Happens::Runs,
+                RolloutEventKind::State(_, TaskState::Failed | TaskState::Rejected, ..) => {
+                    Happens::Fails
+                }
+                RolloutEventKind::State(TaskState::Running, ..) => Happens::Stopped,
                 // A deleted task no longer counts as running, even if its container is still
                 // stopping.
-                What::Deleted if running_tasks.contains(&id) => Happens::Stopped,
+                RolloutEventKind::Deleted if running_tasks.contains(&id) => Happens::Stopped,
                 _ => continue,
             };
 
@@ -90,7 +94,7 @@ impl<'t> TimelineIndex<'t> {
         let mut running_since: BTreeMap<u32, u64> =
             history.initially_running.iter().map(|task| (*task, 0)).collect();
 
-        let mut runs: BTreeMap<Place, Vec<(u64, u64, bool)>> = BTreeMap::new();
+        let mut runs: BTreeMap<SlotOrNode, Vec<(u64, u64, bool)>> = BTreeMap::new();
         let mut add_run = |task: u32, from: u64, until: u64| {
             let place = timeline.tasks[task as usize].place;
             // The timeline lists the initial tasks first.
@@ -100,8 +104,11 @@ impl<'t> TimelineIndex<'t> {
 
         for event in &history.events {
             let Some(task) = event.task else { continue };
-            let starts = matches!(event.what, What::State(_, TaskState::Running, ..));
-            let stops = matches!(event.what, What::State(TaskState::Running, ..) | What::Deleted);
+            let starts = matches!(event.what, RolloutEventKind::State(_, TaskState::Running, ..));
+            let stops = matches!(
+                event.what,
+                RolloutEventKind::State(TaskState::Running, ..) | RolloutEventKind::Deleted
+            );
             if starts {
                 running_since.insert(task, event.at);
             } else if stops && let Some(from) = running_since.remove(&task) {

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::cluster::running::shortfall::constraints;
 use crate::cluster::running::versions::{is_same_version, sorted_mounts};
-use crate::cluster::running::{Running, RunningService, VersionState};
+use crate::cluster::running::{DeployedState, RunningService, VersionState};
 use crate::cluster::{Cluster, Node};
 use crate::plan::diff::changed_keys;
 use crate::plan::moved::{allowed_nodes, is_return, names_node};
@@ -54,7 +54,7 @@ impl<'a> UndoTarget<'a> {
     /// If there is none, or if it can no longer start.
     pub fn find(
         service: &'a RunningService,
-        swarm: &Running,
+        swarm: &DeployedState,
         cluster: &Cluster,
     ) -> Result<Self, UndoObstacle> {
         let versions = service.versions();
@@ -250,7 +250,7 @@ fn has_same_tasks(one: &ServiceSpec, other: &ServiceSpec) -> bool {
 }
 
 /// Returns the kind of an object that a spec needs and the swarm lacks. Docker protects only those of the current spec.
-fn missing_object(spec: &ServiceSpec, swarm: &Running) -> Option<Object> {
+fn missing_object(spec: &ServiceSpec, swarm: &DeployedState) -> Option<Object> {
     let container = &spec.task_template.container_spec;
     let has_secret =
         |id: &str| swarm.unseen.secrets || swarm.secrets.values().any(|it| it.id == id);

@@ -5,7 +5,7 @@ use crate::plan::crash::Crash;
 use crate::plan::fix::Remedy;
 use crate::plan::pending::Reason;
 use crate::plan::timeline_index::TimelineIndex;
-use crate::rollout::{self, Course, DeadEnd, DeadEndKind, Place};
+use crate::rollout::{self, DeadEnd, DeadEndKind, RolloutSummary, SlotOrNode};
 use crate::swarm::local_data::left_behind;
 use crate::swarm::spec::ServiceSpec;
 use crate::value::shared_paths::SharedPaths;
@@ -20,7 +20,7 @@ pub struct Update {
     pub is_deploy: bool,
     /// The number of tasks that are replaced concurrently.
     pub at_once: u64,
-    pub course: Course,
+    pub course: RolloutSummary,
     pub dead_ends: Vec<DeadEnd>,
     /// The events of the tasks, in chronological order.
     pub steps: Vec<Step>,
@@ -100,7 +100,7 @@ impl Update {
 pub struct Step {
     /// Milliseconds from the start.
     pub at: u64,
-    pub place: Place,
+    pub place: SlotOrNode,
     pub what: Happens,
     /// The number of running tasks of the service after this step.
     pub running: u64,
@@ -123,7 +123,7 @@ pub enum Happens {
 /// The intervals in which tasks ran in one slot, or on one node for a global service.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Track {
-    pub place: Place,
+    pub place: SlotOrNode,
     /// The start and end of each interval in milliseconds, and whether the task was a new one.
     pub runs: Vec<(u64, u64, bool)>,
 }

@@ -8,7 +8,7 @@ use crate::plan::service::Service;
 use crate::plan::update::Update;
 use crate::plan::{place, update_simulation};
 use crate::rollout::DeadEndKind;
-use crate::scheduler::{EmptyCluster, Lack};
+use crate::scheduler::{EmptyCluster, UnmetNodeRequirement};
 use crate::swarm::spec::{Mode, Reservations, ServiceSpec, UpdateConfig};
 use crate::value::keyword::UpdateOrder;
 
@@ -137,14 +137,14 @@ impl UpdateFixes<'_, '_> {
         let reserved = resources.reservations.as_ref()?;
         let lacks = || reasons.iter().flat_map(|it| &it.refusals).flat_map(|it| &it.lacks);
 
-        if lacks().any(|it| matches!(it, Lack::Cpus { .. })) {
+        if lacks().any(|it| matches!(it, UnmetNodeRequirement::Cpus { .. })) {
             let set = |it: &mut Reservations, most| it.nano_cpus = most;
             if let Some(most) = self.largest_reservation(reserved.nano_cpus, 10_000_000, set) {
                 return Some(Fix::Cpus { now: reserved.nano_cpus, most });
             }
         }
 
-        if lacks().any(|it| matches!(it, Lack::Memory { .. })) {
+        if lacks().any(|it| matches!(it, UnmetNodeRequirement::Memory { .. })) {
             let set = |it: &mut Reservations, most| it.memory_bytes = most;
             if let Some(most) = self.largest_reservation(reserved.memory_bytes, 16 << 20, set) {
                 return Some(Fix::Memory { now: reserved.memory_bytes, most });

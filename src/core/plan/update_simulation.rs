@@ -15,8 +15,8 @@ use crate::plan::timeline_index::TimelineIndex;
 use crate::plan::update::Update;
 use crate::plan::update_fixes::{self, UpdateRemedies};
 use crate::plan::{Progress, Stage};
-use crate::rollout::{Containers, Course, Effect, Settled, Timeline};
-use crate::scheduler::{Choice, Schedule};
+use crate::rollout::{Containers, Effect, RolloutSummary, Settled, Timeline};
+use crate::scheduler::{Schedule, TieBreaker};
 use crate::swarm::spec::ServiceSpec;
 
 /// The maximum number of tasks of a service for which an update is simulated.
@@ -124,12 +124,12 @@ impl UpdateSimulator<'_> {
         let spec = with_next_image(service.spec);
         let containers = self.containers(service);
         let simulate = |choice| self.settled.update(&spec, containers.clone(), choice);
-        let usual = simulate(Choice::ByName);
+        let usual = simulate(TieBreaker::ByName);
 
         // The budget for random orders is shared among all services.
         let orders = random_order_count(self.size * self.placed.services.len());
-        let random = (0..orders).map(|it| Choice::random(it as u64));
-        let others = [Choice::Reverse].into_iter().chain(random).map(simulate);
+        let random = (0..orders).map(|it| TieBreaker::random(it as u64));
+        let others = [TieBreaker::Reverse].into_iter().chain(random).map(simulate);
         let worse = worst_order(usual.course(service.name)?, others, |it| it.course(service.name));
 
         let timeline = TimelineIndex::new(worse.as_ref().unwrap_or(&usual));
@@ -200,9 +200,9 @@ impl UpdateSimulator<'_> {
 /// Swarm updates slots in any order. The order matters only if the slots differ, because some have
 /// no running task or their replacement gets no node.
 fn worst_order<T>(
-    usual: &Course,
+    usual: &RolloutSummary,
     others: impl IntoIterator<Item = T>,
-    course: impl Fn(&T) -> Option<&Course>,
+    course: impl Fn(&T) -> Option<&RolloutSummary>,
 ) -> Option<T> {
     let is_even = usual.done_at.is_some() && usual.initial_running == usual.end_running;
     if is_even || usual.min_running == 0 {
@@ -222,7 +222,7 @@ pub(super) fn simulate_next_update(
 ) -> Timeline {
     let containers = Containers { usual: deploy.conditions.usual(spec), ..Default::default() };
     let settled = Settled::new(settled, schedule, &deploy.options.networks);
-    settled.update(spec, containers, Choice::ByName)
+    settled.update(spec, containers, TieBreaker::ByName)
 }
 
 /// Returns the spec with a placeholder image, so that an update to it replaces every task.

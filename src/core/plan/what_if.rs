@@ -2,7 +2,7 @@
 
 use crate::cluster::{Cluster, Node, Platform};
 use crate::plan::Lost;
-use crate::source::{Named, Place, Spanned};
+use crate::source::{Named, Spanned, ValueLocation};
 use crate::value::constraint::Role;
 use crate::value::{cpus, size};
 
@@ -123,7 +123,7 @@ fn node_of_size(shape: &str, cluster: &Cluster) -> Option<Node> {
 }
 
 fn unspanned<T>(value: T) -> Spanned<T> {
-    Spanned::new(value, Place::default())
+    Spanned::new(value, ValueLocation::default())
 }
 
 #[cfg(test)]

@@ -4,8 +4,8 @@
 use crate::cluster::Node;
 use crate::plan::pending::{self, Reason};
 use crate::plan::service::{Service, is_running};
-use crate::scheduler::Fate;
-use crate::scheduler::{FILTERS, Lack, Preference, Room, Schedule, Scheduled};
+use crate::scheduler::TaskDisposition;
+use crate::scheduler::{FILTERS, Preference, Room, Schedule, Scheduled, UnmetNodeRequirement};
 use crate::swarm::spec::Mode;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,7 +20,7 @@ pub struct Why {
     pub constraints: Vec<(String, usize)>,
     /// Each other permanent reason for exclusion, such as a missing plugin, with the number of
     /// nodes.
-    pub lacks: Vec<(Lack, usize)>,
+    pub lacks: Vec<(UnmetNodeRequirement, usize)>,
     pub spread: Vec<Spread>,
     /// The eligible nodes that have fewer of the service's tasks than others because they are full.
     pub full: Vec<Reason>,
@@ -75,7 +75,7 @@ fn why(service: &Service, schedule: &Schedule, scheduled: &Scheduled) -> Why {
     }
 
     let mut running = service.tasks.iter().filter(|it| is_running(it)).peekable();
-    why.stays = running.peek().is_some() && running.all(|it| it.fate == Fate::Kept);
+    why.stays = running.peek().is_some() && running.all(|it| it.fate == TaskDisposition::Kept);
     why
 }
 
@@ -93,8 +93,10 @@ fn exclusions(schedule: &Schedule, scheduled: &Scheduled) -> Why {
 
         for lack in lasting.flat_map(|it| &it.lacks) {
             match lack {
-                Lack::Ready { .. } | Lack::Active { .. } => {}
-                Lack::Constraint { text } => *constraints.entry(text.clone()).or_default() += count,
+                UnmetNodeRequirement::Ready { .. } | UnmetNodeRequirement::Active { .. } => {}
+                UnmetNodeRequirement::Constraint { text } => {
+                    *constraints.entry(text.clone()).or_default() += count
+                }
                 other => count_lack(&mut why.lacks, other, count),
             }
         }
@@ -108,7 +110,11 @@ fn exclusions(schedule: &Schedule, scheduled: &Scheduled) -> Why {
 }
 
 /// Adds `count` to the number of nodes that have this lack.
-fn count_lack(lacks: &mut Vec<(Lack, usize)>, lack: &Lack, count: usize) {
+fn count_lack(
+    lacks: &mut Vec<(UnmetNodeRequirement, usize)>,
+    lack: &UnmetNodeRequirement,
+    count: usize,
+) {
     match lacks.iter_mut().find(|(known, _)| known == lack) {
         Some((_, nodes)) => *nodes += count,
         None => lacks.push((lack.clone(), count)),

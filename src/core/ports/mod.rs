@@ -3,7 +3,7 @@
 
 use crate::cluster::firewall::{Firewall, Peer, Policy, Ports, Transport};
 use crate::cluster::{Cluster, Node};
-use crate::scheduler::{Fate, Schedule};
+use crate::scheduler::{Schedule, TaskDisposition};
 use crate::source::Named;
 use crate::swarm::spec::{ServiceSpec, Specs};
 use crate::value::constraint::{Address, Role};
@@ -193,8 +193,10 @@ fn client_ports<'a>(
     let placed = || schedules.iter().flat_map(|it| &it.services);
     let mut nodes_of: BTreeMap<&str, BTreeSet<u32>> = BTreeMap::new();
     for service in placed() {
-        let running =
-            service.tasks.iter().filter(|it| matches!(it.fate, Fate::Kept | Fate::Placed));
+        let running = service
+            .tasks
+            .iter()
+            .filter(|it| matches!(it.fate, TaskDisposition::Kept | TaskDisposition::Placed));
         nodes_of.entry(service.name).or_default().extend(running.filter_map(|it| it.node));
     }
 

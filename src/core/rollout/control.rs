@@ -5,7 +5,7 @@
 use crate::cluster::TaskState;
 use crate::rollout::run::RolloutRun;
 use crate::rollout::scenario::Action;
-use crate::rollout::timeline::{Status, UpdateState, What};
+use crate::rollout::timeline::{RolloutEventKind, Status, UpdateState};
 use crate::rollout::world::Notification;
 use crate::swarm::spec::{ServiceSpec, Specs};
 use crate::swarm::validate;
@@ -22,7 +22,7 @@ impl<'a> RolloutRun<'a> {
             }
             Action::Node(_) | Action::RemoveNode(_) => None,
         };
-        self.world.record(target_service, None, What::Step(action.word()));
+        self.world.record(target_service, None, RolloutEventKind::Step(action.word()));
 
         let refused = match action {
             Action::Create(spec) => self.create(spec),
@@ -42,7 +42,7 @@ impl<'a> RolloutRun<'a> {
         };
 
         if let Some(message) = refused {
-            self.world.record(target_service, None, What::Refused(message));
+            self.world.record(target_service, None, RolloutEventKind::Refused(message));
         }
     }
 

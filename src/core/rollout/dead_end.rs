@@ -2,7 +2,7 @@
 
 use crate::cluster::TaskState;
 use crate::rollout::clock::millis;
-use crate::rollout::timeline::{Course, Stuck};
+use crate::rollout::timeline::{RolloutSummary, Stuck};
 use crate::scheduler::FILTERS;
 use crate::sentence::Sentence;
 use crate::swarm::spec::ServiceSpec;
@@ -52,7 +52,7 @@ pub enum DeadEndKind {
 }
 
 /// Returns the problems in the simulated update of a service.
-pub fn dead_ends(spec: &ServiceSpec, course: &Course) -> Vec<DeadEnd> {
+pub fn dead_ends(spec: &ServiceSpec, course: &RolloutSummary) -> Vec<DeadEnd> {
     let start_first = spec.starts_first();
     let mut found: Vec<DeadEnd> = course.stuck.iter().map(|it| classify(it, start_first)).collect();
     let grace = spec.task_template.container_spec.stop_grace_period.map_or(0, millis);

@@ -5,7 +5,7 @@
 use crate::cluster::{Availability, TaskState};
 use crate::rollout::replicated::is_lost;
 use crate::rollout::run::RolloutRun;
-use crate::rollout::timeline::Place;
+use crate::rollout::timeline::SlotOrNode;
 use crate::rollout::updater::UpdateSlot;
 
 /// What a node means for a global service.
@@ -31,7 +31,7 @@ impl RolloutRun<'_> {
 
         let mut slots = Vec::new();
         for (node, standing, tasks) in nodes {
-            let place = Place::Node(node);
+            let place = SlotOrNode::Node(node);
             match (standing, tasks.as_slice()) {
                 (Standing::Lost | Standing::Excluded, tasks) => self.shut_down(tasks),
                 // A paused node keeps its tasks, but gets no new or updated ones.
@@ -76,7 +76,9 @@ impl RolloutRun<'_> {
                 surplus.sort_by_cached_key(|&it| !self.is_dirty(it, version));
                 match surplus.iter().position(|&it| !self.is_dirty(it, version)) {
                     Some(kept) => _ = surplus.remove(kept),
-                    None => _ = self.world.create(service, Place::Node(node), TaskState::Running),
+                    None => {
+                        _ = self.world.create(service, SlotOrNode::Node(node), TaskState::Running)
+                    }
                 }
             }
             _ => return,
@@ -96,7 +98,7 @@ impl RolloutRun<'_> {
 
     /// Returns the tasks of a service that occupy a node.
     fn occupants(&self, service: u32, node: u32) -> Vec<u32> {
-        let tasks = self.world.services[service as usize].places.get(&Place::Node(node));
+        let tasks = self.world.services[service as usize].places.get(&SlotOrNode::Node(node));
         tasks.and_then(|it| self.updatable(service, it)).unwrap_or_default()
     }
 

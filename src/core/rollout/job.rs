@@ -4,7 +4,7 @@
 
 use crate::cluster::TaskState;
 use crate::rollout::run::{MOST_TASKS, RolloutRun};
-use crate::rollout::timeline::Place;
+use crate::rollout::timeline::SlotOrNode;
 use crate::swarm::spec::{JobMode, Mode};
 use rustc_hash::FxHashSet;
 
@@ -50,33 +50,33 @@ impl RolloutRun<'_> {
 
     /// Returns the slots of a replicated job that get a task now. `current` are the tasks of this
     /// run.
-    fn slots_to_run(&mut self, mode: &JobMode, current: &[u32]) -> Vec<Place> {
+    fn slots_to_run(&mut self, mode: &JobMode, current: &[u32]) -> Vec<SlotOrNode> {
         let at_once = mode.max_concurrent.unwrap_or(1);
         let total = mode.total_completions.unwrap_or(at_once);
         let tasks = current.iter().map(|&it| &self.world.tasks[it as usize]);
         let counted = tasks.filter(|it| it.state == TaskState::Complete || it.is_wanted());
         let begun = counted.clone().count() as u64;
         let unfinished = counted.clone().filter(|it| it.state != TaskState::Complete).count();
-        let taken: FxHashSet<Place> = counted.map(|it| it.place).collect();
+        let taken: FxHashSet<SlotOrNode> = counted.map(|it| it.place).collect();
 
         let missing = at_once.saturating_sub(unfinished as u64).min(total.saturating_sub(begun));
         let room = MOST_TASKS.saturating_sub(self.world.tasks.len()) as u64;
         self.is_cut |= missing > room;
 
-        let free = (0..total).map(Place::Slot).filter(|it| !taken.contains(it));
+        let free = (0..total).map(SlotOrNode::Slot).filter(|it| !taken.contains(it));
         free.take(missing.min(room) as usize).collect()
     }
 
     /// Returns the nodes that get a task of a global job now. `current` are the tasks of this run.
-    fn nodes_to_run(&self, version: u32, current: &[u32]) -> Vec<Place> {
+    fn nodes_to_run(&self, version: u32, current: &[u32]) -> Vec<SlotOrNode> {
         let tasks = current.iter().map(|&it| &self.world.tasks[it as usize]);
-        let taken: FxHashSet<Place> =
+        let taken: FxHashSet<SlotOrNode> =
             tasks.filter(|it| it.is_wanted()).map(|it| it.place).collect();
         let is_due = |&node: &u32| {
             self.world.node(node).is_some_and(crate::cluster::Node::is_ready)
-                && !taken.contains(&Place::Node(node))
+                && !taken.contains(&SlotOrNode::Node(node))
                 && self.allows(Some(node), version)
         };
-        (0..self.world.nodes.len() as u32).filter(is_due).map(Place::Node).collect()
+        (0..self.world.nodes.len() as u32).filter(is_due).map(SlotOrNode::Node).collect()
     }
 }

@@ -5,14 +5,14 @@
 //! it delivers these events through `observe` until nothing is left to do, and then advances the
 //! `clock`. The result is a [`Timeline`].
 //!
-//! A task's [`Place`] is its slot, or its node if the service is global. All times are in
+//! A task's [`SlotOrNode`] is its slot, or its node if the service is global. All times are in
 //! milliseconds.
 //!
 //! Start with `scenario`, the input, and `RolloutRun` in `run`, which lists the file of each component.
 //! `settled` runs many simulations from one initial state, and `dead_end` interprets their results.
 //!
 //! [`Timeline`]: crate::rollout::Timeline
-//! [`Place`]: crate::rollout::Place
+//! [`SlotOrNode`]: crate::rollout::SlotOrNode
 
 mod agent;
 mod claims;
@@ -50,5 +50,14 @@ pub use run::{MOST_TASKS, play, play_by, play_on};
 pub use scenario::{Action, Older, Scenario, Start, Step, listed, running};
 pub use settled::Settled;
 pub use timeline::{
-    Course, Event, Left, Place, Status, Stuck, TaskName, Timeline, UpdateState, What,
+    Event, Left, RolloutEventKind, RolloutSummary, SlotOrNode, Status, Stuck, TaskName, Timeline,
+    UpdateState,
 };
+
+// The released API also has these names.
+#[doc(hidden)]
+pub use self::RolloutEventKind as What;
+#[doc(hidden)]
+pub use self::RolloutSummary as Course;
+#[doc(hidden)]
+pub use self::SlotOrNode as Place;

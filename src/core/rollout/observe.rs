@@ -3,7 +3,7 @@
 use crate::cluster::{Availability, NodeStatus, TaskState};
 use crate::rollout::replicated::is_lost;
 use crate::rollout::run::RolloutRun;
-use crate::rollout::timeline::Place;
+use crate::rollout::timeline::SlotOrNode;
 use crate::rollout::world::Notification;
 use crate::swarm::spec::Mode;
 
@@ -34,7 +34,7 @@ impl RolloutRun<'_> {
         self.forget(task);
 
         let record = &self.world.tasks[task as usize];
-        if record.desired <= TaskState::Running && matches!(record.place, Place::Slot(_)) {
+        if record.desired <= TaskState::Running && matches!(record.place, SlotOrNode::Slot(_)) {
             self.changed.insert(record.service);
         }
     }
@@ -45,7 +45,7 @@ impl RolloutRun<'_> {
         self.end_tasks(node);
 
         for task in 0..self.world.tasks.len() as u32 {
-            if self.world.tasks[task as usize].place == Place::Node(node) {
+            if self.world.tasks[task as usize].place == SlotOrNode::Node(node) {
                 self.world.delete(task);
             }
         }
@@ -61,7 +61,7 @@ impl RolloutRun<'_> {
         }
 
         let record = &self.world.tasks[task as usize];
-        let is_slot = matches!(record.place, Place::Slot(_));
+        let is_slot = matches!(record.place, SlotOrNode::Slot(_));
         let lost = |node: u32| is_lost(self.world.node(node));
         let is_job = self.world.services[record.service as usize].spec.mode.is_job();
         let should_run = record.desired <= TaskState::Running && !is_job && !record.is_deleted;
@@ -97,7 +97,7 @@ impl RolloutRun<'_> {
         for (task, record) in (0..).zip(&self.world.tasks) {
             // The job orchestrator does not watch node events.
             let is_job = self.world.services[record.service as usize].spec.mode.is_job();
-            let is_slot = matches!(record.place, Place::Slot(_)) && !is_job;
+            let is_slot = matches!(record.place, SlotOrNode::Slot(_)) && !is_job;
             if record.node == Some(node)
                 && is_slot
                 && !record.is_deleted
@@ -158,7 +158,7 @@ impl RolloutRun<'_> {
     fn replace_ended_task(&mut self, task: u32) {
         let record = &self.world.tasks[task as usize];
         let version = self.world.services[record.service as usize].version;
-        if let Place::Node(node) = record.place {
+        if let SlotOrNode::Node(node) = record.place {
             let Some(machine) = self.world.node(node).filter(|it| !is_lost(Some(it))) else {
                 return;
             };

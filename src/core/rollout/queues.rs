@@ -3,7 +3,7 @@
 
 use crate::rollout::claims::CapacityClaims;
 use crate::rollout::settled::Settled;
-use crate::scheduler::{Choice, Demand, VacatedNodes};
+use crate::scheduler::{Demand, TieBreaker, VacatedNodes};
 use rustc_hash::FxHashMap;
 use std::sync::Arc;
 
@@ -78,7 +78,12 @@ impl<'a> PendingQueues<'a> {
     ///
     /// When `own` is updated, a pending task of another service can take the room that an old task frees. Only
     /// such services need to be part of the simulation.
-    pub(super) fn served(&self, own: usize, settled: &Settled<'a>, choice: &Choice) -> Vec<usize> {
+    pub(super) fn served(
+        &self,
+        own: usize,
+        settled: &Settled<'a>,
+        choice: &TieBreaker,
+    ) -> Vec<usize> {
         if self.all.is_empty() {
             return Vec::new();
         }
@@ -102,7 +107,7 @@ impl<'a> PendingQueues<'a> {
             }
 
             let others = in_turn(choice, queue).copied().filter(|it| it.service != own);
-            if let Choice::Random(_) = choice {
+            if let TieBreaker::Random(_) = choice {
                 let both_ends = head(others.clone(), room).chain(head(others.rev(), room));
                 contenders.extend(both_ends.map(|it| it.service));
                 continue;
@@ -126,13 +131,13 @@ impl<'a> PendingQueues<'a> {
 }
 
 /// Maps an index in a list of `length` items to its position in the scheduling order, and back.
-fn turn(choice: &Choice, index: usize, length: usize) -> usize {
-    if let Choice::Reverse = choice { length - 1 - index } else { index }
+fn turn(choice: &TieBreaker, index: usize, length: usize) -> usize {
+    if let TieBreaker::Reverse = choice { length - 1 - index } else { index }
 }
 
 /// Returns `items` in the order in which `choice` schedules them.
 fn in_turn<'i, T>(
-    choice: &Choice,
+    choice: &TieBreaker,
     items: &'i [T],
 ) -> impl DoubleEndedIterator<Item = &'i T> + Clone {
     (0..items.len()).map(move |index| &items[turn(choice, index, items.len())])

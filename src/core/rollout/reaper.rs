@@ -7,7 +7,7 @@ use crate::rollout::clock::Timer;
 use crate::rollout::restart::attempt_limit;
 use crate::rollout::run::RolloutRun;
 use crate::rollout::task::RolloutTask;
-use crate::rollout::timeline::Place;
+use crate::rollout::timeline::SlotOrNode;
 use std::collections::BTreeSet;
 
 /// The number of tasks kept per slot, which is Swarm's default task history limit.
@@ -18,7 +18,7 @@ const DEBOUNCE: u64 = 250;
 /// The slots and tasks that the next run of the reaper has to examine.
 #[derive(Debug, Default)]
 pub(super) struct Reaper {
-    places: BTreeSet<(u32, Place)>,
+    places: BTreeSet<(u32, SlotOrNode)>,
     tasks: BTreeSet<u32>,
     turn: u64,
 }
@@ -80,7 +80,7 @@ impl RolloutRun<'_> {
 
     /// Deletes the oldest spent tasks of a place that has more tasks than it may keep. Such a place
     /// stays queued if it has several live tasks.
-    fn reap_history(&mut self, service: u32, place: Place) {
+    fn reap_history(&mut self, service: u32, place: SlotOrNode) {
         let record = &self.world.services[service as usize];
         let tasks = record.places.get(&place).map_or(&[][..], Vec::as_slice);
         let policy = record.spec.task_template.restart_policy.as_ref();

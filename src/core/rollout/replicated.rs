@@ -4,7 +4,7 @@
 
 use crate::cluster::{Availability, Node, NodeStatus, TaskState};
 use crate::rollout::run::{MOST_TASKS, RolloutRun};
-use crate::rollout::timeline::{Place, UpdateState};
+use crate::rollout::timeline::{SlotOrNode, UpdateState};
 use crate::rollout::updater::UpdateSlot;
 use crate::scheduler::{Replica, by_priority};
 
@@ -22,7 +22,7 @@ struct Scaling {
     /// The occupied slots that are too many.
     surplus: Vec<UpdateSlot>,
     /// The free slots that get a task, which are those with the lowest numbers.
-    added: Vec<Place>,
+    added: Vec<SlotOrNode>,
     /// The ended tasks of the slots that remain free.
     leftovers: Vec<u32>,
 }
@@ -52,17 +52,18 @@ impl RolloutRun<'_> {
     /// Decides which slots a service keeps, gives up and adds to reach its number of replicas.
     fn scaling(&self, service: u32) -> Scaling {
         let places = &self.world.services[service as usize].places;
-        let occupy = |(&place, tasks): (&Place, &Vec<u32>)| {
+        let occupy = |(&place, tasks): (&SlotOrNode, &Vec<u32>)| {
             Some(UpdateSlot { place, tasks: self.snapshot(&self.updatable(service, tasks)?) })
         };
         let mut kept: Vec<UpdateSlot> = places.iter().filter_map(occupy).collect();
-        let is_free = |place: &Place| kept.binary_search_by_key(place, |it| it.place).is_err();
+        let is_free = |place: &SlotOrNode| kept.binary_search_by_key(place, |it| it.place).is_err();
 
         // Scaling up takes the lowest free slots.
         let wanted = usize::try_from(self.world.replicas(service)).unwrap_or(usize::MAX);
         let room = MOST_TASKS.saturating_sub(self.world.tasks.len());
         let missing = wanted.saturating_sub(kept.len()).min(room);
-        let added: Vec<Place> = (1..).map(Place::Slot).filter(is_free).take(missing).collect();
+        let added: Vec<SlotOrNode> =
+            (1..).map(SlotOrNode::Slot).filter(is_free).take(missing).collect();
 
         let unused = places
             .iter()

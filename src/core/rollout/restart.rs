@@ -7,7 +7,7 @@ use crate::rollout::clock::{Timer, millis};
 use crate::rollout::dead_end::PATIENCE;
 use crate::rollout::run::RolloutRun;
 use crate::rollout::task::RolloutTask;
-use crate::rollout::timeline::Place;
+use crate::rollout::timeline::SlotOrNode;
 use crate::rollout::world::Notification;
 use crate::swarm::spec::RestartPolicy;
 use rustc_hash::FxHashMap;
@@ -24,7 +24,7 @@ pub(super) struct RestartSupervisor {
     /// Maps a stopping task to the tasks that are waiting for it.
     waiters: BTreeMap<u32, Vec<u32>>,
     /// The restarts that count toward `max_attempts`, by service and place.
-    charges: FxHashMap<(u32, Place), Charges>,
+    charges: FxHashMap<(u32, SlotOrNode), Charges>,
 }
 
 /// The restarts of one place. Only the version that was restarted last has any.

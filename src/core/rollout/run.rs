@@ -8,10 +8,10 @@ use crate::rollout::restart::RestartSupervisor;
 use crate::rollout::scenario::{Action, Older, Scenario, Step};
 use crate::rollout::scheduling::SchedulerQueue;
 use crate::rollout::task::{RolloutService, RolloutTask};
-use crate::rollout::timeline::{Course, Left, Stuck, Timeline};
+use crate::rollout::timeline::{Left, RolloutSummary, Stuck, Timeline};
 use crate::rollout::updater::Updater;
 use crate::rollout::world::{Notification, RolloutState};
-use crate::scheduler::Choice;
+use crate::scheduler::TieBreaker;
 use rustc_hash::FxHashMap;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -26,18 +26,18 @@ const MAX_EVENTS: usize = 1_000_000;
 /// If Swarm's order depends on the iteration of a Go map, this uses slot numbers and node names.
 /// The orchestrators see that a task has ended before the updater does.
 pub fn play(scenario: &Scenario) -> Timeline {
-    play_by(scenario, Choice::ByName)
+    play_by(scenario, TieBreaker::ByName)
 }
 
 /// Like [`play`], but orders slots, services, equally good nodes and concurrent components by
 /// `choice`.
-pub fn play_by(scenario: &Scenario, choice: Choice) -> Timeline {
+pub fn play_by(scenario: &Scenario, choice: TieBreaker) -> Timeline {
     play_on(scenario, &[], choice)
 }
 
 /// Like [`play_by`], but some tasks start with an older spec, as after a paused update. The next
 /// update of their service replaces them.
-pub fn play_on(scenario: &Scenario, older: &[Older], choice: Choice) -> Timeline {
+pub fn play_on(scenario: &Scenario, older: &[Older], choice: TieBreaker) -> Timeline {
     let changes_node = |it: &Step| matches!(it.action, Action::Node(_) | Action::RemoveNode(_));
     // The nodes are copied only if a step changes one.
     let copies = scenario.steps.iter().any(changes_node).then(|| clusters(scenario));
@@ -134,7 +134,7 @@ pub(super) struct RolloutRun<'a> {
     /// The services that their orchestrator must reconcile.
     pub(super) changed: BTreeSet<u32>,
     /// Breaks the ties that Swarm breaks randomly.
-    pub(super) choice: Choice,
+    pub(super) choice: TieBreaker,
     /// The indexes of the scenario's steps, in chronological order.
     order: Vec<usize>,
     /// Whether the simulation has hit its limit on tasks or events.
@@ -155,7 +155,7 @@ impl<'a> RolloutRun<'a> {
             fault_counts: FxHashMap::default(),
             ended: BTreeSet::new(),
             changed: BTreeSet::new(),
-            choice: Choice::ByName,
+            choice: TieBreaker::ByName,
             order: order(scenario),
             is_cut: false,
         }
@@ -271,7 +271,7 @@ impl<'a> RolloutRun<'a> {
     }
 
     /// Completes the summary of a service with its state at the time `end`.
-    fn take_course(&mut self, index: u32, end: u64) -> Course {
+    fn take_course(&mut self, index: u32, end: u64) -> RolloutSummary {
         let stuck = self.stuck_tasks(index);
         let RolloutState { services, tasks, names, .. } = &mut self.world;
         let service = &mut services[index as usize];
@@ -279,7 +279,7 @@ impl<'a> RolloutRun<'a> {
 
         let own = service.places.values().flatten().map(|&task| task as usize);
         let wanted = own.filter(|&task| tasks[task].is_wanted());
-        Course {
+        RolloutSummary {
             last: wanted.map(|task| (tasks[task].state, names[task].image.clone())).collect(),
             left: left(tasks, service),
             stuck,

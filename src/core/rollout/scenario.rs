@@ -6,7 +6,7 @@ use crate::rollout::clock::millis;
 use crate::rollout::container::Containers;
 use crate::rollout::dead_end::PATIENCE;
 use crate::rollout::run::MOST_TASKS;
-use crate::scheduler::{Fate, NetworkDrivers, Schedule, take_free_slot};
+use crate::scheduler::{NetworkDrivers, Schedule, TaskDisposition, take_free_slot};
 use crate::source::Named;
 use crate::swarm::spec::{Mode, ServiceSpec};
 use rustc_hash::{FxHashMap, FxHashSet};
@@ -247,7 +247,11 @@ pub fn running<'s>(schedule: &'s Schedule) -> Vec<Start<'s>> {
     let mut tasks = Vec::new();
     for service in &schedule.services {
         for task in &service.tasks {
-            let (Some(node), Fate::Kept | Fate::Placed) = (task.node, &task.fate) else { continue };
+            let (Some(node), TaskDisposition::Kept | TaskDisposition::Placed) =
+                (task.node, &task.fate)
+            else {
+                continue;
+            };
             if tasks.len() == MOST_TASKS {
                 return tasks;
             }

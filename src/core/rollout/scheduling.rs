@@ -6,7 +6,9 @@ use crate::cluster::TaskState;
 use crate::rollout::clock::Timer;
 use crate::rollout::run::RolloutRun;
 use crate::rollout::world::RolloutState;
-use crate::scheduler::{FILTERS, GroupResult, Held, RejectionCounts, no_suitable_node, place};
+use crate::scheduler::{
+    FILTERS, GroupResult, RejectionCounts, TaskAllocation, no_suitable_node, place,
+};
 use rustc_hash::FxHashMap;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -180,7 +182,7 @@ fn shut_down_unwanted(world: &mut RolloutState, tasks: BTreeSet<u32>) {
 }
 
 /// Gives a task the node and the resources that the scheduler has reserved.
-fn assign<'a>(world: &mut RolloutState<'a>, task: u32, held: Held<'a>) {
+fn assign<'a>(world: &mut RolloutState<'a>, task: u32, held: TaskAllocation<'a>) {
     let node = world.node_id_at(held.node);
     let record = &mut world.tasks[task as usize];
     if !record.is_wanted() {

@@ -14,7 +14,8 @@ use crate::rollout::scenario::{Action, Scenario, Step, horizon};
 use crate::rollout::timeline::Timeline;
 use crate::rollout::world::RolloutState;
 use crate::scheduler::{
-    Choice, Demand, Fate, Held, Live, NetworkDrivers, Schedule, Scheduled, State,
+    Demand, Live, NetworkDrivers, Schedule, Scheduled, State, TaskAllocation, TaskDisposition,
+    TieBreaker,
 };
 use crate::swarm::spec::{Mode, ServiceSpec};
 use rustc_hash::FxHashSet;
@@ -50,7 +51,7 @@ pub(super) struct SettledService<'a> {
     pub(super) demand: Arc<Demand<'a>>,
     pub(super) live: Live,
     /// The slot of each task, and the resources that it holds.
-    pub(super) tasks: Vec<(u64, Held<'a>)>,
+    pub(super) tasks: Vec<(u64, TaskAllocation<'a>)>,
 }
 
 /// A simulated service, with the count of random numbers to skip for the omitted services before
@@ -105,7 +106,10 @@ impl<'a> Settled<'a> {
 
         let mut live = Live::default();
         let mut tasks = Vec::new();
-        for task in scheduled.tasks.iter().filter(|it| matches!(it.fate, Fate::Kept | Fate::Placed))
+        for task in scheduled
+            .tasks
+            .iter()
+            .filter(|it| matches!(it.fate, TaskDisposition::Kept | TaskDisposition::Placed))
         {
             let Some(node) = task.node else { continue };
             let held = self.state.put(node, &demand, Some(&mut live));
@@ -116,8 +120,8 @@ impl<'a> Settled<'a> {
 
         // A job does not progress during another service's update, and an ended task that is not
         // replaced leaves nothing to do. Such services change only if they have pending tasks.
-        let may_end =
-            scheduled.spec.mode.is_job() || scheduled.tasks.iter().any(|it| it.fate == Fate::Ended);
+        let may_end = scheduled.spec.mode.is_job()
+            || scheduled.tasks.iter().any(|it| it.fate == TaskDisposition::Ended);
         let is_at_rest = may_end && scheduled.pending() == 0;
         if slots.is_none() && !is_at_rest {
             self.unsettled.insert(index);
@@ -152,7 +156,12 @@ impl<'a> Settled<'a> {
     /// unchanged.
     ///
     /// The simulation lasts long enough for a successful update.
-    pub fn update(&self, spec: &ServiceSpec, containers: Containers, choice: Choice) -> Timeline {
+    pub fn update(
+        &self,
+        spec: &ServiceSpec,
+        containers: Containers,
+        choice: TieBreaker,
+    ) -> Timeline {
         self.play(spec, Action::Update(&spec.name, spec), containers, choice, |run| {
             run.play();
         })
@@ -164,7 +173,7 @@ impl<'a> Settled<'a> {
         &self,
         spec: &ServiceSpec,
         containers: Containers,
-        choice: Choice,
+        choice: TieBreaker,
     ) -> Timeline {
         self.play(spec, Action::Update(&spec.name, spec), containers, choice, |run| {
             let mut own = run.world.service(&spec.name).map(CrashLoop::new);
@@ -174,7 +183,7 @@ impl<'a> Settled<'a> {
 
     /// Simulates creating one of the services while all others are already running.
     pub(crate) fn create(&self, spec: &ServiceSpec, containers: Containers) -> Timeline {
-        self.play(spec, Action::Create(spec), containers, Choice::ByName, |run| {
+        self.play(spec, Action::Create(spec), containers, TieBreaker::ByName, |run| {
             run.play();
         })
     }
@@ -187,7 +196,7 @@ impl<'a> Settled<'a> {
         spec: &ServiceSpec,
         action: Action,
         containers: Containers,
-        choice: Choice,
+        choice: TieBreaker,
         run_loop: impl FnOnce(&mut RolloutRun),
     ) -> Timeline {
         let Some(&service_index) = self.places.get(spec.name.as_str()) else {
@@ -216,7 +225,11 @@ impl<'a> Settled<'a> {
 
     /// Returns the services to simulate for an update of `own`, and the count of random numbers to
     /// skip after the last one.
-    pub(super) fn simulated(&self, own: usize, choice: &Choice) -> (Vec<SimulatedService>, usize) {
+    pub(super) fn simulated(
+        &self,
+        own: usize,
+        choice: &TieBreaker,
+    ) -> (Vec<SimulatedService>, usize) {
         let mut all = self.queues.served(own, self, choice);
         all.extend(self.unsettled.iter().chain([&own]));
         all.sort_unstable();

@@ -2,8 +2,8 @@
 
 use crate::cluster::TaskState;
 use crate::rollout::agent::AgentState;
-use crate::rollout::timeline::{Course, Place, Status};
-use crate::scheduler::{Demand, Held, Live};
+use crate::rollout::timeline::{RolloutSummary, SlotOrNode, Status};
+use crate::scheduler::{Demand, Live, TaskAllocation};
 use crate::swarm::spec::{Mode, ServiceSpec};
 use rustc_hash::FxHashMap;
 use std::collections::BTreeMap;
@@ -13,7 +13,7 @@ use std::sync::Arc;
 #[derive(Debug)]
 pub(super) struct RolloutTask<'a> {
     pub(super) service: u32,
-    pub(super) place: Place,
+    pub(super) place: SlotOrNode,
     /// The index of the version from which the task was created.
     pub(super) version: u32,
     /// The assigned node. A task of a global service has one from the start.
@@ -24,7 +24,7 @@ pub(super) struct RolloutTask<'a> {
     pub(super) message: Rc<str>,
     pub(super) created: u64,
     /// The resources that the task holds on its node.
-    pub(super) held: Option<Held<'a>>,
+    pub(super) held: Option<TaskAllocation<'a>>,
     pub(super) agent: AgentState,
     pub(super) is_deleted: bool,
 }
@@ -62,10 +62,10 @@ pub(super) struct RolloutService<'a> {
     pub(super) is_removed: bool,
     pub(super) live: Live,
     /// The tasks of each slot or node, oldest first.
-    pub(super) places: BTreeMap<Place, Vec<u32>>,
+    pub(super) places: BTreeMap<SlotOrNode, Vec<u32>>,
     /// The number of tasks ever created for each slot or node.
-    pub(super) numbers: FxHashMap<Place, u32>,
-    pub(super) course: Course,
+    pub(super) numbers: FxHashMap<SlotOrNode, u32>,
+    pub(super) course: RolloutSummary,
     pub(super) running: u64,
     pub(super) alive: u64,
     /// The time at which the number of running tasks last changed.

@@ -11,7 +11,7 @@ pub struct Timeline {
     /// The events in chronological order.
     pub events: Vec<Event>,
     /// The initial services, followed by those that were created.
-    pub services: Vec<Course>,
+    pub services: Vec<RolloutSummary>,
     /// Every task that existed at any time.
     pub tasks: Vec<TaskName>,
     /// The node and state of each initial task. These are the first entries of `tasks`.
@@ -31,12 +31,12 @@ pub struct Event {
     pub service: Option<u32>,
     /// An index into [`Timeline::tasks`].
     pub task: Option<u32>,
-    pub what: What,
+    pub what: RolloutEventKind,
 }
 
 /// The content of an [`Event`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum What {
+pub enum RolloutEventKind {
     /// A step of the scenario was applied, such as `update` or `node`.
     Step(&'static str),
     /// The manager refused the step with this message.
@@ -57,7 +57,7 @@ pub enum What {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TaskName {
     pub service: u32,
-    pub place: Place,
+    pub place: SlotOrNode,
     /// The 1-based sequence number among the tasks of this slot or node.
     pub number: u32,
     pub image: Rc<str>,
@@ -65,7 +65,7 @@ pub struct TaskName {
 
 /// The position in a service that successive tasks fill.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Place {
+pub enum SlotOrNode {
     /// A slot of a replicated service.
     Slot(u64),
     /// A node of a global service, as an index into [`Timeline::nodes`].
@@ -119,7 +119,7 @@ impl fmt::Display for UpdateState {
 
 /// The summary of a rollout for one service.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Course {
+pub struct RolloutSummary {
     pub service: String,
     /// The final status of the last update.
     pub update: Option<Status>,
@@ -149,7 +149,7 @@ pub struct Course {
 pub struct Left {
     /// An index into [`Timeline::tasks`].
     pub task: u32,
-    pub place: Place,
+    pub place: SlotOrNode,
     pub node: Option<u32>,
     pub state: TaskState,
     pub desired: TaskState,
@@ -193,7 +193,7 @@ impl Stuck {
 }
 
 impl Timeline {
-    pub fn course(&self, service: &str) -> Option<&Course> {
+    pub fn course(&self, service: &str) -> Option<&RolloutSummary> {
         self.services.iter().find(|it| it.service == service)
     }
 
@@ -205,7 +205,9 @@ impl Timeline {
         let index = self.services.iter().position(|it| it.service == service)? as u32;
         self.events.iter().filter(|it| it.service == Some(index)).find_map(|event| {
             match &event.what {
-                What::Update(status) if status.state.is_over() => Some((event.at, status)),
+                RolloutEventKind::Update(status) if status.state.is_over() => {
+                    Some((event.at, status))
+                }
                 _ => None,
             }
         })
@@ -216,8 +218,8 @@ impl Timeline {
         let Some(name) = self.tasks.get(task as usize) else { return String::new() };
         let service = self.services.get(name.service as usize).map_or("", |it| &it.service);
         match name.place {
-            Place::Slot(slot) => format!("{service}.{slot}#{}", name.number),
-            Place::Node(node) => {
+            SlotOrNode::Slot(slot) => format!("{service}.{slot}#{}", name.number),
+            SlotOrNode::Node(node) => {
                 let node = self.nodes.get(node as usize).map_or("", String::as_str);
                 format!("{service}.{node}#{}", name.number)
             }

@@ -6,7 +6,7 @@ use crate::cluster::TaskState;
 use crate::rollout::clock::{Timer, millis};
 use crate::rollout::run::RolloutRun;
 use crate::rollout::task::RolloutService;
-use crate::rollout::timeline::{Place, Status, UpdateState};
+use crate::rollout::timeline::{SlotOrNode, Status, UpdateState};
 use crate::swarm::spec::{ServiceSpec, UpdateConfig};
 use rustc_hash::{FxHashMap, FxHashSet};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -20,7 +20,7 @@ const MONITOR_MARGIN: u64 = 1_000;
 /// A slot or node of a service, with a snapshot of its tasks from the start of the update.
 #[derive(Clone, Debug)]
 pub(super) struct UpdateSlot {
-    pub(super) place: Place,
+    pub(super) place: SlotOrNode,
     pub(super) tasks: Vec<TaskSnapshot>,
 }
 

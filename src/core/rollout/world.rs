@@ -7,8 +7,10 @@ use crate::rollout::conflict_index::ConflictIndex;
 use crate::rollout::scenario::{Action, Older, Scenario, Start};
 use crate::rollout::settled::{Settled, SettledService};
 use crate::rollout::task::{RolloutService, RolloutTask, SpecVersion};
-use crate::rollout::timeline::{Course, Event, Place, Status, TaskName, UpdateState, What};
-use crate::scheduler::{Choice, Demand, Live, NetworkDrivers, State};
+use crate::rollout::timeline::{
+    Event, RolloutEventKind, RolloutSummary, SlotOrNode, Status, TaskName, UpdateState,
+};
+use crate::scheduler::{Demand, Live, NetworkDrivers, State, TieBreaker};
 use crate::source::Named;
 use crate::swarm::spec::{Mode, ServiceSpec};
 use rustc_hash::FxHashMap;
@@ -104,7 +106,7 @@ impl<'a> RolloutState<'a> {
         scenario: &Scenario,
         settled: &'a Settled<'a>,
         own: usize,
-        choice: &Choice,
+        choice: &TieBreaker,
     ) -> Self {
         let clusters = std::slice::from_ref(settled.cluster);
         let mut world = Self::empty(clusters, settled.networks, &[], settled.state.clone());
@@ -226,7 +228,7 @@ impl<'a> RolloutState<'a> {
     /// Adds a task that exists at the start.
     fn add_running(&mut self, service: u32, slot: u64, node: u32, state: TaskState) -> u32 {
         let is_on_nodes = self.services[service as usize].is_on_nodes();
-        let place = if is_on_nodes { Place::Node(node) } else { Place::Slot(slot) };
+        let place = if is_on_nodes { SlotOrNode::Node(node) } else { SlotOrNode::Slot(slot) };
         let task = self.add_task(service, place, Some(node), TaskState::Running);
         self.tasks[task as usize].state = state;
         self.starts.push((node, state));
@@ -280,7 +282,7 @@ impl<'a> RolloutState<'a> {
             live: Live::default(),
             places: BTreeMap::new(),
             numbers: FxHashMap::default(),
-            course: Course { service: spec.name.clone(), ..Course::default() },
+            course: RolloutSummary { service: spec.name.clone(), ..RolloutSummary::default() },
             running: 0,
             alive: 0,
             changed_at: self.clock.now,
@@ -385,14 +387,14 @@ impl<'a> RolloutState<'a> {
 
 impl RolloutState<'_> {
     /// Creates a task from the current spec of `service`. A global task is bound to its node.
-    pub(super) fn create(&mut self, service: u32, place: Place, desired: TaskState) -> u32 {
+    pub(super) fn create(&mut self, service: u32, place: SlotOrNode, desired: TaskState) -> u32 {
         let node = match place {
-            Place::Node(node) => Some(node),
-            Place::Slot(_) => None,
+            SlotOrNode::Node(node) => Some(node),
+            SlotOrNode::Slot(_) => None,
         };
         let task = self.add_task(service, place, node, desired);
         self.services[service as usize].course.tasks_created += 1;
-        self.record(Some(service), Some(task), What::Created(desired));
+        self.record(Some(service), Some(task), RolloutEventKind::Created(desired));
         self.changes.push_back(Notification::Created(task));
         task
     }
@@ -401,7 +403,7 @@ impl RolloutState<'_> {
     pub(super) fn add_task(
         &mut self,
         service: u32,
-        place: Place,
+        place: SlotOrNode,
         node: Option<u32>,
         desired: TaskState,
     ) -> u32 {
@@ -446,7 +448,7 @@ impl RolloutState<'_> {
             self.state.retire(held.node, &mut self.services[service as usize].live);
         }
 
-        self.record(Some(service), Some(task), What::Wanted(before, desired));
+        self.record(Some(service), Some(task), RolloutEventKind::Wanted(before, desired));
         self.changes.push_back(Notification::Task(task));
     }
 
@@ -476,7 +478,7 @@ impl RolloutState<'_> {
             self.note_failure_on_node(task);
         }
 
-        let what = What::State(before, state, node, error);
+        let what = RolloutEventKind::State(before, state, node, error);
         self.record(Some(service as u32), Some(task), what);
         self.changes.push_back(Notification::Task(task));
     }
@@ -489,14 +491,14 @@ impl RolloutState<'_> {
         }
         record.message = message.clone();
         let service = record.service;
-        self.record(Some(service), Some(task), What::Waits(message.clone()));
+        self.record(Some(service), Some(task), RolloutEventKind::Waits(message.clone()));
         self.changes.push_back(Notification::Task(task));
     }
 
     /// Records when a task failed on the node that the scheduler chose, so that it can avoid that node.
     fn note_failure_on_node(&mut self, task: u32) {
         let record = &self.tasks[task as usize];
-        if let (Place::Slot(_), Some(node)) = (record.place, record.node) {
+        if let (SlotOrNode::Slot(_), Some(node)) = (record.place, record.node) {
             let failures = self.failures.entry(record.version).or_default();
             failures.entry(node).or_default().push_back(self.clock.now);
         }
@@ -530,7 +532,7 @@ impl RolloutState<'_> {
             }
         }
 
-        self.record(Some(service), Some(task), What::Deleted);
+        self.record(Some(service), Some(task), RolloutEventKind::Deleted);
         self.changes.push_back(Notification::Deleted(task));
     }
 
@@ -560,12 +562,17 @@ impl RolloutState<'_> {
         record.course.done_at = is_over.then_some(self.clock.now);
         let before = std::mem::replace(&mut record.status, status.clone());
         if before.is_some() || status.is_some() {
-            self.record(Some(service), None, What::Update(status.unwrap_or_default()));
+            self.record(Some(service), None, RolloutEventKind::Update(status.unwrap_or_default()));
         }
         self.changes.push_back(Notification::Service(service));
     }
 
-    pub(super) fn record(&mut self, service: Option<u32>, task: Option<u32>, what: What) {
+    pub(super) fn record(
+        &mut self,
+        service: Option<u32>,
+        task: Option<u32>,
+        what: RolloutEventKind,
+    ) {
         self.events.push(Event { at: self.clock.now, service, task, what });
     }
 }

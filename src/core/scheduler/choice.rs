@@ -2,7 +2,7 @@
 
 /// A way to order equally good candidates.
 #[derive(Clone, Debug, Default)]
-pub enum Choice {
+pub enum TieBreaker {
     /// Keeps the given order, which is by name.
     #[default]
     ByName,
@@ -30,7 +30,7 @@ struct DecisionPath {
     depth: usize,
 }
 
-impl Choice {
+impl TieBreaker {
     /// Returns a random order that is reproducible from `seed`.
     pub fn random(seed: u64) -> Self {
         Self::Random(Numbers { state: seed, path: None })
@@ -146,19 +146,19 @@ mod tests {
 
     #[test]
     fn arranging_keeps_all_items() {
-        for mut choice in [Choice::ByName, Choice::Reverse, Choice::random(7)] {
+        for mut choice in [TieBreaker::ByName, TieBreaker::Reverse, TieBreaker::random(7)] {
             let mut items = [1, 2, 3, 4, 5, 6, 7, 8];
             choice.arrange(&mut items);
             let arranged = items;
             items.sort_unstable();
             assert_eq!(items, [1, 2, 3, 4, 5, 6, 7, 8]);
-            assert_eq!(arranged == items, matches!(choice, Choice::ByName));
+            assert_eq!(arranged == items, matches!(choice, TieBreaker::ByName));
         }
     }
 
     #[test]
     fn arranging_a_subset_matches_arranging_all_items() {
-        for choice in [Choice::ByName, Choice::Reverse, Choice::random(7)] {
+        for choice in [TieBreaker::ByName, TieBreaker::Reverse, TieBreaker::random(7)] {
             for some in [vec![], vec![3], vec![1, 4, 6]] {
                 let mut one = choice.clone();
                 let mut other = choice.clone();

@@ -1,7 +1,7 @@
 //! The scheduler state of a cluster without tasks, computed once and shared by simulated deploys.
 
 use crate::cluster::Cluster;
-use crate::scheduler::choice::Choice;
+use crate::scheduler::choice::TieBreaker;
 use crate::scheduler::demand::Demand;
 use crate::scheduler::run::SchedulerRun;
 use crate::scheduler::schedule::{Options, Schedule};
@@ -65,7 +65,7 @@ impl<'a> EmptyCluster<'a> {
         services: &[&'a ServiceSpec],
         options: &'a Options,
     ) -> Schedule<'a> {
-        self.try_out(services, options, Choice::ByName).finish()
+        self.try_out(services, options, TieBreaker::ByName).finish()
     }
 
     /// Simulates a deploy as in `trial`. Does not count ties or list the tasks.
@@ -75,7 +75,7 @@ impl<'a> EmptyCluster<'a> {
         options: &'a Options,
         trial: &SchedulingTrial,
     ) -> SchedulerRun<'a> {
-        let mut run = SchedulerRun::new(services, self.clone(), options, Choice::ByName);
+        let mut run = SchedulerRun::new(services, self.clone(), options, TieBreaker::ByName);
         run.counts_ties = false;
         run.replay(trial, options)
     }
@@ -85,7 +85,7 @@ impl<'a> EmptyCluster<'a> {
         &self,
         services: &[&'a ServiceSpec],
         options: &'a Options,
-        choice: Choice,
+        choice: TieBreaker,
     ) -> SchedulerRun<'a> {
         let mut run = SchedulerRun::new(services, self.clone(), options, choice);
         run.counts_ties = false;

@@ -6,7 +6,7 @@ use crate::cluster::{Availability, Cluster, TaskState};
 use crate::scheduler::demand::Demand;
 use crate::scheduler::generic;
 use crate::scheduler::node_state::NodeState;
-use crate::scheduler::state::Held;
+use crate::scheduler::state::TaskAllocation;
 use crate::swarm::spec::{Mode, ServiceSpec};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -23,7 +23,7 @@ pub(super) struct ExistingTask<'a> {
     /// Whether the task counts as a replica: it is not shutting down and may stay on its node.
     pub(super) live: bool,
     /// The resources that the task holds on its node, if any.
-    pub(super) held: Option<Held<'a>>,
+    pub(super) held: Option<TaskAllocation<'a>>,
 }
 
 impl ExistingTask<'_> {

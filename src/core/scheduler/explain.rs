@@ -3,7 +3,7 @@
 //! `SwarmKit`: `manager/scheduler/pipeline.go`.
 
 use crate::scheduler::demand::Demand;
-use crate::scheduler::filter::{ADMITTED, Candidate, DynamicFilters, Filter, Lack};
+use crate::scheduler::filter::{ADMITTED, Candidate, DynamicFilters, Filter, UnmetNodeRequirement};
 use crate::scheduler::filters;
 use crate::scheduler::group::RejectionCounts;
 use crate::scheduler::schedule::{Schedule, Scheduled};
@@ -24,7 +24,7 @@ pub struct Verdict {
 pub struct Refusal {
     /// The index of the filter in [`FILTERS`](crate::scheduler::FILTERS).
     pub filter: usize,
-    pub lacks: Vec<Lack>,
+    pub lacks: Vec<UnmetNodeRequirement>,
 }
 
 /// A node that is eligible to run a service, whether or not it has capacity left.

@@ -18,7 +18,7 @@ pub struct Filter {
     pub applies: fn(&Demand) -> bool,
     pub admits: fn(&Demand, &Candidate) -> bool,
     /// Lists the requirements that the node does not meet. Empty if and only if `admits` is true.
-    pub lacks: fn(&Demand, &Candidate) -> Vec<Lack>,
+    pub lacks: fn(&Demand, &Candidate) -> Vec<UnmetNodeRequirement>,
     /// Returns Swarm's message for the given number of rejected nodes.
     pub explain: fn(usize) -> String,
     /// Whether the filter is dynamic: its result can change when tasks are placed.
@@ -71,7 +71,7 @@ impl DynamicFilters {
 
 /// A requirement that a node does not meet.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Lack {
+pub enum UnmetNodeRequirement {
     /// The node's state is not `ready`.
     Ready {
         state: &'static str,

@@ -6,7 +6,7 @@
 //!
 //! `SwarmKit`: `manager/scheduler/scheduler.go`.
 
-use crate::scheduler::choice::{Choice, Numbers};
+use crate::scheduler::choice::{Numbers, TieBreaker};
 use crate::scheduler::demand::Demand;
 use crate::scheduler::explain::no_suitable_node;
 use crate::scheduler::filter::{ADMITTED, Candidate, DynamicFilters};
@@ -15,7 +15,7 @@ use crate::scheduler::leaf::PreferenceLeaf;
 use crate::scheduler::load_index::LoadIndex;
 use crate::scheduler::node_set::NodeSet;
 use crate::scheduler::rejection_cache::RejectionCache;
-use crate::scheduler::state::{Held, Live, State};
+use crate::scheduler::state::{Live, State, TaskAllocation};
 use crate::scheduler::tree::{FillLeaves, PreferenceTree, spread};
 use crate::scheduler::{filters, group};
 use crate::sentence::Sentence;
@@ -40,7 +40,7 @@ pub(super) type NodeSortKey = (u32, u32, u32);
 #[derive(Debug, Default)]
 pub(crate) struct GroupResult<'a> {
     /// The tasks, in the order in which they were placed.
-    pub(crate) placed: Vec<Held<'a>>,
+    pub(crate) placed: Vec<TaskAllocation<'a>>,
     /// The rejections since a node was last accepted. Swarm builds its message from these.
     pub(crate) refused: RejectionCounts,
     /// For each node, the number of equally good nodes that received fewer tasks. Empty if there
@@ -64,7 +64,7 @@ pub(super) struct TaskGroup<'g, 'a> {
     pub(super) own: Vec<u32>,
     /// The number of recent failures on each node. Empty if there are none.
     failures: Vec<u32>,
-    pub(super) choice: &'g mut Choice,
+    pub(super) choice: &'g mut TieBreaker,
     /// The number of tasks in the group.
     pub(super) size: u64,
     pub(super) left: u64,
@@ -98,7 +98,7 @@ pub(crate) fn place<'a>(
     live: &mut Live,
     failures: &BTreeMap<u32, u32>,
     count: u64,
-    choice: &mut Choice,
+    choice: &mut TieBreaker,
     counts_ties: bool,
 ) -> GroupResult<'a> {
     #[cfg(test)]
@@ -135,24 +135,24 @@ fn skip_random_numbers<'a>(
     demand: &Demand<'a>,
     live: &Live,
     count: u64,
-    choice: &mut Choice,
+    choice: &mut TieBreaker,
 ) {
     choice.pass(state.nodes.len());
-    if matches!(choice, Choice::Random(_)) && !demand.preferences.is_empty() {
+    if matches!(choice, TieBreaker::Random(_)) && !demand.preferences.is_empty() {
         let shape = state.shape(&demand.preferences);
         spread(&shape, &shape.tasks(live), count, &mut AlwaysFull(choice));
     }
 }
 
 /// A [`FillLeaves`] for which every branch is full.
-struct AlwaysFull<'c>(&'c mut Choice);
+struct AlwaysFull<'c>(&'c mut TieBreaker);
 
 impl FillLeaves for AlwaysFull<'_> {
     fn fill(&mut self, _: usize, _: u64) -> u64 {
         0
     }
 
-    fn choice(&mut self) -> &mut Choice {
+    fn choice(&mut self) -> &mut TieBreaker {
         self.0
     }
 }
@@ -166,7 +166,7 @@ impl<'g, 'a> TaskGroup<'g, 'a> {
         live: &'g mut Live,
         fails: &[(u32, u32)],
         count: u64,
-        choice: &'g mut Choice,
+        choice: &'g mut TieBreaker,
     ) -> Self {
         // Spread the service's tasks and failures into lists that are indexed by node.
         let mut own = vec![0; state.nodes.len()];
@@ -358,8 +358,8 @@ impl TaskGroup<'_, '_> {
             MAX_SHUFFLED
         };
         match &*self.choice {
-            Choice::Random(_) if counts_ties || self.own.len() <= shuffled => None,
-            Choice::Random(numbers) => Some(Sampling::Any(numbers.clone())),
+            TieBreaker::Random(_) if counts_ties || self.own.len() <= shuffled => None,
+            TieBreaker::Random(numbers) => Some(Sampling::Any(numbers.clone())),
             _ if counts_ties => Some(Sampling::All),
             _ => Some(Sampling::First),
         }
@@ -387,7 +387,7 @@ impl TaskGroup<'_, '_> {
         }
 
         shortlist.ranks.sort_unstable();
-        if matches!(self.choice, Choice::Reverse) {
+        if matches!(self.choice, TieBreaker::Reverse) {
             shortlist.ranks.reverse();
         }
         shortlist.ranks.into_iter().map(|it| self.state.by_name[it as usize]).collect()
@@ -442,7 +442,7 @@ impl Shortlist<'_, '_, '_> {
 #[derive(Debug)]
 pub struct Pass<'a> {
     /// The tasks, in the order in which they were placed.
-    pub placed: Vec<Held<'a>>,
+    pub placed: Vec<TaskAllocation<'a>>,
     /// Swarm's message for the remaining tasks. It counts only the nodes that were rejected after
     /// the last accepted one.
     pub message: String,
@@ -458,7 +458,7 @@ impl<'a> State<'a> {
         live: &mut Live,
         failures: &BTreeMap<u32, u32>,
         count: u64,
-        choice: &mut Choice,
+        choice: &mut TieBreaker,
     ) -> Pass<'a> {
         // `nodes` is public, so the caller may have changed it without updating the caches.
         self.rejection_cache = RejectionCache::default();
@@ -470,7 +470,7 @@ impl<'a> State<'a> {
 }
 
 impl<'a> Pass<'a> {
-    fn new(placed: Vec<Held<'a>>, message: Sentence) -> Self {
+    fn new(placed: Vec<TaskAllocation<'a>>, message: Sentence) -> Self {
         Self { placed, message: message.into() }
     }
 

@@ -59,30 +59,44 @@ mod tree;
 mod vacated;
 mod volumes;
 
-pub use choice::Choice;
+pub use choice::TieBreaker;
 pub use demand::{Demand, GenericDemand, HostPort, NetworkDrivers};
 pub(crate) use empty_cluster::EmptyCluster;
 pub(crate) use existing::take_free_slot;
 pub(crate) use explain::no_suitable_node;
 pub use explain::{Refusal, Room, Verdict};
-pub use filter::{Candidate, Filter, Lack};
+pub use filter::{Candidate, Filter, UnmetNodeRequirement};
 pub use filters::ALL as FILTERS;
 pub use generic::{Left, Named, Pool};
 pub use group::Pass;
 #[cfg(test)]
 pub(crate) use group::groups_so_far;
 pub(crate) use group::{GroupResult, RejectionCounts, place};
-pub use node_loss::{Next, Standing};
+pub use node_loss::{Next, NodeLossSimulator};
 pub use node_state::NodeState;
 pub use preference::Preference;
 pub use run::schedule;
-pub use schedule::{Deploy, Failure, Fate, Options, Schedule, Scheduled, Task, network_drivers};
+pub use schedule::{
+    Deploy, Failure, Options, Schedule, Scheduled, Task, TaskDisposition, network_drivers,
+};
 pub(crate) use search::{DeployPosition, SchedulingTrial, SearchSpace};
 #[doc(hidden)]
 pub use search::{OrderCoverage, PlacementSearch, UnluckyDeploy};
 pub use search::{OrderMatters, order_matters};
 pub use sensitivity::{by_lot, varies};
-pub use state::{Held, Live, Own, State};
+pub use state::{Live, Own, State, TaskAllocation};
 pub(crate) use surplus::{Replica, by_priority};
 pub(crate) use vacated::VacatedNodes;
 pub use volumes::VolumeUse;
+
+// The released API also has these names.
+#[doc(hidden)]
+pub use self::NodeLossSimulator as Standing;
+#[doc(hidden)]
+pub use self::TaskAllocation as Held;
+#[doc(hidden)]
+pub use self::TaskDisposition as Fate;
+#[doc(hidden)]
+pub use self::TieBreaker as Choice;
+#[doc(hidden)]
+pub use self::UnmetNodeRequirement as Lack;

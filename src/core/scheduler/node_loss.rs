@@ -1,7 +1,7 @@
 //! Simulates the loss of nodes. Only the tasks of the lost nodes are rescheduled.
 
 use crate::cluster::{Cluster, TaskState};
-use crate::scheduler::choice::Choice;
+use crate::scheduler::choice::TieBreaker;
 use crate::scheduler::empty_cluster::EmptyCluster;
 use crate::scheduler::existing::{ExistingTask, MAX_TASKS, is_restarted};
 use crate::scheduler::explain::no_suitable_node;
@@ -19,7 +19,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// A running cluster on which node losses are simulated. The state is restored after each loss, so
 /// the simulations are independent.
-pub struct Standing<'a> {
+pub struct NodeLossSimulator<'a> {
     run: SchedulerRun<'a>,
     /// The state to restore after a loss, together with `volumes` and `live`.
     nodes: Vec<NodeState<'a>>,
@@ -47,10 +47,10 @@ pub enum Next {
     },
 }
 
-impl<'a> Standing<'a> {
+impl<'a> NodeLossSimulator<'a> {
     /// Prepares the simulation. `cluster` must list the tasks of all services.
     pub fn new(services: &[&'a ServiceSpec], cluster: &'a Cluster, options: &'a Options) -> Self {
-        Self::in_order(services, cluster, options, Choice::ByName)
+        Self::in_order(services, cluster, options, TieBreaker::ByName)
     }
 
     /// Prepares to simulate losses of nodes in `cluster`. `choice` decides the order of the services.
@@ -58,7 +58,7 @@ impl<'a> Standing<'a> {
         services: &[&'a ServiceSpec],
         cluster: &'a Cluster,
         options: &'a Options,
-        choice: Choice,
+        choice: TieBreaker,
     ) -> Self {
         let mut run = SchedulerRun::new(services, EmptyCluster::new(cluster), options, choice);
         // Index the live tasks by node, so that a loss need not scan all tasks.

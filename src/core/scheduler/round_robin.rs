@@ -4,7 +4,7 @@
 //! starting with the least loaded. This must select the same nodes as `group`, also with random
 //! ties, because `group` replays the best trial.
 
-use crate::scheduler::choice::Choice;
+use crate::scheduler::choice::TieBreaker;
 use crate::scheduler::filter::{ADMITTED, DynamicFilters};
 use crate::scheduler::group::MAX_SHUFFLED_WITH_MANY_SERVICES;
 use crate::scheduler::run::SchedulerService;
@@ -43,11 +43,11 @@ impl<'s, 'a> RoundRobin<'s, 'a> {
     ///
     /// Each round gives one task to every node that still has room, starting with the least loaded. A node that
     /// takes none drops out, so `round` is also the number of these tasks on each remaining node.
-    pub(super) fn place(&self, state: &mut State<'a>, ties: &mut Choice) -> usize {
+    pub(super) fn place(&self, state: &mut State<'a>, ties: &mut TieBreaker) -> usize {
         let mut nodes = state.in_order(ties);
         nodes.retain(|&node| self.first_failure[node as usize] == ADMITTED);
         // The result of a shuffle depends on the number of nodes, so the full ones must go first.
-        if !matches!(ties, Choice::ByName) {
+        if !matches!(ties, TieBreaker::ByName) {
             nodes.retain(|&node| self.has_room(state, node, 0));
             ties.arrange(&mut nodes);
         }

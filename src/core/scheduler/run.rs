@@ -4,15 +4,15 @@
 //! `SwarmKit`: `manager/scheduler/scheduler.go`.
 
 use crate::cluster::{Cluster, TaskState};
-use crate::scheduler::choice::Choice;
+use crate::scheduler::choice::TieBreaker;
 use crate::scheduler::demand::Demand;
 use crate::scheduler::empty_cluster::EmptyCluster;
 use crate::scheduler::existing::{self, ExistingTask, MAX_TASKS};
 use crate::scheduler::explain::{no_suitable_node, refused_by};
 use crate::scheduler::group::RejectionCounts;
-use crate::scheduler::schedule::{Deploy, Fate, Options, Schedule, Scheduled, Task};
+use crate::scheduler::schedule::{Deploy, Options, Schedule, Scheduled, Task, TaskDisposition};
 use crate::scheduler::search::SchedulingTrial;
-use crate::scheduler::state::{Held, Live, State};
+use crate::scheduler::state::{Live, State, TaskAllocation};
 use crate::scheduler::{group, orchestrate};
 use crate::swarm::spec::{Mode, ServiceSpec};
 use rustc_hash::{FxHashMap, FxHashSet};
@@ -37,7 +37,8 @@ impl SchedulingTrial {
         cluster: &'a Cluster,
         options: &'a Options,
     ) -> Schedule<'a> {
-        let run = SchedulerRun::new(services, EmptyCluster::new(cluster), options, Choice::ByName);
+        let run =
+            SchedulerRun::new(services, EmptyCluster::new(cluster), options, TieBreaker::ByName);
         run.replay(self, options).finish()
     }
 }
@@ -59,7 +60,7 @@ pub(crate) struct SchedulerRun<'a> {
     /// pending tasks that are bound to a node.
     waiting: BTreeSet<usize>,
     waiting_on_nodes: BTreeSet<usize>,
-    choice: Choice,
+    choice: TieBreaker,
     /// Whether to record which nodes were equally good.
     pub(super) counts_ties: bool,
     /// The number of tasks that can still be created before [`MAX_TASKS`] is reached.
@@ -72,7 +73,7 @@ impl<'a> SchedulerRun<'a> {
         services: &[&'a ServiceSpec],
         empty: EmptyCluster<'a>,
         options: &'a Options,
-        choice: Choice,
+        choice: TieBreaker,
     ) -> Self {
         let cluster = empty.cluster;
         let mut services = all_services(services, &empty, options);
@@ -174,7 +175,7 @@ impl<'a> SchedulerRun<'a> {
         // On a large cluster, counting ties changes how random numbers are used, and so the result.
         let is_small = run.state.nodes.len() <= group::MAX_SHUFFLED_WITH_MANY_SERVICES;
         for (index, ties) in &trial.steps {
-            let counts_ties = run.counts_ties && (is_small || matches!(ties, Choice::ByName));
+            let counts_ties = run.counts_ties && (is_small || matches!(ties, TieBreaker::ByName));
             run.services[*index].place_queued_tasks(&mut run.state, &mut ties.clone(), counts_ties);
         }
         // This updates the messages of the pending tasks.
@@ -351,7 +352,7 @@ fn assign_existing_tasks<'a>(
 #[derive(Clone)]
 pub(super) struct NewTask<'a> {
     pub(super) slot: Option<u64>,
-    pub(super) held: Held<'a>,
+    pub(super) held: TaskAllocation<'a>,
     /// The number of equally good nodes that received fewer tasks.
     ties: u32,
 }
@@ -431,7 +432,7 @@ impl<'a> SchedulerService<'a> {
     pub(super) fn place_queued_tasks(
         &mut self,
         state: &mut State<'a>,
-        choice: &mut Choice,
+        choice: &mut TieBreaker,
         counts_ties: bool,
     ) {
         for node in std::mem::take(&mut self.nodes) {
@@ -456,7 +457,7 @@ impl<'a> SchedulerService<'a> {
     fn place_group(
         &mut self,
         state: &mut State<'a>,
-        choice: &mut Choice,
+        choice: &mut TieBreaker,
         counts_ties: bool,
     ) -> bool {
         let count = if self.one_by_one { 1 } else { self.slots.len() as u64 };
@@ -480,31 +481,33 @@ impl<'a> SchedulerService<'a> {
         let mut tasks = Vec::with_capacity(self.old.len() + self.placed.len() + self.pending());
         for (index, old) in self.old.iter().enumerate() {
             let fate = if self.surplus.contains(&index) {
-                Fate::Removed
+                TaskDisposition::Removed
             } else if old.live {
-                Fate::Kept
+                TaskDisposition::Kept
             } else if old.occupies() && old.state <= TaskState::Running {
-                Fate::Leaving
+                TaskDisposition::Leaving
             } else {
-                Fate::Ended
+                TaskDisposition::Ended
             };
             let slot = has_slots.then_some(old.slot);
             tasks.push(Task::of(slot, old.held.as_ref(), Some(old.node), fate));
         }
 
         for NewTask { slot, held, ties } in &self.placed {
-            let task = Task::of(*slot, Some(held), Some(held.node), Fate::Placed);
+            let task = Task::of(*slot, Some(held), Some(held.node), TaskDisposition::Placed);
             tasks.push(Task { ties: *ties, ..task });
         }
 
         // A pending task that is bound to a node has its own message. Pending slots share one.
         for &node in &self.nodes {
             let filter = state.first_refusal(&self.demand, &self.live, node).unwrap_or_default();
-            let fate = Fate::Pending(Some(String::from(refused_by(filter)).into()));
+            let fate = TaskDisposition::Pending(Some(String::from(refused_by(filter)).into()));
             tasks.push(Task::of(None, None, Some(node), fate));
         }
         let waiting = self.slots.iter().rev();
-        tasks.extend(waiting.map(|&it| Task::of(Some(it), None, None, Fate::Pending(None))));
+        tasks.extend(
+            waiting.map(|&it| Task::of(Some(it), None, None, TaskDisposition::Pending(None))),
+        );
 
         tasks.sort_by_key(|it| (it.slot, it.node));
         Scheduled {
@@ -521,7 +524,12 @@ impl<'a> SchedulerService<'a> {
 }
 
 impl Task {
-    fn of(slot: Option<u64>, held: Option<&Held>, node: Option<u32>, fate: Fate) -> Self {
+    fn of(
+        slot: Option<u64>,
+        held: Option<&TaskAllocation>,
+        node: Option<u32>,
+        fate: TaskDisposition,
+    ) -> Self {
         let names = held.and_then(|it| it.own.as_deref()).map_or(&[][..], |it| &it.names);
         let resources = names.iter().map(|it| (it.kind.to_owned(), it.name.to_owned())).collect();
         Self { slot, node, fate, ties: 0, resources }

@@ -84,7 +84,7 @@ pub struct Task {
     /// The index of the node in the cluster. A task of a global service has a node even while it is
     /// pending.
     pub node: Option<u32>,
-    pub fate: Fate,
+    pub fate: TaskDisposition,
     /// For a newly placed task, the number of equally good nodes that received fewer tasks.
     pub ties: u32,
     /// The kind and name of each named resource that is assigned to the task.
@@ -93,7 +93,7 @@ pub struct Task {
 
 /// The effect of the deploy on a task.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Fate {
+pub enum TaskDisposition {
     /// The task is already running and stays.
     Kept,
     /// The task is new and has a node.
@@ -110,7 +110,7 @@ pub enum Fate {
     Ended,
 }
 
-impl Fate {
+impl TaskDisposition {
     /// Returns Swarm's message for a pending task, falling back to that of its service.
     pub(crate) fn message<'a>(&'a self, of_service: Option<&'a str>) -> Option<&'a str> {
         match self {
@@ -134,7 +134,7 @@ impl Scheduled<'_> {
 
     /// Returns the number of pending tasks.
     pub fn pending(&self) -> usize {
-        self.tasks.iter().filter(|it| matches!(it.fate, Fate::Pending(_))).count()
+        self.tasks.iter().filter(|it| matches!(it.fate, TaskDisposition::Pending(_))).count()
     }
 }
 

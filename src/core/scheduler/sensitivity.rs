@@ -1,7 +1,7 @@
 //! Finds the services whose nodes depend on Swarm's random tie-breaking.
 
 use crate::cluster::Cluster;
-use crate::scheduler::choice::Choice;
+use crate::scheduler::choice::TieBreaker;
 use crate::scheduler::empty_cluster::EmptyCluster;
 use crate::scheduler::run::SchedulerRun;
 use crate::scheduler::schedule::{Options, Schedule};
@@ -23,9 +23,9 @@ pub fn varies(
 ) -> Vec<bool> {
     let mut varies = vec![false; schedule.services.len()];
     let empty = EmptyCluster::for_services(cluster, services, options);
-    let orders = (0..RANDOM_ORDERS).map(Choice::random);
+    let orders = (0..RANDOM_ORDERS).map(TieBreaker::random);
 
-    for choice in std::iter::once(Choice::Reverse).chain(orders) {
+    for choice in std::iter::once(TieBreaker::Reverse).chain(orders) {
         let other = empty.try_out(services, options, choice);
         for (index, service) in schedule.services.iter().enumerate() {
             let other = &other.services[index];
@@ -46,7 +46,7 @@ pub fn by_lot<'a>(
     options: &'a Options,
     seed: u64,
 ) -> Schedule<'a> {
-    SchedulerRun::new(services, EmptyCluster::new(cluster), options, Choice::random(seed))
+    SchedulerRun::new(services, EmptyCluster::new(cluster), options, TieBreaker::random(seed))
         .deploy(options)
         .finish()
 }

@@ -1,6 +1,6 @@
 //! Fast path for placing a single task, which finds the best node without filtering all nodes.
 
-use crate::scheduler::choice::Choice;
+use crate::scheduler::choice::TieBreaker;
 use crate::scheduler::demand::Demand;
 use crate::scheduler::filter::{ADMITTED, DynamicFilters};
 use crate::scheduler::filter_cache::FilterResults;
@@ -26,11 +26,11 @@ impl<'a> State<'a> {
         &mut self,
         demand: &Demand<'a>,
         live: &Live,
-        choice: &Choice,
+        choice: &TieBreaker,
         fails: &[(u32, u32)],
     ) -> Option<u32> {
         // Attaching a cluster volume on one node can change the result for all other nodes.
-        if !demand.volumes.is_empty() || matches!(choice, Choice::Random(_)) {
+        if !demand.volumes.is_empty() || matches!(choice, TieBreaker::Random(_)) {
             return None;
         }
 
@@ -85,7 +85,7 @@ struct BranchSearch<'b, 's, 'a> {
     search: NodeSearch<'s, 'a>,
     live: &'b Live,
     shape: &'b TreeShape,
-    choice: Choice,
+    choice: TieBreaker,
     /// Whether few nodes have a task of the service.
     is_sparse: bool,
     /// `false` if a branch was treated as full although one of its failing nodes might have room.
@@ -113,7 +113,7 @@ impl FillLeaves for BranchSearch<'_, '_, '_> {
         u64::from(found)
     }
 
-    fn choice(&mut self) -> &mut Choice {
+    fn choice(&mut self) -> &mut TieBreaker {
         &mut self.choice
     }
 }
@@ -138,7 +138,7 @@ impl NodeSearch<'_, '_> {
         self,
         shape: &TreeShape,
         live: &Live,
-        choice: Choice,
+        choice: TieBreaker,
         is_sparse: bool,
     ) -> Option<u32> {
         let mut branches =

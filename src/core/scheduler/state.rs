@@ -3,7 +3,7 @@
 //! `SwarmKit`: `manager/scheduler/nodeset.go`.
 
 use crate::cluster::{Cluster, Node};
-use crate::scheduler::choice::Choice;
+use crate::scheduler::choice::TieBreaker;
 use crate::scheduler::demand::Demand;
 use crate::scheduler::filter_cache::FilterCache;
 use crate::scheduler::generic::Named;
@@ -43,7 +43,7 @@ pub struct Live(Vec<(u32, u32)>);
 
 /// A task that holds resources on a node.
 #[derive(Clone, Debug)]
-pub struct Held<'a> {
+pub struct TaskAllocation<'a> {
     pub node: u32,
     /// The named resources and cluster volumes of the task. `None` for most tasks.
     pub own: Option<Box<Own<'a>>>,
@@ -99,7 +99,7 @@ impl Live {
     }
 
     /// Adds the newly `placed` tasks. `counts` must hold the resulting count of every node.
-    pub(super) fn update(&mut self, placed: &[Held], counts: &[u32]) {
+    pub(super) fn update(&mut self, placed: &[TaskAllocation], counts: &[u32]) {
         // For a few tasks, individual updates are cheaper than rebuilding the list.
         if placed.len() * 8 < counts.len() {
             for task in placed {
@@ -198,7 +198,7 @@ impl<'a> State<'a> {
     }
 
     /// Returns all node indexes in the order given by `choice`.
-    pub(super) fn in_order(&self, choice: &mut Choice) -> Vec<u32> {
+    pub(super) fn in_order(&self, choice: &mut TieBreaker) -> Vec<u32> {
         let mut nodes = self.by_name.to_vec();
         // Each leaf arranges its nodes again, so this order only affects Swarm's message.
         if !choice.is_enumerated() {
@@ -213,7 +213,12 @@ impl<'a> State<'a> {
 
     /// Adds a task to `node` and reserves its resources. Pass `None` as `live` for a task that is
     /// shutting down.
-    pub fn put(&mut self, node: u32, demand: &Demand, live: Option<&mut Live>) -> Held<'a> {
+    pub fn put(
+        &mut self,
+        node: u32,
+        demand: &Demand,
+        live: Option<&mut Live>,
+    ) -> TaskAllocation<'a> {
         if let Some(live) = live {
             live.add(node);
             self.nodes[node as usize].tasks += 1;
@@ -221,7 +226,7 @@ impl<'a> State<'a> {
         self.take(node, demand)
     }
 
-    pub(super) fn take(&mut self, node: u32, demand: &Demand) -> Held<'a> {
+    pub(super) fn take(&mut self, node: u32, demand: &Demand) -> TaskAllocation<'a> {
         let state = &mut self.nodes[node as usize];
         self.rejection_cache.touch(node);
         self.load_index.touch(node);
@@ -232,7 +237,7 @@ impl<'a> State<'a> {
             self.volumes.attach(&demand.volumes, node, state.node)
         };
         let has_own = !names.is_empty() || !volumes.is_empty();
-        Held { node, own: has_own.then(|| Box::new(Own { names, volumes })) }
+        TaskAllocation { node, own: has_own.then(|| Box::new(Own { names, volumes })) }
     }
 
     /// Starts to shut down a live task. It stops counting as a replica but keeps its resources.
@@ -244,7 +249,7 @@ impl<'a> State<'a> {
     }
 
     /// Releases the resources of a task that has finished shutting down.
-    pub fn release(&mut self, held: &Held<'a>, demand: &Demand<'a>) {
+    pub fn release(&mut self, held: &TaskAllocation<'a>, demand: &Demand<'a>) {
         self.rejection_cache.touch(held.node);
         let own = held.own.as_deref();
         self.nodes[held.node as usize].give(demand, own.map_or(&[], |it| &it.names));

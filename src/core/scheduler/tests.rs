@@ -10,8 +10,8 @@ use crate::scheduler::rejection_cache::RejectionCache;
 use crate::scheduler::round_robin::RoundRobin;
 use crate::scheduler::run::SchedulerRun;
 use crate::scheduler::{
-    Choice, Deploy, DeployPosition, FILTERS, Fate, Live, Options, OrderCoverage, Schedule,
-    Scheduled, SearchSpace, by_lot, order_matters, schedule, varies,
+    Deploy, DeployPosition, FILTERS, Live, Options, OrderCoverage, Schedule, Scheduled,
+    SearchSpace, TaskDisposition, TieBreaker, by_lot, order_matters, schedule, varies,
 };
 use crate::source::{Named, Span, Spanned};
 use crate::swarm::spec::ServiceSpec;
@@ -163,18 +163,21 @@ fn check_tasks(schedule: &Schedule, cluster: &Cluster) {
         for task in &service.tasks {
             let node = task.node.map(|it| &cluster.nodes[it as usize].value);
             match &task.fate {
-                Fate::Placed => {
+                TaskDisposition::Placed => {
                     let node = node.expect("a node");
                     assert!(node.is_ready());
                     let facts = node.facts();
                     assert!(service.demand.constraints.iter().all(|it| it.matches(&facts)));
                     live.add(task.node.expect("a node"));
                 }
-                Fate::Kept => live.add(task.node.expect("a node")),
-                Fate::Pending(..) => {
+                TaskDisposition::Kept => live.add(task.node.expect("a node")),
+                TaskDisposition::Pending(..) => {
                     assert!(service.sentence_of(task).is_some_and(|it| !it.is_empty()));
                 }
-                Fate::Leaving | Fate::Removed | Fate::Replaced | Fate::Ended => continue,
+                TaskDisposition::Leaving
+                | TaskDisposition::Removed
+                | TaskDisposition::Replaced
+                | TaskDisposition::Ended => continue,
             }
             assert!(task.slot.is_none_or(|it| slots.insert(it)), "slot twice: {task:?}");
         }
@@ -220,7 +223,7 @@ proptest! {
         let cluster = cluster(nodes, old);
         let options = Options::default();
         let mut schedule = run(&stack, &cluster, &options);
-        let choice = if reverse { Choice::Reverse } else { Choice::ByName };
+        let choice = if reverse { TieBreaker::Reverse } else { TieBreaker::ByName };
         schedule.state.lost = (0..cluster.nodes.len()).map(|it| it == lost).collect();
         schedule.state.rejection_cache = RejectionCache::default();
         for service in &schedule.services {
@@ -254,9 +257,9 @@ proptest! {
         let cluster = cluster(nodes, old);
         let options = Options::default();
         let specs: Vec<_> = stack.iter().collect();
-        for ties in [Choice::ByName, Choice::random(seed)] {
+        for ties in [TieBreaker::ByName, TieBreaker::random(seed)] {
             let SchedulerRun { mut state, services, .. } =
-                SchedulerRun::new(&specs, EmptyCluster::new(&cluster), &options, Choice::ByName).queue_tasks();
+                SchedulerRun::new(&specs, EmptyCluster::new(&cluster), &options, TieBreaker::ByName).queue_tasks();
             for mut service in services {
                 let mut fast_state = state.clone();
                 let fast_path = RoundRobin::new(&service, &state);
@@ -282,7 +285,7 @@ proptest! {
         let placed = |cluster: &Cluster| {
             let schedule = run(one, cluster, &options);
             let tasks = &schedule.services[0].tasks;
-            tasks.iter().filter(|it| it.fate == Fate::Placed).count()
+            tasks.iter().filter(|it| it.fate == TaskDisposition::Placed).count()
         };
         prop_assert!(placed(&after) <= placed(&before));
     }
@@ -322,7 +325,7 @@ proptest! {
             None => true,
         };
         for seed in (0..8).filter(|_| is_exact) {
-            Choice::random(seed).arrange(&mut services);
+            TieBreaker::random(seed).arrange(&mut services);
             prop_assert!(best <= pending(by_lot(&services, &cluster, &options, seed)));
         }
     }
@@ -408,7 +411,7 @@ fn a_random_order_favors_none_of_many_equal_nodes() {
     let stack = [&replicas("a", 20, 1), &replicas("b", 2, 1)];
     let mut counts: BTreeMap<u32, u32> = BTreeMap::new();
     for seed in 0..2_000 {
-        let run = empty.try_out(&stack, &options, Choice::random(seed));
+        let run = empty.try_out(&stack, &options, TieBreaker::random(seed));
         for (node, tasks) in run.services[1].live.all() {
             assert_eq!((tasks, run.services[0].live.on(node)), (1, 0));
             *counts.entry(node).or_default() += 1;

@@ -4,7 +4,7 @@
 //! SwarmKit: `decision_tree.go`, `nodeset.go` and `scheduler.go` in `manager/scheduler`.
 
 use crate::cluster::Node;
-use crate::scheduler::choice::Choice;
+use crate::scheduler::choice::TieBreaker;
 use crate::scheduler::group::{Sampling, TaskGroup};
 use crate::scheduler::leaf::{PlacementTotals, PreferenceLeaf};
 use crate::scheduler::node_kind::NodeKinds;
@@ -92,7 +92,7 @@ impl FillLeaves for GroupFill<'_, '_, '_> {
         leaf.place(wanted, self.group)
     }
 
-    fn choice(&mut self) -> &mut Choice {
+    fn choice(&mut self) -> &mut TieBreaker {
         self.group.choice
     }
 }
@@ -204,7 +204,7 @@ pub(super) trait FillLeaves {
     fn fill(&mut self, branch: usize, wanted: u64) -> u64;
 
     /// Returns the tie-breaker for equally good branches.
-    fn choice(&mut self) -> &mut Choice;
+    fn choice(&mut self) -> &mut TieBreaker;
 }
 
 /// Follows the label values of each node from the root down to a leaf. Returns the edge that leads
@@ -301,7 +301,7 @@ impl Round {
 
 impl Division {
     /// Returns `None` if the tasks are placed, or if a new round has nothing to offer.
-    fn next_offer(&mut self, tasks: &[i64], choice: &mut Choice) -> Option<Offer> {
+    fn next_offer(&mut self, tasks: &[i64], choice: &mut TieBreaker) -> Option<Offer> {
         self.round.next_offer(tasks).or_else(|| {
             self.open.retain(|it| !self.round.full.contains(it));
             self.round = self.new_round(tasks, choice)?;
@@ -309,7 +309,7 @@ impl Division {
         })
     }
 
-    fn new_round(&self, tasks: &[i64], choice: &mut Choice) -> Option<Round> {
+    fn new_round(&self, tasks: &[i64], choice: &mut TieBreaker) -> Option<Round> {
         let missing = Some(self.offer.count - self.taken).filter(|it| *it != 0)?;
         let total = missing + self.open.iter().map(|&it| tasks[it]).sum::<i64>();
         let width = self.open.len() as i64;

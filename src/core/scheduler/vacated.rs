@@ -3,7 +3,7 @@
 use crate::scheduler::demand::Demand;
 use crate::scheduler::filter::{ADMITTED, Candidate, DynamicFilters};
 use crate::scheduler::node_state::NodeState;
-use crate::scheduler::state::{Held, Live, State};
+use crate::scheduler::state::{Live, State, TaskAllocation};
 
 /// The nodes of some tasks, with the resources of those tasks released. Cluster volumes stay
 /// attached.
@@ -15,7 +15,11 @@ pub(crate) struct VacatedNodes<'a> {
 
 impl<'a> VacatedNodes<'a> {
     /// Releases the tasks in `gone`, each of which must have been placed with `demand`.
-    pub(crate) fn of(state: &'a State<'a>, demand: &Demand<'a>, mut gone: Vec<&Held<'a>>) -> Self {
+    pub(crate) fn of(
+        state: &'a State<'a>,
+        demand: &Demand<'a>,
+        mut gone: Vec<&TaskAllocation<'a>>,
+    ) -> Self {
         gone.sort_unstable_by_key(|it| it.node);
         let nodes = gone.chunk_by(|a, b| a.node == b.node).map(|tasks| {
             let mut node = state.nodes[tasks[0].node as usize].clone();

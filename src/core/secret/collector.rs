@@ -1,6 +1,6 @@
 //! Collects the leaks of one text. If two overlap, the one that was added first is kept.
 
-use crate::secret::leak::{Confidence, Gravity, Leak, LeakKind};
+use crate::secret::leak::{Confidence, Leak, LeakKind, LeakSeverity};
 use crate::secret::published::is_example_key;
 use crate::secret::strength::is_sample;
 use crate::secret::value::is_sentence;
@@ -14,7 +14,7 @@ pub(super) struct RawLeak {
     pub range: Range<usize>,
     pub kind: LeakKind,
     pub name: Option<String>,
-    pub gravity: Gravity,
+    pub gravity: LeakSeverity,
     pub confidence: Confidence,
 }
 
@@ -56,7 +56,11 @@ impl LeakCollector {
         let leak = Leak {
             kind: found.kind,
             name: found.name,
-            gravity: if is_example { found.gravity.min(Gravity::Minor) } else { found.gravity },
+            gravity: if is_example {
+                found.gravity.min(LeakSeverity::Minor)
+            } else {
+                found.gravity
+            },
             confidence,
             in_default,
             length: value.chars().count(),

@@ -6,7 +6,7 @@ use std::ops::Range;
 use crate::secret::arguments;
 use crate::secret::collector::{LeakCollector, RawLeak};
 use crate::secret::dollar::is_stray;
-use crate::secret::leak::{Confidence, Gravity, LeakKind};
+use crate::secret::leak::{Confidence, LeakKind, LeakSeverity};
 use crate::secret::name::NameSensitivity;
 use crate::secret::programs::{self, WordMeaning};
 use crate::secret::shell::{UnquotedWord, commands};
@@ -137,7 +137,7 @@ pub(super) fn hit(
     word: &UnquotedWord,
     part: &Range<usize>,
     level: NameSensitivity,
-    gravity: Gravity,
+    gravity: LeakSeverity,
 ) -> LeakInItem {
     let confidence = match level {
         NameSensitivity::Password => Confidence::High,

@@ -1,7 +1,7 @@
 //! Credentials of `Authorization` headers.
 
 use crate::secret::collector::{LeakCollector, RawLeak};
-use crate::secret::leak::{Confidence, Gravity, LeakKind};
+use crate::secret::leak::{Confidence, LeakKind, LeakSeverity};
 use crate::secret::name::NameSensitivity;
 use crate::secret::value::judge;
 use crate::secret::written::InterpolatedText;
@@ -67,7 +67,7 @@ pub(super) fn find_scheme(
     let credential = credential.trim_end_matches(['"', '\'']);
 
     let gravity = match scheme.to_ascii_lowercase().as_str() {
-        "basic" => is_user_and_password(credential).then_some(Gravity::Major),
+        "basic" => is_user_and_password(credential).then_some(LeakSeverity::Major),
         "bearer" | "token" | "apikey" if credential.len() >= 8 => {
             judge(credential, NameSensitivity::Secret)
         }

@@ -10,7 +10,7 @@ pub struct Leak {
     pub kind: LeakKind,
     /// The variable, label, option or key that the value belongs to.
     pub name: Option<String>,
-    pub gravity: Gravity,
+    pub gravity: LeakSeverity,
     pub confidence: Confidence,
     /// Whether the value is the default of a variable, as in `${NAME:-value}`.
     pub in_default: bool,
@@ -45,7 +45,7 @@ pub enum LeakKind {
 
 /// How harmful a leak is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Gravity {
+pub enum LeakSeverity {
     /// A placeholder such as `<password>`, to be replaced before deploying.
     Placeholder,
     /// An easily guessed password, a hash, or the public half of a key pair.

@@ -62,7 +62,7 @@ pub use deployed::{in_deployed, in_deployed_words};
 #[doc(hidden)]
 pub use dollar::{HASH_PREFIXES, stray_variables};
 pub(crate) use encrypted::is_encrypted;
-pub use leak::{Confidence, Gravity, Leak, LeakKind};
+pub use leak::{Confidence, Leak, LeakKind, LeakSeverity};
 pub(crate) use named::may_replace_path;
 pub(crate) use programs::entrypoint_of;
 #[doc(hidden)]
@@ -78,6 +78,10 @@ use std::collections::BTreeMap;
 
 use collector::LeakCollector;
 use written::InterpolatedText;
+
+// The released API also has this name.
+#[doc(hidden)]
+pub use self::LeakSeverity as Gravity;
 
 /// The minimum length, in bytes, of a text whose format alone can reveal a credential.
 const SHORTEST: usize = 8;

@@ -5,7 +5,7 @@ use crate::secret::command;
 use crate::secret::encoded;
 use crate::secret::header;
 use crate::secret::json;
-use crate::secret::leak::{Confidence, Gravity, LeakKind};
+use crate::secret::leak::{Confidence, LeakKind, LeakSeverity};
 use crate::secret::name::{NameSensitivity, is_amount, is_file, level};
 use crate::secret::pairs;
 use crate::secret::placeholder::is_placeholder;
@@ -289,7 +289,7 @@ fn password(
     if let Some(gravity) = judge_password(value) {
         let scheme = HASH_PREFIXES.iter().find(|(prefix, _)| value.starts_with(prefix));
         let (kind, gravity) = match scheme {
-            Some((_, scheme)) => (LeakKind::Hash { scheme }, Gravity::Minor),
+            Some((_, scheme)) => (LeakKind::Hash { scheme }, LeakSeverity::Minor),
             None => (LeakKind::Named, gravity),
         };
         let confidence = Confidence::Medium;

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use crate::secret::leak::Gravity;
+use crate::secret::leak::LeakSeverity;
 use crate::secret::name::NameSensitivity;
 use crate::secret::unmistakable::is_unmistakable;
 use crate::secret::value::judge;
@@ -21,9 +21,9 @@ pub fn is_distinctive(secret: &str) -> bool {
         return false;
     }
     match judge(secret, NameSensitivity::Password) {
-        Some(Gravity::Major) => true,
-        Some(Gravity::Minor) => secret.contains(char::is_alphabetic) && !may_be_word(secret),
-        Some(Gravity::Placeholder) | None => false,
+        Some(LeakSeverity::Major) => true,
+        Some(LeakSeverity::Minor) => secret.contains(char::is_alphabetic) && !may_be_word(secret),
+        Some(LeakSeverity::Placeholder) | None => false,
     }
 }
 

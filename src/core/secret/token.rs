@@ -3,7 +3,7 @@
 
 use crate::secret::checksum;
 use crate::secret::collector::{LeakCollector, RawLeak};
-use crate::secret::leak::{Confidence, Gravity, LeakKind};
+use crate::secret::leak::{Confidence, LeakKind, LeakSeverity};
 use crate::secret::prefilter::Prefilter;
 use crate::secret::strength::entropy;
 use crate::secret::written::{InterpolatedText, UNKNOWN};
@@ -36,7 +36,7 @@ pub(super) struct TokenFormat {
     pub provider: &'static str,
     pub kind: &'static str,
     /// `None` for tokens that are meant to be public.
-    gravity: Option<Gravity>,
+    gravity: Option<LeakSeverity>,
     confidence: Confidence,
     checksum: &'static str,
     /// The minimum length of a token, in bytes.
@@ -61,8 +61,8 @@ impl TokenFormat {
             provider: next()?,
             kind: next()?,
             gravity: match next()? {
-                "error" => Some(Gravity::Major),
-                "warning" => Some(Gravity::Minor),
+                "error" => Some(LeakSeverity::Major),
+                "warning" => Some(LeakSeverity::Minor),
                 _ => None,
             },
             confidence: match next()? {
@@ -336,7 +336,7 @@ fn report(
 
 /// Returns the range and gravity of the private key with the given PEM header, or `None` if the
 /// header belongs to a search pattern or a template.
-fn pem_key(text: &str, header: Range<usize>) -> Option<(Range<usize>, Gravity)> {
+fn pem_key(text: &str, header: Range<usize>) -> Option<(Range<usize>, LeakSeverity)> {
     let key = to_end_of_key(text, header.clone());
     if key == header {
         // The body may be in another string, such as the next comment line, so only a header that
@@ -344,14 +344,15 @@ fn pem_key(text: &str, header: Range<usize>) -> Option<(Range<usize>, Gravity)> 
         let rest = &text[header.end..];
         let nearby = &rest[..rest.char_indices().nth(200).map_or(rest.len(), |(at, _)| at)];
         let is_pattern = rest.starts_with(['"', '\'']) && !has_key_data(nearby);
-        return (!is_pattern).then_some((key, Gravity::Major));
+        return (!is_pattern).then_some((key, LeakSeverity::Major));
     }
 
     let body = &text[header.end..key.end];
     if has_key_data(body) {
-        Some((key, Gravity::Major))
+        Some((key, LeakSeverity::Major))
     } else {
-        (!body.contains(UNKNOWN) && !body.contains("{{")).then_some((key, Gravity::Placeholder))
+        (!body.contains(UNKNOWN) && !body.contains("{{"))
+            .then_some((key, LeakSeverity::Placeholder))
     }
 }
 

@@ -2,7 +2,7 @@
 //! `?token=…`.
 
 use crate::secret::collector::{LeakCollector, RawLeak};
-use crate::secret::leak::{Confidence, Gravity, LeakKind};
+use crate::secret::leak::{Confidence, LeakKind, LeakSeverity};
 use crate::secret::lines::is_comment;
 use crate::secret::name::{NameSensitivity, level};
 use crate::secret::named::credential;
@@ -219,12 +219,12 @@ fn report(range: Range<usize>, written: &InterpolatedText, found: &mut LeakColle
     let line = written.text[..range.start].rsplit('\n').next().unwrap_or_default();
     let gravity = judge_url_password(&written.text[range.clone()]);
     // Ignore commented-out examples such as `# url = mysql://name:password@server`.
-    let is_sample = |it: &Gravity| *it < Gravity::Major && is_comment(line);
+    let is_sample = |it: &LeakSeverity| *it < LeakSeverity::Major && is_comment(line);
     if let Some(gravity) = gravity.filter(|it| !is_sample(it)) {
         let kind = LeakKind::UrlPassword;
         // Documentation writes `scheme://username:password@host`.
         let is_template =
-            gravity < Gravity::Major && line.to_ascii_lowercase().ends_with("/username:");
+            gravity < LeakSeverity::Major && line.to_ascii_lowercase().ends_with("/username:");
         let confidence = if is_template { Confidence::Low } else { Confidence::High };
         found.add(written, RawLeak { range, kind, name: None, gravity, confidence });
     }

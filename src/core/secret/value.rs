@@ -1,7 +1,7 @@
 //! Decides whether the value of a credential's name is really a credential. References, paths and
 //! flags are not, and placeholders and common words are less severe.
 
-use crate::secret::leak::Gravity;
+use crate::secret::leak::LeakSeverity;
 use crate::secret::name::NameSensitivity;
 use crate::secret::path::{is_path, is_store_path};
 use crate::secret::placeholder::is_placeholder;
@@ -35,7 +35,7 @@ const HARMLESS: &[(Test, NameSensitivity)] = &[
 
 /// Returns the gravity of a value whose name has the given level, or `None` if the value is not a
 /// credential.
-pub(super) fn judge(value: &str, level: NameSensitivity) -> Option<Gravity> {
+pub(super) fn judge(value: &str, level: NameSensitivity) -> Option<LeakSeverity> {
     let value = value.trim();
     let is_harmless = || HARMLESS.iter().any(|(is, most)| level <= *most && is(value));
     if level == NameSensitivity::None || value.len() > LONGEST || is_harmless() {
@@ -43,26 +43,26 @@ pub(super) fn judge(value: &str, level: NameSensitivity) -> Option<Gravity> {
     }
 
     if is_key_of_numbers(value) {
-        return Some(Gravity::Major);
+        return Some(LeakSeverity::Major);
     }
     if is_number(value) {
         let least = if level == NameSensitivity::Password { 3 } else { 6 };
         return (level > NameSensitivity::Evidence && value.len() >= least)
-            .then_some(Gravity::Minor);
+            .then_some(LeakSeverity::Minor);
     }
     if level == NameSensitivity::Evidence {
-        return looks_random(value).then_some(Gravity::Major);
+        return looks_random(value).then_some(LeakSeverity::Major);
     }
     Some(weight(value))
 }
 
 /// Like [`judge`], for a position that can only hold a password.
-pub(super) fn judge_password(value: &str) -> Option<Gravity> {
+pub(super) fn judge_password(value: &str) -> Option<LeakSeverity> {
     (!value.is_empty() && !is_reference(value)).then(|| weight(value))
 }
 
 /// Like [`judge_password`], for the password in a URL.
-pub(super) fn judge_url_password(value: &str) -> Option<Gravity> {
+pub(super) fn judge_url_password(value: &str) -> Option<LeakSeverity> {
     // Documentation writes `mysql://app:<password>@db`.
     if value.starts_with('<') && value.ends_with('>') && !is_odd(value) {
         return None;
@@ -70,13 +70,13 @@ pub(super) fn judge_url_password(value: &str) -> Option<Gravity> {
     if only_resembles_template(value) { Some(weight(value)) } else { judge_password(value) }
 }
 
-fn weight(value: &str) -> Gravity {
+fn weight(value: &str) -> LeakSeverity {
     if is_placeholder(value) {
-        Gravity::Placeholder
+        LeakSeverity::Placeholder
     } else if is_weak(value) {
-        Gravity::Minor
+        LeakSeverity::Minor
     } else {
-        Gravity::Major
+        LeakSeverity::Major
     }
 }
 
@@ -242,7 +242,7 @@ fn is_about_password(value: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::judge;
-    use crate::secret::leak::Gravity::{Major, Minor, Placeholder};
+    use crate::secret::leak::LeakSeverity::{Major, Minor, Placeholder};
     use crate::secret::name::NameSensitivity::{Evidence, Password, Secret};
 
     #[test]

@@ -1,6 +1,6 @@
 //! Source files, spans, and values with their source location.
 //!
-//! Start in this file: [`Sources`] owns the texts, a [`Span`] points into one of them, and a [`Place`] adds
+//! Start in this file: [`Sources`] owns the texts, a [`Span`] points into one of them, and a [`ValueLocation`] adds
 //! how a value came from there. `lines` turns offsets into line numbers, and `files` has [`Files`], through
 //! which the core reads all files. `conflict` finds the markers of unfinished merges, and `json` reads JSON
 //! inputs.
@@ -16,6 +16,12 @@ use std::ops::{Deref, Range};
 
 pub use files::{Files, NoFiles, Unreadable, clean, decode, go_error, is_ours, without_number};
 pub use json::read_json;
+
+// The released API also has these names.
+#[doc(hidden)]
+pub use self::SourceMapping as Written;
+#[doc(hidden)]
+pub use self::ValueLocation as Place;
 
 /// Identifies a file in [`Sources`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -85,7 +91,7 @@ impl Span {
 
 /// How a value relates to the bytes of its span.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Written {
+pub enum SourceMapping {
     /// The value appears unchanged in the source, starting at this byte offset.
     Verbatim(u32),
     /// The value differs from the source because of escapes, folding or block indentation.
@@ -96,7 +102,7 @@ pub enum Written {
     Interpolated { unset: bool },
 }
 
-impl Written {
+impl SourceMapping {
     /// Returns `Verbatim` for a value that starts at byte offset `at`.
     pub fn verbatim(at: usize) -> Self {
         Self::Verbatim(offset(at))
@@ -109,31 +115,31 @@ impl Written {
 ///
 /// - For `image: *image`, `span` is the value at the anchor `&image`, and `via` is the span of `*image`. An
 ///   edit at `span` changes every service that uses the anchor.
-/// - For `replicas: ${COUNT}`, `written` is [`Written::Interpolated`]. If only the deploy sets `COUNT`, the
+/// - For `replicas: ${COUNT}`, `written` is [`SourceMapping::Interpolated`]. If only the deploy sets `COUNT`, the
 ///   model holds the stand-in `1`, and [`Self::is_unset`] tells it from a real `1`. Rules should read such
 ///   values through `FieldValue`, which makes that check.
 ///
 /// To point at a part of a value, such as an image's tag, use [`Self::part`]. It falls back to the whole span
 /// if escapes or variables make the offsets differ from the source.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Place {
+pub struct ValueLocation {
     /// The span of the value, including its quotes.
     pub span: Span,
     /// The span of the alias or merge key through which the value was included.
     pub via: Option<Span>,
-    pub written: Written,
+    pub written: SourceMapping,
 }
 
-impl Place {
+impl ValueLocation {
     pub fn at(span: Span) -> Self {
-        Self { span, via: None, written: Written::Encoded }
+        Self { span, via: None, written: SourceMapping::Encoded }
     }
 
     /// Returns the span of the bytes `from..to` of the value, or of the whole value if it does not
     /// appear verbatim in the source.
     pub fn part(self, from: usize, to: usize) -> Span {
         match self.written {
-            Written::Verbatim(at) => {
+            SourceMapping::Verbatim(at) => {
                 let at = at as usize;
                 let end = self.span.end().max(at);
                 let start = (at + from).min(end);
@@ -143,11 +149,11 @@ impl Place {
         }
     }
 
-    /// Like [`Self::part`], but returns a `Place` that can be narrowed further.
+    /// Like [`Self::part`], but returns a `ValueLocation` that can be narrowed further.
     pub fn inner(self, range: &Range<usize>) -> Self {
         let span = self.part(range.start, range.end);
         let written = match self.written {
-            Written::Verbatim(at) => Written::verbatim(at as usize + range.start),
+            SourceMapping::Verbatim(at) => SourceMapping::verbatim(at as usize + range.start),
             other => other,
         };
         Self { span, written, ..self }
@@ -155,12 +161,12 @@ impl Place {
 
     /// Whether the value contains interpolated variables.
     pub fn is_interpolated(self) -> bool {
-        matches!(self.written, Written::Interpolated { .. })
+        matches!(self.written, SourceMapping::Interpolated { .. })
     }
 
     /// Whether the value uses an unset variable, so that its real content is unknown.
     pub fn is_unset(self) -> bool {
-        matches!(self.written, Written::Interpolated { unset: true })
+        matches!(self.written, SourceMapping::Interpolated { unset: true })
     }
 }
 
@@ -168,11 +174,11 @@ impl Place {
 #[derive(Clone, Debug, Default)]
 pub struct Spanned<T> {
     pub value: T,
-    pub place: Place,
+    pub place: ValueLocation,
 }
 
 impl<T> Spanned<T> {
-    pub fn new(value: T, place: Place) -> Self {
+    pub fn new(value: T, place: ValueLocation) -> Self {
         Self { value, place }
     }
 

@@ -3,7 +3,7 @@
 
 use crate::sentence::Sentence;
 use crate::source::Unreadable;
-use crate::stack::fact::Fact;
+use crate::stack::fact::StackProblemDetails;
 use crate::stack::fault::{Crash, Undecodable};
 use crate::stack::problem::{Object, Problem, Refusal, Step};
 use crate::value::cast::Cast;
@@ -33,20 +33,22 @@ impl Problem {
 
     /// Whether Docker combines this problem with others in one message.
     pub fn is_told_with_others(&self) -> bool {
-        self.together() != ErrorGroup::Alone || matches!(self.fact, Fact::DuplicateKey { .. })
+        self.together() != ErrorGroup::Alone
+            || matches!(self.fact, StackProblemDetails::DuplicateKey { .. })
     }
 
     pub(super) fn together(&self) -> ErrorGroup {
         let is_converting = self.refusal.as_ref().is_some_and(|it| it.step == Step::Services);
         match &self.fact {
-            Fact::ForbiddenKey { .. } => ErrorGroup::Forbidden,
-            Fact::Undecodable { fault: Undecodable::Crash(_) | Undecodable::TimeZone, .. } => {
-                ErrorGroup::Alone
-            }
-            Fact::Value { .. } if is_converting => ErrorGroup::Alone,
-            Fact::Value { .. } | Fact::OutOfRange { .. } | Fact::Undecodable { .. } => {
-                ErrorGroup::Decoding
-            }
+            StackProblemDetails::ForbiddenKey { .. } => ErrorGroup::Forbidden,
+            StackProblemDetails::Undecodable {
+                fault: Undecodable::Crash(_) | Undecodable::TimeZone,
+                ..
+            } => ErrorGroup::Alone,
+            StackProblemDetails::Value { .. } if is_converting => ErrorGroup::Alone,
+            StackProblemDetails::Value { .. }
+            | StackProblemDetails::OutOfRange { .. }
+            | StackProblemDetails::Undecodable { .. } => ErrorGroup::Decoding,
             _ => ErrorGroup::Alone,
         }
     }
@@ -63,7 +65,7 @@ impl Problem {
     }
 
     pub(super) fn is_crash(&self) -> bool {
-        matches!(self.fact, Fact::Undecodable { fault: Undecodable::Crash(_), .. })
+        matches!(self.fact, StackProblemDetails::Undecodable { fault: Undecodable::Crash(_), .. })
     }
 
     /// Returns Docker's exact message for this problem, without the `service web:` that `line` may put before
@@ -72,107 +74,128 @@ impl Problem {
     fn docker_message(&self, refusal: &Refusal) -> String {
         let Refusal { field, release, .. } = refusal;
         match &self.fact {
-            Fact::Syntax { docker, .. } => docker.to_string(),
-            Fact::DuplicateKey { answer, .. } => answer.as_deref().unwrap_or_default().to_owned(),
-            Fact::KeyNotText { is_top: true } | Fact::NotMapping { .. } => {
+            StackProblemDetails::Syntax { docker, .. } => docker.to_string(),
+            StackProblemDetails::DuplicateKey { answer, .. } => {
+                answer.as_deref().unwrap_or_default().to_owned()
+            }
+            StackProblemDetails::KeyNotText { is_top: true }
+            | StackProblemDetails::NotMapping { .. } => {
                 "top-level object must be a mapping".to_owned()
             }
-            Fact::KeyNotText { .. } => {
+            StackProblemDetails::KeyNotText { .. } => {
                 "json: unsupported type: map[interface {}]interface {}".to_owned()
             }
-            Fact::NotFinite { number } => format!("json: unsupported value: {number}"),
-            Fact::UnsupportedVersion { found } => {
+            StackProblemDetails::NotFinite { number } => {
+                format!("json: unsupported value: {number}")
+            }
+            StackProblemDetails::UnsupportedVersion { found } => {
                 format!("unsupported Compose file version: {found}")
             }
-            Fact::VersionMismatch { first, found } => {
+            StackProblemDetails::VersionMismatch { first, found } => {
                 format!("version mismatched between two composefiles : {first} and {found}")
             }
-            Fact::ForbiddenKey { key, advice } => format!("{key}: {advice}"),
-            Fact::Shape(violation) => violation.docker.clone(),
-            Fact::Interpolation { text, .. } => {
+            StackProblemDetails::ForbiddenKey { key, advice } => format!("{key}: {advice}"),
+            StackProblemDetails::Shape(violation) => violation.docker.clone(),
+            StackProblemDetails::Interpolation { text, .. } => {
                 let kind = ErrorKind::Format { text: text.clone() };
                 Error { kind, range: 0..0 }.message(field)
             }
-            Fact::RequiredVariable { name, message } => {
+            StackProblemDetails::RequiredVariable { name, message } => {
                 let name = name.clone();
                 let message = message.clone();
                 Error { kind: ErrorKind::Required { name, message }, range: 0..0 }.message(field)
             }
-            Fact::Cast { reason, .. } => Cast::message(field, &reason.to_string()),
-            Fact::Value { reason, .. } if refusal.step == Step::Services => reason.to_string(),
-            Fact::Value { reason, .. } => decoding(field, reason, *release),
-            Fact::OutOfRange { number, bits } => match release {
+            StackProblemDetails::Cast { reason, .. } => Cast::message(field, &reason.to_string()),
+            StackProblemDetails::Value { reason, .. } if refusal.step == Step::Services => {
+                reason.to_string()
+            }
+            StackProblemDetails::Value { reason, .. } => decoding(field, reason, *release),
+            StackProblemDetails::OutOfRange { number, bits } => match release {
                 Release::V28 => format!("cannot parse '{field}', {number} overflows uint"),
                 Release::V29 => {
                     format!("'{field}' cannot parse value as 'uint{bits}': {number} overflows uint")
                 }
             },
-            Fact::Undecodable { found, fault } => undecodable(field, found, fault, *release),
-            Fact::EnvFileMissing { reason, .. } => match reason {
+            StackProblemDetails::Undecodable { found, fault } => {
+                undecodable(field, found, fault, *release)
+            }
+            StackProblemDetails::EnvFileMissing { reason, .. } => match reason {
                 Unreadable::IsDirectory => {
                     format!("invalid env file ({field}): read {field}: {reason}")
                 }
                 _ => format!("open {field}: {reason}"),
             },
-            Fact::EnvFileLine { reason, .. } => format!("invalid env file ({field}): {reason}"),
-            Fact::ExternalConflict { object: Object::Volume, key } if *key != "name" => format!(
-                "conflicting parameters \"external\" and \"{key}\" specified for volume \"{field}\""
-            ),
-            Fact::ExternalConflict { object, .. } => {
+            StackProblemDetails::EnvFileLine { reason, .. } => {
+                format!("invalid env file ({field}): {reason}")
+            }
+            StackProblemDetails::ExternalConflict { object: Object::Volume, key }
+                if *key != "name" =>
+            {
+                format!(
+                    "conflicting parameters \"external\" and \"{key}\" specified for volume \"{field}\""
+                )
+            }
+            StackProblemDetails::ExternalConflict { object, .. } => {
                 let word = object.word();
                 format!(
                     "{word} {field}: {word}.external.name and {word}.name conflict; only use \
                      {word}.name"
                 )
             }
-            Fact::DriverAndFile => format!(
+            StackProblemDetails::DriverAndFile => format!(
                 "secret {field}: secret.driver and secret.file conflict; only use secret.driver"
             ),
-            Fact::BindWithoutSource => {
+            StackProblemDetails::BindWithoutSource => {
                 "invalid mount config for type \"bind\": field Source must not be empty".to_owned()
             }
-            Fact::ImageMissing => self.image("no image specified"),
-            Fact::ImageInvalid { reason } => self.image(reason),
-            Fact::Undefined { object, name, .. } => {
+            StackProblemDetails::ImageMissing => self.image("no image specified"),
+            StackProblemDetails::ImageInvalid { reason } => self.image(reason),
+            StackProblemDetails::Undefined { object, name, .. } => {
                 format!("undefined {} {}", object.word(), quote(name))
             }
-            Fact::FileUnreadable { path, reason, .. } => {
+            StackProblemDetails::FileUnreadable { path, reason, .. } => {
                 let is_opened = matches!(reason, Unreadable::IsDirectory);
                 format!("{} {path}: {reason}", if is_opened { "read" } else { "open" })
             }
-            Fact::UnknownMode { mode } => match release {
+            StackProblemDetails::UnknownMode { mode } => match release {
                 Release::V28 => format!("Unknown mode: {mode}"),
                 Release::V29 => format!("unknown mode: {mode}"),
             },
-            Fact::ReplicasWithoutReplicated { .. } => {
+            StackProblemDetails::ReplicasWithoutReplicated { .. } => {
                 "replicas can only be used with replicated or replicated-job mode".to_owned()
             }
-            Fact::TestAndDisable => "test and disable can't be set at the same time".to_owned(),
-            Fact::MountMismatch { reason } => reason.to_string(),
-            Fact::DuplicateTarget { object, of, .. } => {
+            StackProblemDetails::TestAndDisable => {
+                "test and disable can't be set at the same time".to_owned()
+            }
+            StackProblemDetails::MountMismatch { reason } => reason.to_string(),
+            StackProblemDetails::DuplicateTarget { object, of, .. } => {
                 format!("duplicate {} target for {of} not allowed", object.word())
             }
-            Fact::CredentialSpec { reason } => format!("invalid credential spec: {reason}"),
-            Fact::Refused { reason, .. } => {
+            StackProblemDetails::CredentialSpec { reason } => {
+                format!("invalid credential spec: {reason}")
+            }
+            StackProblemDetails::Refused { reason, .. } => {
                 format!("Error response from daemon: {}", reason.answer())
             }
-            Fact::ExternalMissing { object: Object::Network, name, scope, .. } => {
-                external_network(name, scope.as_deref())
-            }
-            Fact::ExternalMissing { object, name, .. } => {
+            StackProblemDetails::ExternalMissing {
+                object: Object::Network, name, scope, ..
+            } => external_network(name, scope.as_deref()),
+            StackProblemDetails::ExternalMissing { object, name, .. } => {
                 format!("{} not found: {name}", object.word())
             }
-            Fact::InvalidStackName { name } => format!("invalid stack name: {}", quote(name)),
-            Fact::SecondDocument
-            | Fact::Wrapped { .. }
-            | Fact::ExternalNameDeprecated { .. }
-            | Fact::UnsupportedKey { .. }
-            | Fact::DeprecatedKey { .. }
-            | Fact::IgnoredKey { .. }
-            | Fact::HomeUnset
-            | Fact::PortAddressIgnored { .. }
-            | Fact::IgnoredOption { .. }
-            | Fact::FileSize { .. } => String::new(),
+            StackProblemDetails::InvalidStackName { name } => {
+                format!("invalid stack name: {}", quote(name))
+            }
+            StackProblemDetails::SecondDocument
+            | StackProblemDetails::Wrapped { .. }
+            | StackProblemDetails::ExternalNameDeprecated { .. }
+            | StackProblemDetails::UnsupportedKey { .. }
+            | StackProblemDetails::DeprecatedKey { .. }
+            | StackProblemDetails::IgnoredKey { .. }
+            | StackProblemDetails::HomeUnset
+            | StackProblemDetails::PortAddressIgnored { .. }
+            | StackProblemDetails::IgnoredOption { .. }
+            | StackProblemDetails::FileSize { .. } => String::new(),
         }
     }
 

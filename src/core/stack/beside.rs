@@ -18,7 +18,7 @@ use crate::stack::field::{has_unknown, known_items};
 use crate::stack::model::{FileObject, Mount, is_true, text};
 use crate::stack::neighborhood::Neighborhood;
 use crate::stack::nodes::SwarmNodes;
-use crate::stack::{Fact, Service, Stack};
+use crate::stack::{Service, Stack, StackProblemDetails};
 use crate::value::env_file;
 use crate::value::keyword::MountType;
 use crate::value::release::Version;
@@ -209,8 +209,8 @@ fn missing_mount_points(stack: &Stack, disk: &dyn Files) -> Vec<PathBuf> {
 
 fn files_in_parents(stack: &Stack, disk: &dyn Files) -> BTreeMap<Span, String> {
     let found = stack.problems.iter().filter_map(|problem| match &problem.fact {
-        Fact::EnvFileMissing { path, reason: Unreadable::Missing, .. }
-        | Fact::FileUnreadable { path, reason: Unreadable::Missing, .. } => {
+        StackProblemDetails::EnvFileMissing { path, reason: Unreadable::Missing, .. }
+        | StackProblemDetails::FileUnreadable { path, reason: Unreadable::Missing, .. } => {
             Some((problem.span, find_in_parents(path, stack, disk)?))
         }
         _ => None,

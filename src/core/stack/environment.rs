@@ -8,18 +8,22 @@ use crate::image::facts::DeployImages;
 use crate::memo::Memo;
 use crate::secret;
 use crate::stack::loader::StackLoader;
-use crate::stack::unknown::Unknown;
+use crate::stack::unknown::UnknownDeployInputs;
 use crate::value::day::Day;
 use crate::value::release::Release;
+
+// The released API also has this name.
+#[doc(hidden)]
+pub use self::DeployTimeVariables as Given;
 
 /// The variables and the release of the Docker client. Clones share the variables, so they are
 /// cheap.
 #[derive(Clone, Debug, Default)]
 pub struct Environment {
     variables: Arc<Variables>,
-    given: Arc<Given>,
+    given: Arc<DeployTimeVariables>,
     assumed: Arc<BTreeSet<String>>,
-    unknown: Arc<Unknown>,
+    unknown: Arc<UnknownDeployInputs>,
     loader: Option<Arc<dyn StackLoader>>,
     images: Arc<DeployImages>,
     release: Release,
@@ -33,14 +37,14 @@ pub struct Environment {
 /// only on the server sets `others`, because even the names in it are unknown. The two differ for defaults:
 /// `${TAG:-latest}` is unknown if `TAG` is in `names`, but is taken as `latest` with `others` alone.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Given {
+pub struct DeployTimeVariables {
     pub names: BTreeSet<String>,
     /// Whether other variables may be set too, for example by an env file that exists only on the
     /// server.
     pub others: bool,
 }
 
-impl Given {
+impl DeployTimeVariables {
     pub fn holds(&self, name: &str) -> bool {
         self.others || self.names.contains(name)
     }
@@ -63,7 +67,7 @@ impl Environment {
     }
 
     /// Returns a copy in which the `given` variables are set at deploy time.
-    pub fn with(&self, given: Given) -> Self {
+    pub fn with(&self, given: DeployTimeVariables) -> Self {
         Self { given: Arc::new(given), ..self.clone() }
     }
 
@@ -72,25 +76,26 @@ impl Environment {
     pub fn with_unknown_values(&self, names: &BTreeSet<String>) -> Self {
         let mut values = BTreeMap::clone(self);
         values.retain(|name, _| !names.contains(name));
-        let given = Given { names: &self.given.names | names, others: self.given.others };
+        let given =
+            DeployTimeVariables { names: &self.given.names | names, others: self.given.others };
         let assumed = Arc::new(&*self.assumed - names);
         Self { variables: Self::from(values).variables, assumed, ..self.with(given) }
     }
 
     /// Returns the variables that are set only at deploy time.
-    pub fn given(&self) -> &Given {
+    pub fn given(&self) -> &DeployTimeVariables {
         &self.given
     }
 
     /// Returns the same environment for a deploy with unknown inputs.
     #[doc(hidden)]
-    pub fn with_unknown(self, unknown: Unknown) -> Self {
+    pub fn with_unknown(self, unknown: UnknownDeployInputs) -> Self {
         Self { unknown: Arc::new(unknown), ..self }
     }
 
     /// Returns the inputs of the deploy that are unknown.
     #[doc(hidden)]
-    pub fn unknown(&self) -> &Arc<Unknown> {
+    pub fn unknown(&self) -> &Arc<UnknownDeployInputs> {
         &self.unknown
     }
 

@@ -3,7 +3,7 @@
 //! The structs of the [model](super::model) cannot say that a value is unknown. They hold a stand-in
 //! for it, which means nothing, and only its place tells the difference.
 
-use crate::source::{Place, Spanned};
+use crate::source::{Spanned, ValueLocation};
 use crate::stack::model::{Deploy, Healthcheck, Resource, Service, Text, UpdateConfig};
 use crate::value::keyword::ServiceMode;
 
@@ -15,7 +15,7 @@ use crate::value::keyword::ServiceMode;
 pub enum FieldValue<'a, T> {
     Absent,
     /// The key is there, but its value depends on a variable or mark that only the deploy sets.
-    Unknown(Place),
+    Unknown(ValueLocation),
     Known(&'a Spanned<T>),
 }
 

@@ -1,7 +1,7 @@
 //! Parses each service's image reference, which Docker does before it contacts the swarm.
 
 use crate::stack::Stack;
-use crate::stack::fact::Fact;
+use crate::stack::fact::StackProblemDetails;
 use crate::stack::placeholder;
 use crate::stack::problem::{Problem, Step};
 use crate::value::image::{self, Image, Reason};
@@ -15,14 +15,14 @@ pub(super) fn read(stack: &mut Stack) {
         let (kind, place) = match written {
             None => {
                 let place = service.image.as_ref().map_or(service.name.place, |it| it.place);
-                (Fact::ImageMissing, place)
+                (StackProblemDetails::ImageMissing, place)
             }
             Some(text) => match parse(text, stack.is_unknown(text.span())) {
                 Ok(reference) => {
                     service.value.reference = Some(Box::new(reference));
                     continue;
                 }
-                Err(reason) => (Fact::ImageInvalid { reason }, text.place),
+                Err(reason) => (StackProblemDetails::ImageInvalid { reason }, text.place),
             },
         };
 

@@ -5,9 +5,9 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use crate::source::{Place, Span, Written};
+use crate::source::{SourceMapping, Span, ValueLocation};
 use crate::stack::environment::Environment;
-use crate::stack::fact::Fact;
+use crate::stack::fact::StackProblemDetails;
 use crate::stack::placeholder::is_filled_by_tool;
 use crate::stack::problem::{FileStep, Problem, Step};
 use crate::stack::search::Search;
@@ -22,7 +22,7 @@ use crate::yaml::{Entry, Key, Map, Node, Value};
 pub struct VariableUse {
     pub name: String,
     /// The location of the string that uses the variable.
-    pub place: Place,
+    pub place: ValueLocation,
     /// The span of the expression, or of the whole string if escapes hide its position.
     pub span: Span,
     /// Whether the variable is set, even to an empty value, or will be set at deploy time.
@@ -103,7 +103,7 @@ impl Interpolation<'_> {
     ///
     /// A variable whose value only the deploy knows stays in the text as `${NAME}`. So does a *mark*, which
     /// is text that a script replaces, such as `__TAG__`.
-    fn interpolate_string(&mut self, text: &str, place: Place, path: &[&str]) -> Node {
+    fn interpolate_string(&mut self, text: &str, place: ValueLocation, path: &[&str]) -> Node {
         // A script replaces the marks before Docker runs, so a `$` in one is not a variable.
         let marks: Vec<_> = self.marks_in(place.span).collect();
         let mut masked_text = text.to_owned();
@@ -120,8 +120,11 @@ impl Interpolation<'_> {
                 // Docker stops here, as for an unset `${TAG:?}`. Go on with an unknown value, to check the
                 // rest of the file.
                 self.refuse(&error, text, place, path);
-                let written = Written::Interpolated { unset: true };
-                return Node::new(Value::Text(self.known_part(text)), Place { written, ..place });
+                let written = SourceMapping::Interpolated { unset: true };
+                return Node::new(
+                    Value::Text(self.known_part(text)),
+                    ValueLocation { written, ..place },
+                );
             }
         };
 
@@ -138,11 +141,11 @@ impl Interpolation<'_> {
 
         // The text can change without any variable, because `$$` becomes `$`.
         let written = if substitution.uses.is_empty() {
-            Written::Encoded
+            SourceMapping::Encoded
         } else {
-            Written::Interpolated { unset: substitution.unset }
+            SourceMapping::Interpolated { unset: substitution.unset }
         };
-        self.cast(value, &substitution.uses, Place { written, ..place }, path)
+        self.cast(value, &substitution.uses, ValueLocation { written, ..place }, path)
     }
 
     /// Records the variables of a string. `unknown` names those whose values only the deploy knows.
@@ -151,7 +154,7 @@ impl Interpolation<'_> {
         substitution: &Substitution,
         unknown: &BTreeSet<String>,
         text: &str,
-        place: Place,
+        place: ValueLocation,
         path: &[&str],
     ) {
         let mut search = Search::default();
@@ -199,7 +202,7 @@ impl Interpolation<'_> {
         &mut self,
         value: String,
         uses: &[interpolation::VariableUse],
-        place: Place,
+        place: ValueLocation,
         path: &[&str],
     ) -> Node {
         let Some(cast) = Cast::for_path(&path.join(".")) else {
@@ -211,7 +214,7 @@ impl Interpolation<'_> {
             Err(reason) => {
                 // Blame an unset variable first, since it is the likeliest reason.
                 let cause = uses.iter().find(|it| !it.set).or(uses.first());
-                let fact = Fact::Cast {
+                let fact = StackProblemDetails::Cast {
                     wanted: word(cast),
                     empty: value.is_empty(),
                     variable: cause.map(|it| it.name.clone()).unwrap_or_default(),
@@ -335,7 +338,7 @@ impl Interpolation<'_> {
 
     /// Returns the node for a string with an unknown part. Rules still judge an image if only its tag is
     /// unknown.
-    fn unknown_value(&mut self, text: String, place: Place, path: &[&str]) -> Node {
+    fn unknown_value(&mut self, text: String, place: ValueLocation, path: &[&str]) -> Node {
         let is_tag = is_image(path) && has_known_name(&text);
         self.given.push(place.span);
         self.values.texts.insert(place.span, text.clone());
@@ -347,26 +350,30 @@ impl Interpolation<'_> {
             Some(Cast::Float) => Value::Float(0.0),
             Some(Cast::Boolean) => Value::Bool(path.last() == Some(&"external")),
         };
-        Node::new(value, Place { written: Written::Interpolated { unset: !is_tag }, ..place })
+        Node::new(
+            value,
+            ValueLocation { written: SourceMapping::Interpolated { unset: !is_tag }, ..place },
+        )
     }
 
-    fn refuse(&mut self, error: &Error, text: &str, place: Place, path: &[&str]) {
+    fn refuse(&mut self, error: &Error, text: &str, place: ValueLocation, path: &[&str]) {
         let range = error.range.clone();
         let fact = match &error.kind {
-            ErrorKind::Required { name, message } => {
-                Fact::RequiredVariable { name: name.clone(), message: message.clone() }
-            }
-            ErrorKind::Format { text: whole } => Fact::Interpolation {
+            ErrorKind::Required { name, message } => StackProblemDetails::RequiredVariable {
+                name: name.clone(),
+                message: message.clone(),
+            },
+            ErrorKind::Format { text: whole } => StackProblemDetails::Interpolation {
                 expression: text.get(range.clone()).unwrap_or_default().to_owned(),
                 text: whole.clone(),
             },
         };
 
         let span = Search::default().place(text, &range, place, self.source);
-        self.push(fact, Place { span, ..place }, path);
+        self.push(fact, ValueLocation { span, ..place }, path);
     }
 
-    fn push(&mut self, fact: Fact, place: Place, path: &[&str]) {
+    fn push(&mut self, fact: StackProblemDetails, place: ValueLocation, path: &[&str]) {
         let mut problem = Problem::new(fact, place);
         if let ["services", service, ..] = *path {
             problem.service = Some(service.to_owned());

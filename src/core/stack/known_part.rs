@@ -4,7 +4,7 @@ use crate::source::Span;
 use crate::stack::check::ViolationKind;
 use crate::stack::fault::Misread;
 use crate::stack::keys::Type;
-use crate::stack::{Fact, Problem, Stack};
+use crate::stack::{Problem, Stack, StackProblemDetails};
 use crate::value::port;
 
 impl Stack {
@@ -12,13 +12,15 @@ impl Stack {
     pub(super) fn holds_for_any_value(&self, problem: &Problem) -> bool {
         match &problem.fact {
             // An unknown part is taken to be a word, which closes no quote.
-            Fact::Value { reason: Misread::Command(_), .. }
-            | Fact::ReplicasWithoutReplicated { .. } => true,
-            Fact::Shape(violation) if matches!(violation.kind, ViolationKind::InvalidPort) => {
+            StackProblemDetails::Value { reason: Misread::Command(_), .. }
+            | StackProblemDetails::ReplicasWithoutReplicated { .. } => true,
+            StackProblemDetails::Shape(violation)
+                if matches!(violation.kind, ViolationKind::InvalidPort) =>
+            {
                 self.has_invalid_target(problem.span)
             }
             // Docker converts a variable under `replicas`, but one under `init` or `pids` stays a string.
-            Fact::Shape(violation) => {
+            StackProblemDetails::Shape(violation) => {
                 matches!(violation.kind, ViolationKind::WrongType { found: Type::Text, .. })
                     && self.is_interpolated_by_docker(problem.span)
             }

@@ -9,7 +9,7 @@ use rustc_hash::FxHashSet;
 use crate::source::{Files, SourceId, Sources};
 use crate::stack::decode::{FileSections, StackDecoder};
 use crate::stack::environment::Environment;
-use crate::stack::fact::Fact;
+use crate::stack::fact::StackProblemDetails;
 use crate::stack::images::StackImages;
 use crate::stack::interpolate::Interpolation;
 use crate::stack::model::is_true;
@@ -212,7 +212,7 @@ fn find_supplier(stack: &mut Stack, disk: &dyn Files) {
 /// Adds the YAML errors of a document to `problems`.
 fn read_problems(document: &Document, release: Release, problems: &mut Vec<Problem>) {
     for error in &document.errors {
-        let fact = Fact::Syntax {
+        let fact = StackProblemDetails::Syntax {
             message: error.message().clone(),
             repeats_value: error.repeats_value,
             help: error.help().cloned(),
@@ -228,8 +228,11 @@ fn read_problems(document: &Document, release: Release, problems: &mut Vec<Probl
     for duplicate in &document.duplicates {
         let answer = answer.take();
         let has_docker_error = answer.is_some();
-        let fact =
-            Fact::DuplicateKey { key: duplicate.key.clone(), first: duplicate.first, answer };
+        let fact = StackProblemDetails::DuplicateKey {
+            key: duplicate.key.clone(),
+            first: duplicate.first,
+            answer,
+        };
         let problem = Problem::at(fact, duplicate.again);
         problems.push(if has_docker_error {
             problem.refused(release, Step::Read)
@@ -239,13 +242,13 @@ fn read_problems(document: &Document, release: Release, problems: &mut Vec<Probl
     }
 
     if let Some(span) = document.second_document {
-        problems.push(Problem::at(Fact::SecondDocument, span));
+        problems.push(Problem::at(StackProblemDetails::SecondDocument, span));
     }
 
     // Docker looks at the type of the root only if the YAML has no errors.
     let is_valid_yaml = document.errors.is_empty() && document.duplicates.is_empty();
     if is_valid_yaml && let Some(found) = describe_invalid_root(&document.root) {
-        let problem = Problem::new(Fact::NotMapping { found }, document.root.place);
+        let problem = Problem::new(StackProblemDetails::NotMapping { found }, document.root.place);
         problems.push(problem.refused(release, Step::Read));
     }
 }
@@ -365,7 +368,11 @@ fn validate(
 fn schema_problem(violation: check::Violation) -> Problem {
     let check::Violation { span, place, .. } = violation;
     let service = service_of(&violation);
-    Problem { span, service, ..Problem::new(Fact::Shape(Box::new(violation)), place) }
+    Problem {
+        span,
+        service,
+        ..Problem::new(StackProblemDetails::Shape(Box::new(violation)), place)
+    }
 }
 
 /// Returns the name of the service that contains a violation.

@@ -59,7 +59,7 @@ pub mod unknown;
 mod verdict;
 mod version;
 
-pub use fact::Fact;
+pub use fact::StackProblemDetails;
 pub use interpolate::VariableUse;
 #[doc(hidden)]
 pub use load::{CombineFiles, load_documents};
@@ -83,6 +83,10 @@ use crate::source::{Named, SourceId, Span};
 use crate::value::day::Day;
 use crate::value::release::Release;
 use crate::yaml::{Document, Node};
+
+// The released API also has this name.
+#[doc(hidden)]
+pub use self::StackProblemDetails as Fact;
 
 /// A loaded stack, with its files merged.
 ///
@@ -141,7 +145,7 @@ pub struct Stack {
     pub assumed: Arc<BTreeSet<String>>,
     /// The inputs of the deploy that are unknown.
     #[doc(hidden)]
-    pub unknown: Arc<unknown::Unknown>,
+    pub unknown: Arc<unknown::UnknownDeployInputs>,
     /// The variables that the stack needs and whose values only the deploy knows.
     #[doc(hidden)]
     pub unknown_variables: BTreeSet<String>,
@@ -189,8 +193,8 @@ impl Stack {
         }
 
         problems.retain(|problem| match &problem.fact {
-            Fact::ExternalMissing { name, .. } if name.contains("${") => false,
-            Fact::PortAddressIgnored { .. } => true,
+            StackProblemDetails::ExternalMissing { name, .. } if name.contains("${") => false,
+            StackProblemDetails::PortAddressIgnored { .. } => true,
             _ if self.unknown_values.keys.contains(&problem.span) => false,
             _ => !problem.lacks_variable || !self.is_unknown(problem.span),
         });

@@ -1,7 +1,7 @@
 //! The typed model of a stack, with a location for every value. Values that Go cannot distinguish
 //! from absent ones are treated as absent.
 
-use crate::source::{Named, Place, Spanned};
+use crate::source::{Named, Spanned, ValueLocation};
 use crate::value::constraint::Constraint;
 use crate::value::image::Image;
 use crate::value::keyword::MountType;
@@ -18,7 +18,7 @@ pub type Labels = Vec<Named<Text>>;
 #[derive(Clone, Debug, Default)]
 pub struct Service {
     /// The location of the service's mapping.
-    pub place: Place,
+    pub place: ValueLocation,
     /// All keys that appear in the mapping, regardless of their value.
     pub keys: Vec<Text>,
     pub build: Option<Box<Build>>,
@@ -83,7 +83,7 @@ pub struct Service {
 
 impl Service {
     /// Returns the location of `key`, if the service has it.
-    pub fn key(&self, key: &str) -> Option<Place> {
+    pub fn key(&self, key: &str) -> Option<ValueLocation> {
         self.keys.iter().find(|it| it.value == key).map(|it| it.place)
     }
 }
@@ -107,7 +107,7 @@ pub struct Variable {
     pub name: Text,
     pub value: Option<Text>,
     /// The location of `NAME=value` in list form, and of the value in mapping form.
-    pub place: Place,
+    pub place: ValueLocation,
     /// Whether the value was taken from the process environment.
     pub from_shell: bool,
     /// The index in `env_file` of the file that defined the variable.
@@ -116,7 +116,7 @@ pub struct Variable {
 
 #[derive(Clone, Debug, Default)]
 pub struct CredentialSpec {
-    pub place: Place,
+    pub place: ValueLocation,
     pub config: Option<Text>,
     pub file: Option<Text>,
     pub registry: Option<Text>,
@@ -125,7 +125,7 @@ pub struct CredentialSpec {
 /// A secret or a config as a service uses it.
 #[derive(Clone, Debug, Default)]
 pub struct FileReference {
-    pub place: Place,
+    pub place: ValueLocation,
     /// The key under `secrets` or `configs`.
     pub source: Option<Text>,
     pub target: Option<Text>,
@@ -136,7 +136,7 @@ pub struct FileReference {
 
 #[derive(Clone, Debug, Default)]
 pub struct Healthcheck {
-    pub place: Place,
+    pub place: ValueLocation,
     pub test: Texts,
     /// Whether `test` was written as one string.
     pub test_is_shell: bool,
@@ -151,7 +151,7 @@ pub struct Healthcheck {
 
 #[derive(Clone, Debug, Default)]
 pub struct Logging {
-    pub place: Place,
+    pub place: ValueLocation,
     pub driver: Option<Text>,
     pub options: Option<Labels>,
 }
@@ -159,7 +159,7 @@ pub struct Logging {
 /// How a service is attached to a network.
 #[derive(Clone, Debug, Default)]
 pub struct Attachment {
-    pub place: Place,
+    pub place: ValueLocation,
     pub aliases: Texts,
     pub ipv4_address: Option<Text>,
     pub ipv6_address: Option<Text>,
@@ -169,7 +169,7 @@ pub struct Attachment {
 /// One published or exposed port; a range in short form makes several.
 #[derive(Clone, Debug, Default)]
 pub struct Port {
-    pub place: Place,
+    pub place: ValueLocation,
     pub mode: Option<Text>,
     pub target: Option<Spanned<u32>>,
     pub published: Option<Spanned<u32>>,
@@ -191,7 +191,7 @@ impl Port {
 
 #[derive(Clone, Debug, Default)]
 pub struct Ulimit {
-    pub place: Place,
+    pub place: ValueLocation,
     /// Whether the value is null, which crashes Docker during a deploy.
     pub is_null: bool,
     pub single: i64,
@@ -202,7 +202,7 @@ pub struct Ulimit {
 /// A mount of a service.
 #[derive(Clone, Debug, Default)]
 pub struct Mount {
-    pub place: Place,
+    pub place: ValueLocation,
     pub kind: Option<Text>,
     pub source: Option<Text>,
     pub target: Option<Text>,
@@ -239,7 +239,7 @@ pub struct VolumeOptions {
 
 #[derive(Clone, Debug, Default)]
 pub struct Deploy {
-    pub place: Place,
+    pub place: ValueLocation,
     pub mode: Option<Text>,
     pub replicas: Option<Spanned<u64>>,
     pub labels: Labels,
@@ -253,7 +253,7 @@ pub struct Deploy {
 
 #[derive(Clone, Debug, Default)]
 pub struct UpdateConfig {
-    pub place: Place,
+    pub place: ValueLocation,
     pub parallelism: Option<Spanned<u64>>,
     /// In nanoseconds, like `monitor`.
     pub delay: Option<Spanned<i64>>,
@@ -271,7 +271,7 @@ pub struct Resources {
 
 #[derive(Clone, Debug, Default)]
 pub struct Resource {
-    pub place: Place,
+    pub place: ValueLocation,
     /// The value as written. Docker parses it only during a deploy.
     pub cpus: Option<Text>,
     /// In bytes.
@@ -282,7 +282,7 @@ pub struct Resource {
 
 #[derive(Clone, Debug, Default)]
 pub struct GenericResource {
-    pub place: Place,
+    pub place: ValueLocation,
     /// Whether `discrete_resource_spec` is there at all.
     pub discrete: bool,
     pub kind: Option<Text>,
@@ -291,7 +291,7 @@ pub struct GenericResource {
 
 #[derive(Clone, Debug, Default)]
 pub struct RestartPolicy {
-    pub place: Place,
+    pub place: ValueLocation,
     pub condition: Option<Text>,
     /// In nanoseconds, like `window`.
     pub delay: Option<Spanned<i64>>,
@@ -301,7 +301,7 @@ pub struct RestartPolicy {
 
 #[derive(Clone, Debug, Default)]
 pub struct Placement {
-    pub place: Place,
+    pub place: ValueLocation,
     pub constraints: Texts,
     /// The parsed form of each constraint, or `None` if it is invalid.
     pub conditions: Vec<Option<Constraint>>,
@@ -313,7 +313,7 @@ pub struct Placement {
 /// A network of the stack.
 #[derive(Clone, Debug, Default)]
 pub struct Network {
-    pub place: Place,
+    pub place: ValueLocation,
     pub name: Option<Text>,
     pub driver: Option<Text>,
     pub driver_opts: Labels,
@@ -339,7 +339,7 @@ impl Named<Network> {
 /// A volume of the stack.
 #[derive(Clone, Debug, Default)]
 pub struct Volume {
-    pub place: Place,
+    pub place: ValueLocation,
     pub name: Option<Text>,
     pub driver: Option<Text>,
     pub driver_opts: Option<Labels>,
@@ -352,7 +352,7 @@ pub struct Volume {
 /// A secret or a config of the stack.
 #[derive(Clone, Debug, Default)]
 pub struct FileObject {
-    pub place: Place,
+    pub place: ValueLocation,
     pub name: Option<Text>,
     pub file: Option<Text>,
     pub external: Flag,

@@ -13,7 +13,9 @@ use rustc_hash::FxHashMap;
 
 use crate::stack::Stack;
 use crate::stack::derived::DerivedCache;
-use crate::stack::neighbors::{Neighbor, NeighborService, NeighborStack, Neighbors, Tie};
+use crate::stack::neighbors::{
+    Neighbor, NeighborService, NeighborStack, Neighbors, SameSwarmEvidence,
+};
 
 /// Something that a stack or a service has, and by which other stacks find it.
 pub trait NeighborKey: Eq + Hash + Send + Sync + Sized + 'static {
@@ -31,7 +33,7 @@ pub trait NeighborKey: Eq + Hash + Send + Sync + Sized + 'static {
 /// The relation of a stack to one of its neighbors.
 #[derive(Clone, Copy, Debug)]
 pub struct NeighborRelation {
-    pub tie: Tie,
+    pub tie: SameSwarmEvidence,
     /// Whether it is a copy with other variables, so that only the names of its services are certain.
     pub is_copy: bool,
 }
@@ -133,7 +135,7 @@ impl fmt::Debug for Neighborhood {
 pub struct IndexedService<'a> {
     pub stack: &'a NeighborStack,
     pub service: &'a NeighborService,
-    pub tie: Tie,
+    pub tie: SameSwarmEvidence,
     /// Sorts services by their stacks, and then as their stack lists them.
     pub order: (usize, usize),
 }
@@ -181,7 +183,10 @@ impl Neighborhood {
     }
 
     /// Returns the neighbors that have a key.
-    pub fn stacks<K: NeighborKey>(&self, key: K) -> impl Iterator<Item = (&NeighborStack, Tie)> {
+    pub fn stacks<K: NeighborKey>(
+        &self,
+        key: K,
+    ) -> impl Iterator<Item = (&NeighborStack, SameSwarmEvidence)> {
         self.owners(&key).filter(|(_, service)| service.is_none()).filter_map(move |(at, _)| {
             let (stack, NeighborRelation { tie, is_copy }) = self.view(at)?;
             (!is_copy || K::of_stack(stack).contains(&key)).then_some((&**stack, tie))

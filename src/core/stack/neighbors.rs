@@ -4,11 +4,15 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use crate::source::{Named, Place};
+use crate::source::{Named, ValueLocation};
 use crate::stack::model::{Text, is_true, text};
 use crate::stack::neighborhood::NeighborKey;
 use crate::stack::{Network, Service, Stack};
 use crate::value::namespace::Namespace;
+
+// The released API also has this name.
+#[doc(hidden)]
+pub use self::SameSwarmEvidence as Tie;
 
 /// The other stacks of the swarm.
 #[derive(Clone, Debug, Default)]
@@ -47,12 +51,12 @@ impl NeighborKey for ServiceNames {
 #[derive(Clone, Debug)]
 pub struct Neighbor {
     pub stack: Arc<NeighborStack>,
-    pub tie: Tie,
+    pub tie: SameSwarmEvidence,
 }
 
 /// The evidence that two stacks run in the same swarm, ordered from weakest to strongest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Tie {
+pub enum SameSwarmEvidence {
     /// They probably do: they share an external network, or one file or command names both.
     Named,
     /// One run of a script, job or Make target deploys both.
@@ -151,7 +155,7 @@ fn of_service(service: &Named<Service>, stack: &Stack, stack_name: &str) -> Neig
 /// Whether a value is written out, or all of its variables have known values. A default is not certain,
 /// because the deploy may set the variable.
 #[doc(hidden)]
-pub fn is_certain(place: Place, stack: &Stack) -> bool {
+pub fn is_certain(place: ValueLocation, stack: &Stack) -> bool {
     let mut uses = stack.variables.iter().filter(|it| it.place.span == place.span).peekable();
     !place.is_interpolated()
         || !place.is_unset() && uses.peek().is_some() && uses.all(|it| it.is_set)
@@ -179,7 +183,7 @@ fn settled(service: &Named<Service>, stack: &Stack) -> Named<Service> {
     let labels = deploy.iter_mut().flat_map(|it| &mut it.labels);
     let labels = labels.flat_map(|it| [&mut it.name.place, &mut it.value.place]);
     for place in ports.chain(labels).filter(|it| it.is_interpolated() && is_certain(**it, stack)) {
-        *place = Place::at(place.span);
+        *place = ValueLocation::at(place.span);
     }
     service
 }

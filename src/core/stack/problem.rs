@@ -3,22 +3,23 @@
 #[expect(deprecated, reason = "programs know them by these names")]
 pub use crate::compat::{Grammar, Kind, Refused};
 
-use crate::source::{Place, Span};
+use crate::source::{Span, ValueLocation};
 use crate::stack::answer::ErrorGroup;
-use crate::stack::fact::Fact;
+use crate::stack::fact::StackProblemDetails;
 use crate::value::release::Release;
 
 /// A part of a stack that Docker refuses, drops or changes.
 ///
-/// For example, `ports: ["127.0.0.1:80:80"]` gives [`Fact::PortAddressIgnored`] without a `refusal`, because
-/// Docker only drops the address. A service without an image gives [`Fact::ImageMissing`] with one.
+/// For example, `ports: ["127.0.0.1:80:80"]` gives [`StackProblemDetails::PortAddressIgnored`] without a `refusal`,
+/// because Docker only drops the address. A service without an image gives [`StackProblemDetails::ImageMissing`] with
+/// one.
 ///
-/// A problem records what Docker does, and has no severity. The rule that is responsible for its [`Fact`]
-/// turns it into a finding, which is what users see and can ignore.
+/// A problem records what Docker does, and has no severity. The rule that is responsible for its
+/// [`StackProblemDetails`] turns it into a finding, which is what users see and can ignore.
 #[derive(Clone, Debug)]
 pub struct Problem {
     /// The kind of problem and its details.
-    pub fact: Fact,
+    pub fact: StackProblemDetails,
     #[deprecated(note = "see `Problem::fact`")]
     #[expect(deprecated, reason = "programs know it by this type")]
     pub kind: Kind,
@@ -34,7 +35,7 @@ pub struct Problem {
 }
 
 /// When and for which field Docker refuses a stack. [`Problem::answer`] combines this with the
-/// [`Fact`] into Docker's message.
+/// [`StackProblemDetails`] into Docker's message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refusal {
     /// The step at which Docker fails. It prints only the error of the earliest step.
@@ -112,8 +113,11 @@ impl Object {
 
 #[expect(deprecated, reason = "the kind and Docker's words are kept as programs know them")]
 impl Problem {
-    /// Creates a problem from a [`Fact`], or from the deprecated [`Kind`].
-    pub fn new(fact: impl Clone + Into<Fact> + Into<Kind>, place: Place) -> Self {
+    /// Creates a problem from a [`StackProblemDetails`], or from the deprecated [`Kind`].
+    pub fn new(
+        fact: impl Clone + Into<StackProblemDetails> + Into<Kind>,
+        place: ValueLocation,
+    ) -> Self {
         Self {
             kind: fact.clone().into(),
             fact: fact.into(),
@@ -126,8 +130,8 @@ impl Problem {
     }
 
     /// Like [`Problem::new`], for a value that is not used through an alias.
-    pub fn at(fact: impl Clone + Into<Fact> + Into<Kind>, span: Span) -> Self {
-        Self::new(fact, Place::at(span))
+    pub fn at(fact: impl Clone + Into<StackProblemDetails> + Into<Kind>, span: Span) -> Self {
+        Self::new(fact, ValueLocation::at(span))
     }
 
     /// Marks the problem as one for which Docker refuses the stack at `step`.
@@ -171,7 +175,7 @@ impl Problem {
     /// Returns a key that is shared by the errors that Docker prints in one message.
     fn group(&self) -> String {
         match self.together() {
-            ErrorGroup::Alone if matches!(self.fact, Fact::DuplicateKey { .. }) => {
+            ErrorGroup::Alone if matches!(self.fact, StackProblemDetails::DuplicateKey { .. }) => {
                 "yaml".to_owned()
             }
             ErrorGroup::Alone => String::new(),

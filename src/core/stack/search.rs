@@ -3,7 +3,7 @@
 
 use std::ops::Range;
 
-use crate::source::{Place, Span, Written};
+use crate::source::{SourceMapping, Span, ValueLocation};
 
 /// Finds successive parts of a decoded value in its source text. Parts must be requested in order.
 #[derive(Default)]
@@ -18,8 +18,14 @@ pub struct Search {
 impl Search {
     /// Returns the span of the byte range `part` of `value`, or of the whole value if the part
     /// cannot be found. `source` is the text of the file.
-    pub fn place(&mut self, value: &str, part: &Range<usize>, at: Place, source: &str) -> Span {
-        if at.written != Written::Encoded {
+    pub fn place(
+        &mut self,
+        value: &str,
+        part: &Range<usize>,
+        at: ValueLocation,
+        source: &str,
+    ) -> Span {
+        if at.written != SourceMapping::Encoded {
             return at.part(part.start, part.end);
         }
         let written = source.get(at.span.range()).unwrap_or_default();

@@ -2,7 +2,7 @@
 //! values.
 
 use crate::stack::decode::key_text;
-use crate::stack::fact::Fact;
+use crate::stack::fact::StackProblemDetails;
 use crate::stack::keys::{SERVICE, Usage};
 use crate::stack::problem::{FileStep, Problem, Step};
 use crate::value::release::Release;
@@ -13,7 +13,8 @@ pub(super) fn forbidden(root: &Node, file: usize, release: Release, problems: &m
     for (service, entry) in service_entries(root) {
         let Some(Usage::Forbidden(advice)) = usage(&entry.key.text) else { continue };
         let key = entry.key.text.clone();
-        let problem = Problem::new(Fact::ForbiddenKey { key, advice }, key_text(entry).place);
+        let problem =
+            Problem::new(StackProblemDetails::ForbiddenKey { key, advice }, key_text(entry).place);
         let problem = problem.refused(release, Step::File(file, FileStep::Forbidden));
         problems.push(problem.of_service(service));
     }
@@ -24,13 +25,13 @@ pub(super) fn unsupported(root: &Node, problems: &mut Vec<Problem>) {
     for (service, entry) in service_entries(root) {
         let key = entry.key.text.clone();
         let fact = match usage(&key) {
-            Some(Usage::Unsupported) => Fact::UnsupportedKey { key },
-            Some(Usage::Deprecated(advice)) => Fact::DeprecatedKey { key, advice },
+            Some(Usage::Unsupported) => StackProblemDetails::UnsupportedKey { key },
+            Some(Usage::Deprecated(advice)) => StackProblemDetails::DeprecatedKey { key, advice },
             // The schema refuses Compose's mapping form, so the key is never merely ignored.
             Some(Usage::Ignored) if key == "depends_on" && entry.node.as_map().is_some() => {
                 continue;
             }
-            Some(Usage::Ignored) => Fact::IgnoredKey { key },
+            Some(Usage::Ignored) => StackProblemDetails::IgnoredKey { key },
             Some(Usage::Used | Usage::Forbidden(_)) | None => continue,
         };
         problems.push(Problem::new(fact, key_text(entry).place).of_service(service));

@@ -7,7 +7,7 @@ use std::sync::{Arc, OnceLock};
 
 use rustc_hash::FxHashMap;
 
-use crate::source::{self, Files, Named, Place, SourceId, Span};
+use crate::source::{self, Files, Named, SourceId, Span, ValueLocation};
 use crate::stack::Stack;
 use crate::stack::model::{Service, Text};
 use crate::stack::placeholder::Placeholders;
@@ -27,7 +27,7 @@ use crate::yaml::{self, Node};
 /// This is an input of loading. [`UnknownValues`] is a result: the strings that turned out to have unknown
 /// parts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Unknown {
+pub struct UnknownDeployInputs {
     /// Whether the deploy may export variables that are not set here.
     pub variables: bool,
     /// Whether this is the machine that deploys, so that a file is missing even if Git ignores it.
@@ -62,7 +62,7 @@ pub struct Unknown {
     pub candidates: Option<Arc<Candidates>>,
 }
 
-impl Unknown {
+impl UnknownDeployInputs {
     /// Whether the name of an object comes from a key with a mark.
     pub(crate) fn has_mark(&self, name: &str) -> bool {
         self.marks.iter().any(|mark| {
@@ -132,7 +132,7 @@ impl UnknownValues {
     }
 
     /// Returns the whole string at a place, if the value there is unknown.
-    pub fn text(&self, place: Place) -> Option<&str> {
+    pub fn text(&self, place: ValueLocation) -> Option<&str> {
         if !place.is_unset() {
             return None;
         }

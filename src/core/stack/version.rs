@@ -1,7 +1,7 @@
 //! Reads `version`, which selects the schema for a file.
 
-use crate::source::Place;
-use crate::stack::fact::Fact;
+use crate::source::ValueLocation;
+use crate::stack::fact::StackProblemDetails;
 use crate::stack::problem::{FileStep, Problem, Step};
 use crate::value::release::Release;
 use crate::yaml::{Node, Value};
@@ -15,7 +15,7 @@ pub(super) struct FileFormatVersion {
     pub text: String,
     /// The minor version, or `None` if Docker does not support the version.
     pub minor: Option<u8>,
-    place: Place,
+    place: ValueLocation,
 }
 
 /// Returns the version of a file. Docker reads it before interpolation.
@@ -39,7 +39,7 @@ impl FileFormatVersion {
     pub(super) fn mismatch(&self, first: &Self, file: usize, release: Release) -> Problem {
         let first = first.text.clone();
         let found = self.text.clone();
-        Problem::new(Fact::VersionMismatch { first, found }, self.place)
+        Problem::new(StackProblemDetails::VersionMismatch { first, found }, self.place)
             .refused(release, Step::File(file, FileStep::Version))
     }
 
@@ -47,7 +47,7 @@ impl FileFormatVersion {
         if self.minor.is_some() {
             return None;
         }
-        let fact = Fact::UnsupportedVersion { found: self.text.clone() };
+        let fact = StackProblemDetails::UnsupportedVersion { found: self.text.clone() };
         let step = Step::File(file, FileStep::Encode);
         Some(Problem::new(fact, self.place).refused(release, step).weighing(1))
     }

@@ -2,7 +2,7 @@
 //!
 //! Swarm cannot tell: it takes any task that exits with 0 for complete.
 
-use crate::image::{self, Kind, Known};
+use crate::image::{self, Kind, RecognizedImage};
 use crate::shell::{CommandLine, ProgramInvocation, program_name};
 use crate::source::Named;
 use crate::stack::Service;
@@ -102,7 +102,7 @@ impl<'a> LifetimeClues<'a> {
 
     /// Returns the image if it is that of a known server, and the command starts that server. Such
     /// images also have clients and tools, as for a backup.
-    fn server_of_image(&self) -> Option<Known<'a>> {
+    fn server_of_image(&self) -> Option<RecognizedImage<'a>> {
         let known = image::known(self.image)
             .filter(|it| it.product.kind != Kind::Other || !it.product.ports.is_empty())?;
 

@@ -2,7 +2,7 @@
 //!
 //! The storage rules, the node failures of `plan`, `--maintenance` and `diff` all use these definitions.
 
-use crate::image::{self, Known};
+use crate::image::{self, RecognizedImage};
 use crate::swarm::spec::{Mount, ServiceSpec};
 use crate::value::keyword::MountType;
 use crate::value::shared_paths::SharedPaths;
@@ -72,7 +72,7 @@ fn is_bound_data(mount: &Mount, spec: &ServiceSpec) -> bool {
 
 /// Returns the directory that a variable such as `PGDATA` names.
 #[doc(hidden)]
-pub fn moved_directory<'a>(spec: &'a ServiceSpec, known: &Known) -> Option<&'a str> {
+pub fn moved_directory<'a>(spec: &'a ServiceSpec, known: &RecognizedImage) -> Option<&'a str> {
     let mut variables =
         spec.task_template.container_spec.env.iter().filter_map(|it| it.split_once('='));
     let moved = variables.find(|(name, _)| known.program().moved_by.iter().any(|it| it == name));

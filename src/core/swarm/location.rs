@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use rustc_hash::FxHashMap;
 
-use crate::source::{Named, Place, Written};
+use crate::source::{Named, SourceMapping, ValueLocation};
 use crate::stack::Stack;
 use crate::stack::model::{
     FileReference, Healthcheck, RestartPolicy, Service, Text, UpdateConfig, text,
@@ -20,7 +20,7 @@ pub(super) fn place(
     service: &Named<Service>,
     spec: &ServiceSpec,
     field: &Field,
-) -> Place {
+) -> ValueLocation {
     place_of_field(stack, service, spec, field).unwrap_or(service.name.place)
 }
 
@@ -33,7 +33,7 @@ fn place_of_field(
     service: &Named<Service>,
     spec: &ServiceSpec,
     field: &Field,
-) -> Option<Place> {
+) -> Option<ValueLocation> {
     let index = field.index.unwrap_or_default();
     let path = field.path;
     if let Some(inner) = path.strip_prefix("TaskTemplate.ContainerSpec.") {
@@ -74,7 +74,7 @@ fn container_place(
     container: &ContainerSpec,
     path: &str,
     index: usize,
-) -> Option<Place> {
+) -> Option<ValueLocation> {
     match path.split(['.', '[']).next()? {
         "Mounts" => mount_place(service, container, path, index),
         "Secrets" => {
@@ -98,7 +98,7 @@ fn container_place(
     }
 }
 
-fn port_place(service: &Service, sent: &PortConfig) -> Option<Place> {
+fn port_place(service: &Service, sent: &PortConfig) -> Option<ValueLocation> {
     // If two ports are identical, report the later one.
     let port = service.ports.iter().rfind(|port| {
         port.target.as_ref().map_or(0, |it| it.value) == sent.target_port
@@ -108,16 +108,16 @@ fn port_place(service: &Service, sent: &PortConfig) -> Option<Place> {
     Some(port.place)
 }
 
-fn constraint_place(stack: &Stack, service: &Service, sent: &str) -> Option<Place> {
+fn constraint_place(stack: &Stack, service: &Service, sent: &str) -> Option<ValueLocation> {
     let mut place = service.constraints().iter().find(|it| it.value == sent)?.place;
     // A constraint with an unknown part stays in the spec only if no value makes it valid.
     if stack.unknown_values.text(place).is_some() {
-        place.written = Written::Interpolated { unset: false };
+        place.written = SourceMapping::Interpolated { unset: false };
     }
     Some(place)
 }
 
-fn restart_place(policy: &RestartPolicy, path: &str) -> Place {
+fn restart_place(policy: &RestartPolicy, path: &str) -> ValueLocation {
     match &policy.condition {
         Some(condition) if path.ends_with("Condition") => condition.place,
         _ => policy.place,
@@ -125,7 +125,7 @@ fn restart_place(policy: &RestartPolicy, path: &str) -> Place {
 }
 
 /// Locates the attachment to the network whose own `name` is `target`.
-fn network_place(stack: &Stack, service: &Service, target: &str) -> Option<Place> {
+fn network_place(stack: &Stack, service: &Service, target: &str) -> Option<ValueLocation> {
     service.networks.iter().find_map(|attached| {
         let network = stack.networks.iter().find(|it| it.name.value == attached.name.value)?;
         let name = network.value.name.as_ref().filter(|it| it.value == target)?;
@@ -144,7 +144,7 @@ fn mount_place(
     container: &ContainerSpec,
     path: &str,
     index: usize,
-) -> Option<Place> {
+) -> Option<ValueLocation> {
     let sent = container.mounts.get(index)?;
     // The indexes differ if the spec has left out a mount.
     let mount = if service.volumes.len() == container.mounts.len() {
@@ -162,7 +162,7 @@ fn mount_place(
     }
 }
 
-fn health_place(check: &Healthcheck, path: &str) -> Option<Place> {
+fn health_place(check: &Healthcheck, path: &str) -> Option<ValueLocation> {
     let field = match path.rsplit('.').next()? {
         "Interval" => check.interval.as_ref()?.place,
         "Timeout" => check.timeout.as_ref()?.place,
@@ -173,7 +173,7 @@ fn health_place(check: &Healthcheck, path: &str) -> Option<Place> {
     Some(field)
 }
 
-fn update_place(update: &UpdateConfig, path: &str) -> Option<Place> {
+fn update_place(update: &UpdateConfig, path: &str) -> Option<ValueLocation> {
     let field = match path.rsplit('.').next()? {
         "Order" => update.order.as_ref()?.place,
         "FailureAction" => update.failure_action.as_ref()?.place,
@@ -185,7 +185,7 @@ fn update_place(update: &UpdateConfig, path: &str) -> Option<Place> {
     Some(field)
 }
 
-fn reference_place(all: &[FileReference], target: &str) -> Option<Place> {
+fn reference_place(all: &[FileReference], target: &str) -> Option<ValueLocation> {
     let same = |reference: &&FileReference| {
         let written = reference.target.as_ref().or(reference.source.as_ref());
         written.is_some_and(|it| it.value == target)
@@ -196,9 +196,9 @@ fn reference_place(all: &[FileReference], target: &str) -> Option<Place> {
 /// The locations of the networks, secrets or configs in a stack file.
 pub(super) struct ObjectLocations<'a> {
     /// The objects that have a custom `name`, by that name.
-    own: FxHashMap<&'a str, Place>,
+    own: FxHashMap<&'a str, ValueLocation>,
     /// The other objects, by key.
-    section: FxHashMap<&'a str, Place>,
+    section: FxHashMap<&'a str, ValueLocation>,
 }
 
 impl<'a> ObjectLocations<'a> {
@@ -226,7 +226,7 @@ impl<'a> ObjectLocations<'a> {
     }
 
     /// Returns the location of the object with this full name in the swarm.
-    pub(super) fn find(&self, real: &str, labels: &BTreeMap<String, String>) -> Place {
+    pub(super) fn find(&self, real: &str, labels: &BTreeMap<String, String>) -> ValueLocation {
         let of_stack = || {
             let namespace = labels.get(NAMESPACE_LABEL)?;
             self.section.get(Namespace(namespace).key_of(real)?)

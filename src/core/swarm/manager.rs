@@ -3,10 +3,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::source::{Named, Place};
+use crate::source::{Named, ValueLocation};
 use crate::stack::fact::Other;
 use crate::stack::refused::NameFault;
-use crate::stack::{Fact, FileObject, Problem, Stack, Step};
+use crate::stack::{FileObject, Problem, Stack, StackProblemDetails, Step};
 use crate::swarm::convert::NAMESPACE_LABEL;
 use crate::swarm::location::{ObjectLocations, place};
 use crate::swarm::spec::{Map, Specs};
@@ -113,8 +113,8 @@ pub(crate) fn is_from_guessed_name(
     is_guessed && key.is_some_and(|key| "_".len() + key.len() < limit)
 }
 
-fn problem(stack: &Stack, at: Place, refusal: Refusal, other: Option<Other>) -> Problem {
-    let fact = Fact::Refused { reason: refusal.reason, other };
+fn problem(stack: &Stack, at: ValueLocation, refusal: Refusal, other: Option<Other>) -> Problem {
+    let fact = StackProblemDetails::Refused { reason: refusal.reason, other };
     Problem::new(fact, at).refused(stack.release, Step::Manager)
 }
 

@@ -5,7 +5,7 @@
 
 use serde_json::Value;
 
-use crate::cluster::running::{Running, RunningService};
+use crate::cluster::running::{DeployedState, RunningService};
 use crate::cluster::snapshot::Snapshot;
 use crate::stack::Object;
 use crate::swarm::convert::NAMESPACE_LABEL;
@@ -32,7 +32,7 @@ impl FailingService {
         };
         snapshot.reduce_tasks(now);
 
-        let running = Running::of_snapshot(&snapshot);
+        let running = DeployedState::of_snapshot(&snapshot);
         running.services.values().filter(|it| it.is_failing()).map(Self::of).collect()
     }
 

@@ -2,7 +2,7 @@
 
 use num_bigint::BigUint;
 
-use crate::value::Misfit;
+use crate::value::ValueParseError;
 
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::parse_cpus as parse;
@@ -27,8 +27,8 @@ pub enum Reason {
 /// Parses an amount such as `0.5`, `1/2` or `1e-3` into billionths of a CPU.
 ///
 /// The conversion is exact and accepts negative numbers. As in Docker, the result wraps at 64 bits.
-pub fn read(text: &str) -> Result<i64, Misfit<Reason>> {
-    let misfit = |reason| Misfit::new(reason, 0..text.len());
+pub fn read(text: &str) -> Result<i64, ValueParseError<Reason>> {
+    let misfit = |reason| ValueParseError::new(reason, 0..text.len());
     let (is_negative, unsigned) = split_sign(text);
     let amount = if text.len() > MAX_LENGTH { None } else { Amount::read(unsigned) };
     let amount = amount.ok_or_else(|| misfit(Reason::Number { text: text.to_owned() }))?;

@@ -1,6 +1,6 @@
 //! Content digests such as `sha256:…`.
 
-use crate::value::Misfit;
+use crate::value::ValueParseError;
 
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::check_digest as check;
@@ -21,7 +21,7 @@ pub enum Reason {
 
 /// Validates a digest as opencontainers/go-digest does: a known algorithm, a colon, and the right
 /// number of lowercase hexadecimal digits.
-pub fn verify(text: &str) -> Result<(), Misfit<Reason>> {
+pub fn verify(text: &str) -> Result<(), ValueParseError<Reason>> {
     let (name, rest) = text.split_once(':').unwrap_or((text, ""));
     let digits = ALGORITHMS.iter().find(|(known, _)| *known == name).map(|(_, digits)| *digits);
     let (reason, start) = match digits {
@@ -32,7 +32,7 @@ pub fn verify(text: &str) -> Result<(), Misfit<Reason>> {
         None if looks_like_digest(name, rest) => (Reason::Algorithm, 0),
         None => (Reason::Format, 0),
     };
-    Err(Misfit::new(reason, start..text.len()))
+    Err(ValueParseError::new(reason, start..text.len()))
 }
 
 /// Whether `name:rest` could be the digest of some algorithm, such as `md5+b64:Ab0=`.

@@ -3,7 +3,7 @@
 use std::fmt::Write;
 use std::ops::Range;
 
-use crate::value::Misfit;
+use crate::value::ValueParseError;
 
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::parse_duration as parse;
@@ -23,7 +23,7 @@ pub enum Reason {
 }
 
 /// Parses a duration such as `1m30s` into nanoseconds, like Go's `time.ParseDuration`.
-pub fn read(text: &str) -> Result<i64, Misfit<Reason>> {
+pub fn read(text: &str) -> Result<i64, ValueParseError<Reason>> {
     let unsigned = text.strip_prefix(['-', '+']).unwrap_or(text);
     let sign = if text.starts_with('-') { -1 } else { 1 };
     let length = match unsigned {
@@ -32,7 +32,9 @@ pub fn read(text: &str) -> Result<i64, Misfit<Reason>> {
         _ => Some(terms(text, text.len() - unsigned.len()).try_fold(0, |sum, it| it.add_to(sum))?),
     };
     let signed = length.and_then(|it| i64::try_from(sign * i128::from(it)).ok());
-    signed.ok_or_else(|| Misfit::new(Reason::Invalid { text: text.to_owned() }, 0..text.len()))
+    signed.ok_or_else(|| {
+        ValueParseError::new(Reason::Invalid { text: text.to_owned() }, 0..text.len())
+    })
 }
 
 /// A number and its unit, such as `1.5h`. Each part can be empty.
@@ -61,12 +63,13 @@ impl Term<'_> {
     /// Adds this term, such as the `30s` of `1m30s`, to `sum` nanoseconds. The result is at most 2^63.
     ///
     /// The errors are those of Go's `time.ParseDuration`, which calls an overflow an invalid duration too.
-    fn add_to(self, sum: u64) -> Result<u64, Misfit<Reason>> {
+    fn add_to(self, sum: u64) -> Result<u64, ValueParseError<Reason>> {
         let Range { start, end } = self.number;
         let text = || self.text.to_owned();
-        let invalid = |end: usize| Misfit::new(Reason::Invalid { text: text() }, start..end);
+        let invalid =
+            |end: usize| ValueParseError::new(Reason::Invalid { text: text() }, start..end);
         let missing_unit =
-            |end: usize| Misfit::new(Reason::MissingUnit { text: text() }, start..end);
+            |end: usize| ValueParseError::new(Reason::MissingUnit { text: text() }, start..end);
 
         let mut parts = self.text[start..end].splitn(3, '.');
         let whole = parts.next().unwrap_or_default();
@@ -86,7 +89,7 @@ impl Term<'_> {
         let name = &self.text[self.unit.clone()];
         let Some(unit) = unit(name) else {
             let reason = Reason::UnknownUnit { unit: name.to_owned(), text: text() };
-            return Err(Misfit::new(reason, self.unit));
+            return Err(ValueParseError::new(reason, self.unit));
         };
 
         let total = sum

@@ -3,7 +3,7 @@
 use std::io;
 use std::ops::Range;
 
-use crate::value::{Misfit, Refusal};
+use crate::value::{Refusal, ValueParseError};
 
 /// Docker rejects lines of this many bytes or more.
 const LONGEST_LINE: usize = 1 << 16;
@@ -62,7 +62,7 @@ pub struct BadLine {
 }
 
 impl BadLine {
-    fn new(misfit: Misfit<Reason>, line: usize) -> Self {
+    fn new(misfit: ValueParseError<Reason>, line: usize) -> Self {
         Self { reason: misfit.reason.clone(), refusal: misfit.into(), line }
     }
 
@@ -96,15 +96,20 @@ pub fn parse(file: &[u8]) -> Result<Vec<Variable>, BadLine> {
 
 /// Reads a line without its LF, which begins at byte `start` of the file. Returns `None` for a
 /// comment or a blank line.
-fn read_line(bytes: &[u8], line: usize, start: usize) -> Result<Option<Variable>, Misfit<Reason>> {
+fn read_line(
+    bytes: &[u8],
+    line: usize,
+    start: usize,
+) -> Result<Option<Variable>, ValueParseError<Reason>> {
     if bytes.len() >= LONGEST_LINE {
-        return Err(Misfit::new(Reason::TooLong, start..start + bytes.len()));
+        return Err(ValueParseError::new(Reason::TooLong, start..start + bytes.len()));
     }
 
     let bytes = bytes.strip_suffix(b"\r").unwrap_or(bytes);
     let end = start + bytes.len();
-    let text = str::from_utf8(bytes)
-        .map_err(|_| Misfit::new(Reason::NotUtf8 { line, bytes: numbers(bytes) }, start..end))?;
+    let text = str::from_utf8(bytes).map_err(|_| {
+        ValueParseError::new(Reason::NotUtf8 { line, bytes: numbers(bytes) }, start..end)
+    })?;
     let content = match text.strip_prefix(BYTE_ORDER_MARK) {
         Some(rest) if line == 1 => rest.trim_start(),
         _ => text.trim_start(),
@@ -116,10 +121,10 @@ fn read_line(bytes: &[u8], line: usize, start: usize) -> Result<Option<Variable>
 
     match content.chars().next() {
         None | Some('#') => Ok(None),
-        Some('=') => Err(Misfit::new(Reason::NoName { line: content.to_owned() }, range)),
+        Some('=') => Err(ValueParseError::new(Reason::NoName { line: content.to_owned() }, range)),
         _ if name.contains([' ', '\t']) => {
             let reason = Reason::BlankInName { name: name.to_owned() };
-            Err(Misfit::new(reason, range.start..range.start + name.len()))
+            Err(ValueParseError::new(reason, range.start..range.start + name.len()))
         }
         _ => Ok(Some(Variable {
             name: name.to_owned(),

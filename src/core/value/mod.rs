@@ -2,11 +2,15 @@
 //! strings, and their errors match Docker's messages.
 //!
 //! A typical module covers one syntax, with a function named `read`. `restart` is a short example
-//! to start with. A [`Misfit`] has the reason for an error and its byte range in the string, which the caller
+//! to start with. A [`ValueParseError`] has the reason for an error and its byte range in the string, which the caller
 //! maps to the file. `number` and `quote` imitate Go's standard library for the others.
 
 use std::fmt;
 use std::ops::Range;
+
+// The released API also has this name.
+#[doc(hidden)]
+pub use self::ValueParseError as Misfit;
 
 pub mod capability;
 pub mod cast;
@@ -47,30 +51,30 @@ mod tests;
 
 /// A parse error with a typed reason. It displays as Docker's message.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Misfit<R> {
+pub struct ValueParseError<R> {
     pub reason: R,
     /// The byte range of the invalid part of the input.
     pub range: Range<usize>,
 }
 
-impl<R> Misfit<R> {
+impl<R> ValueParseError<R> {
     pub(crate) fn new(reason: R, range: Range<usize>) -> Self {
         Self { reason, range }
     }
 
     /// Converts the reason and keeps the range.
-    pub(crate) fn map<T>(self, into: impl FnOnce(R) -> T) -> Misfit<T> {
-        Misfit::new(into(self.reason), self.range)
+    pub(crate) fn map<T>(self, into: impl FnOnce(R) -> T) -> ValueParseError<T> {
+        ValueParseError::new(into(self.reason), self.range)
     }
 }
 
-impl<R: fmt::Display> fmt::Display for Misfit<R> {
+impl<R: fmt::Display> fmt::Display for ValueParseError<R> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.reason.fmt(f)
     }
 }
 
-impl<R: fmt::Debug + fmt::Display> std::error::Error for Misfit<R> {}
+impl<R: fmt::Debug + fmt::Display> std::error::Error for ValueParseError<R> {}
 
 /// A parse error that holds only Docker's message.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -80,8 +84,8 @@ pub struct Refusal {
     pub range: Range<usize>,
 }
 
-impl<R: fmt::Display> From<Misfit<R>> for Refusal {
-    fn from(misfit: Misfit<R>) -> Self {
+impl<R: fmt::Display> From<ValueParseError<R>> for Refusal {
+    fn from(misfit: ValueParseError<R>) -> Self {
         Self { message: misfit.reason.to_string(), range: misfit.range }
     }
 }

@@ -5,7 +5,7 @@ use std::ops::Range;
 use crate::value::keyword::MountType;
 use crate::value::path::{Resolved, resolve_bind};
 use crate::value::quote::is_letter;
-use crate::value::{Misfit, Part};
+use crate::value::{Part, ValueParseError};
 
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::parse_mount as parse;
@@ -57,9 +57,9 @@ pub enum Reason {
 
 /// Reads a mount in short syntax, `[SOURCE:]TARGET[:OPTIONS]`, such as `data:/var/lib/data:ro`. A source that
 /// looks like a path makes it a bind mount, and a target alone is an anonymous volume.
-pub fn read(text: &str) -> Result<Mount, Misfit<Reason>> {
+pub fn read(text: &str) -> Result<Mount, ValueParseError<Reason>> {
     if text.is_empty() {
-        return Err(Misfit::new(Reason::Empty, 0..0));
+        return Err(ValueParseError::new(Reason::Empty, 0..0));
     }
 
     let sections = sections(text);
@@ -78,11 +78,11 @@ pub fn read(text: &str) -> Result<Mount, Misfit<Reason>> {
     for (index, section) in sections.iter().enumerate() {
         if section.is_empty() {
             let reason = Reason::EmptySection { text: text.to_owned() };
-            return Err(Misfit::new(reason, section.clone()));
+            return Err(ValueParseError::new(reason, section.clone()));
         }
         if index >= first_option && ends_at_colon(section) {
             let reason = Reason::TooManyColons { text: text.to_owned() };
-            return Err(Misfit::new(reason, section.end..text.len()));
+            return Err(ValueParseError::new(reason, section.end..text.len()));
         }
     }
 

@@ -1,6 +1,6 @@
 //! The short `restart` policies, which apply if `deploy.restart_policy` is absent.
 
-use crate::value::Misfit;
+use crate::value::ValueParseError;
 use crate::value::number::read_integer;
 use crate::value::release::Release;
 
@@ -45,18 +45,18 @@ fn unknown(text: &str, release: Release) -> String {
 }
 
 /// Parses a policy such as `on-failure:3`. Docker prefixes the error with `service NAME: `.
-pub fn read(text: &str) -> Result<Policy, Misfit<Reason>> {
+pub fn read(text: &str) -> Result<Policy, ValueParseError<Reason>> {
     read_as(text, Release::default())
 }
 
 /// Parses a service's `restart`, such as `on-failure:3`, into the policy that the client `release` sends.
-pub fn read_as(text: &str, release: Release) -> Result<Policy, Misfit<Reason>> {
+pub fn read_as(text: &str, release: Release) -> Result<Policy, ValueParseError<Reason>> {
     if text.starts_with(':') {
-        return Err(Misfit::new(Reason::NoPolicy, 0..1));
+        return Err(ValueParseError::new(Reason::NoPolicy, 0..1));
     }
 
     let (name, count) = text.split_once(':').unwrap_or((text, ""));
-    let bad_count = |reason| Misfit::new(reason, text.len() - count.len()..text.len());
+    let bad_count = |reason| ValueParseError::new(reason, text.len() - count.len()..text.len());
     let count = match count {
         "" => 0,
         _ => read_integer(count).map_err(|_| bad_count(Reason::Count))?,
@@ -75,7 +75,10 @@ pub fn read_as(text: &str, release: Release) -> Result<Policy, Misfit<Reason>> {
         "" | "no" => Ok(Policy::Unsaid),
         "always" | "unless-stopped" => Ok(Policy::Any { max_attempts: attempts_for_any }),
         "on-failure" => Ok(Policy::OnFailure { max_attempts: attempts_on_failure }),
-        _ => Err(Misfit::new(Reason::Unknown { text: text.to_owned(), release }, 0..name.len())),
+        _ => Err(ValueParseError::new(
+            Reason::Unknown { text: text.to_owned(), release },
+            0..name.len(),
+        )),
     }
 }
 

@@ -3,7 +3,7 @@
 use std::iter::Peekable;
 use std::str::CharIndices;
 
-use crate::value::Misfit;
+use crate::value::ValueParseError;
 
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::split_shlex as split;
@@ -23,7 +23,7 @@ type Text<'a> = Peekable<CharIndices<'a>>;
 ///
 /// In double quotes, a backslash escapes any character. Single quotes are literal. A `#` at the
 /// start of a word comments out the rest of the line. Nothing is expanded.
-pub fn words(text: &str) -> Result<Vec<String>, Misfit<Reason>> {
+pub fn words(text: &str) -> Result<Vec<String>, ValueParseError<Reason>> {
     let mut words = Vec::new();
     let mut rest = text.char_indices().peekable();
     while let Some(&(_, c)) = rest.peek() {
@@ -36,7 +36,7 @@ pub fn words(text: &str) -> Result<Vec<String>, Misfit<Reason>> {
     Ok(words)
 }
 
-fn word(text: &str, rest: &mut Text) -> Result<String, Misfit<Reason>> {
+fn word(text: &str, rest: &mut Text) -> Result<String, ValueParseError<Reason>> {
     let mut word = String::new();
     while let Some((at, c)) = rest.next_if(|(_, c)| !matches!(c, ' ' | '\t' | '\r' | '\n')) {
         match c {
@@ -54,7 +54,7 @@ fn quoted(
     mark: char,
     rest: &mut Text,
     word: &mut String,
-) -> Result<(), Misfit<Reason>> {
+) -> Result<(), ValueParseError<Reason>> {
     while let Some((at, c)) = rest.next() {
         match c {
             _ if c == mark => return Ok(()),
@@ -62,13 +62,13 @@ fn quoted(
             _ => word.push(c),
         }
     }
-    Err(Misfit::new(Reason::UnclosedQuote, start..text.len()))
+    Err(ValueParseError::new(Reason::UnclosedQuote, start..text.len()))
 }
 
-fn escaped(text: &str, start: usize, rest: &mut Text) -> Result<char, Misfit<Reason>> {
+fn escaped(text: &str, start: usize, rest: &mut Text) -> Result<char, ValueParseError<Reason>> {
     match rest.next() {
         Some((_, c)) => Ok(c),
-        None => Err(Misfit::new(Reason::UnfinishedEscape, start..text.len())),
+        None => Err(ValueParseError::new(Reason::UnfinishedEscape, start..text.len())),
     }
 }
 

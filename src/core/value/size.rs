@@ -1,6 +1,6 @@
 //! Amounts of memory such as `512M`, in powers of 1024.
 
-use crate::value::Misfit;
+use crate::value::ValueParseError;
 use crate::value::number::{self, read_float};
 use crate::value::quote::lower_text;
 
@@ -34,7 +34,7 @@ pub enum Reason {
 ///
 /// Fractions of a byte are truncated. As in Docker on x86-64, 2^63 bytes or more silently become
 /// `i64::MIN`.
-pub fn read(text: &str) -> Result<i64, Misfit<Reason>> {
+pub fn read(text: &str) -> Result<i64, ValueParseError<Reason>> {
     let amount = text.trim_end_matches(|c| !matches!(c, '0'..='9' | '.' | ' '));
     let number = amount.strip_suffix(' ').unwrap_or(amount);
     let unit = &text[amount.len()..];
@@ -50,7 +50,7 @@ pub fn read(text: &str) -> Result<i64, Misfit<Reason>> {
         (Ok(_), None) => (Reason::Suffix { suffix }, amount.len()..text.len()),
         (Ok(count), Some(power)) => return Ok(to_integer(count * 1024f64.powi(power as i32))),
     };
-    Err(Misfit::new(reason, range))
+    Err(ValueParseError::new(reason, range))
 }
 
 /// Converts like Go on x86-64, which gives `i64::MIN` on overflow.

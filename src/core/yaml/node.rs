@@ -1,13 +1,13 @@
 //! The typed tree, after aliases and merge keys are resolved. Scalars have the types that go-yaml
 //! gives them, and every key and value has a location.
 
-use crate::source::{Place, Span};
+use crate::source::{Span, ValueLocation};
 
 /// A value with its location.
 #[derive(Clone, Debug, Default)]
 pub struct Node {
     pub value: Value,
-    pub place: Place,
+    pub place: ValueLocation,
 }
 
 /// The value of a [`Node`].
@@ -106,7 +106,7 @@ impl Map {
 }
 
 impl Node {
-    pub fn new(value: Value, place: Place) -> Self {
+    pub fn new(value: Value, place: ValueLocation) -> Self {
         Self { value, place }
     }
 

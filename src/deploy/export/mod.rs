@@ -20,7 +20,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
 use serde_json::Value;
-use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::ServiceSpec;
@@ -47,7 +47,7 @@ const NO_INDENT: usize = 0;
 
 /// Exports the stacks of one swarm.
 pub(crate) struct Exporter {
-    running: Running,
+    running: DeployedState,
     pool: DefaultAddressPool,
     /// The release of the Docker CLI that presumably deploys the file.
     release: Release,
@@ -66,7 +66,7 @@ impl Exporter {
     pub(crate) fn new(snapshot: &Snapshot) -> Self {
         let version = snapshot.info.get("ServerVersion").and_then(Value::as_str);
         // The services contain only fields that their Engine knows.
-        let running = Running { api: None, ..Running::of_snapshot(snapshot) };
+        let running = DeployedState { api: None, ..DeployedState::of_snapshot(snapshot) };
         let notes = snapshot.services.iter().flatten().filter_map(|raw| {
             let spec = &running.services.get(raw["Spec"]["Name"].as_str()?)?.spec;
             let notes = notes::unknown_fields(&raw["Spec"], spec).into_iter();
@@ -83,9 +83,9 @@ impl Exporter {
     }
 
     /// Like [`Exporter::new`], for a swarm with Docker's default settings.
-    pub(crate) fn with_defaults(running: Running) -> Self {
+    pub(crate) fn with_defaults(running: DeployedState) -> Self {
         Self {
-            running: Running { api: None, ..running },
+            running: DeployedState { api: None, ..running },
             pool: DefaultAddressPool::from_info(&Snapshot::default().info),
             release: Release::default(),
             notes: BTreeMap::new(),

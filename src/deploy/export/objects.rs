@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
-use swarm_plan_core::cluster::running::{Running, is_of};
+use swarm_plan_core::cluster::running::{DeployedState, is_of};
 use swarm_plan_core::cluster::subnet::Subnet;
 use swarm_plan_core::secret::Context;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
@@ -113,7 +113,7 @@ pub(super) enum FileKind {
 /// The objects of one stack file. Each method declares an object and returns its key.
 pub(super) struct ExportedObjects<'a> {
     stack: &'a str,
-    running: &'a Running,
+    running: &'a DeployedState,
     pool: &'a DefaultAddressPool,
     networks: Section,
     volumes: Section,
@@ -122,7 +122,11 @@ pub(super) struct ExportedObjects<'a> {
 }
 
 impl<'a> ExportedObjects<'a> {
-    pub(super) fn new(stack: &'a str, running: &'a Running, pool: &'a DefaultAddressPool) -> Self {
+    pub(super) fn new(
+        stack: &'a str,
+        running: &'a DeployedState,
+        pool: &'a DefaultAddressPool,
+    ) -> Self {
         let [networks, volumes, secrets, configs] = std::array::from_fn(|_| Section::default());
         Self { stack, running, pool, networks, volumes, secrets, configs }
     }

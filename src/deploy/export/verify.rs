@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::path::Path;
 
-use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::plan::diff::{self, Change, Object, Outcome};
 use swarm_plan_core::source::{Files, Sources};
 use swarm_plan_core::stack::environment::Environment;
@@ -33,7 +33,7 @@ pub(super) fn differences(
     text: &str,
     name: &str,
     environment: &Environment,
-    running: &Running,
+    running: &DeployedState,
 ) -> Option<BTreeMap<String, Vec<String>>> {
     let mut sources = Sources::default();
     let files = [sources.add(name, text)];
@@ -66,7 +66,7 @@ pub(super) fn differences(
 fn comments_by_service(
     diff: &diff::Diff,
     name: &str,
-    running: &Running,
+    running: &DeployedState,
 ) -> BTreeMap<String, Vec<String>> {
     let changes: BTreeMap<&str, &Change> = diff
         .changes()

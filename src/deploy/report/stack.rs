@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::{Arc, OnceLock};
 
-use swarm_plan_core::hidden::{Hidden, MaskingClues};
+use swarm_plan_core::hidden::{MaskingClues, Redactions};
 use swarm_plan_core::source::{Sources, Span};
-use swarm_plan_core::stack::Fact;
+use swarm_plan_core::stack::StackProblemDetails;
 
 use crate::analysis::AnalyzedDeploy;
 use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
@@ -58,7 +58,7 @@ pub(crate) struct StackReport {
     /// The data needed to locate the secrets in `sources`.
     clues: MaskingClues,
     /// The secrets to mask, located on first use.
-    hidden: OnceLock<Hidden>,
+    hidden: OnceLock<Redactions>,
 }
 
 impl StackReport {
@@ -97,8 +97,10 @@ impl StackReport {
         let variables = stack.variables.iter().map(|used| (used.name.clone(), is_set(&used.name)));
         let services = stack.services.iter().map(|service| service.name.value.clone());
         let has_syntax_error = stack.is_broken();
-        let violates_schema =
-            stack.problems.iter().any(|problem| matches!(problem.fact, Fact::Shape(_)));
+        let violates_schema = stack
+            .problems
+            .iter()
+            .any(|problem| matches!(problem.fact, StackProblemDetails::Shape(_)));
         let traefik_labels_hash = side::digest(stack);
 
         let label = inputs.deploy.label();
@@ -141,7 +143,7 @@ impl StackReport {
     }
 
     /// Returns the secrets to mask. The first call locates them, which is expensive.
-    pub(crate) fn hidden(&self) -> &Hidden {
+    pub(crate) fn hidden(&self) -> &Redactions {
         self.hidden.get_or_init(|| self.clues.hidden(&self.sources))
     }
 }

@@ -28,9 +28,11 @@ use std::sync::Arc;
 pub(crate) use pipeline::ComposePipeline;
 
 use swarm_plan_core::source::{Named, Sources, Spanned, clean};
-use swarm_plan_core::stack::environment::{Environment, Given};
+use swarm_plan_core::stack::environment::{DeployTimeVariables, Environment};
 use swarm_plan_core::stack::model::{Text, is_true, text};
-use swarm_plan_core::stack::{self, Fact, File, Input, Network, Problem, Stack, Step};
+use swarm_plan_core::stack::{
+    self, File, Input, Network, Problem, Stack, StackProblemDetails, Step,
+};
 use swarm_plan_core::value::keyword::MountType;
 use swarm_plan_core::value::namespace::Namespace;
 
@@ -137,7 +139,7 @@ fn with_variables(
 ) -> Environment {
     let mut added = project.variables.clone();
     stream::add_stack("", &Environment::from(added.clone()), &Sources::default());
-    let mut given = Given::clone(outer.given());
+    let mut given = DeployTimeVariables::clone(outer.given());
     given.others |= project.lacks_variables && !outer.unknown().is_strict;
     if is_name_unknown {
         given.names.insert(template::PROJECT.to_owned());
@@ -152,7 +154,7 @@ fn report_given_up(given_up: &[SkippedProjectPart], stack: &mut Stack) {
     if let Some(partial) = given_up.iter().find_map(|it| it.partial.clone()) {
         Arc::make_mut(&mut stack.unknown).partial.get_or_insert(partial);
     } else if let Some(SkippedProjectPart { reason, .. }) = given_up.first() {
-        let fact = Fact::Syntax {
+        let fact = StackProblemDetails::Syntax {
             message: reason.message.clone().into(),
             repeats_value: false,
             help: Some("correct it; Compose refuses the project, and prints nothing".into()),

@@ -7,12 +7,12 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use swarm_plan_core::source::{Place, Span, clean};
+use swarm_plan_core::source::{Span, ValueLocation, clean};
 use swarm_plan_core::stack::check::{Violation, ViolationKind};
 use swarm_plan_core::stack::keys::{SERVICE, Type};
 use swarm_plan_core::stack::loader::{ComposeForm, ComposeOutput, Likelihood};
 use swarm_plan_core::stack::problem::FileStep;
-use swarm_plan_core::stack::{Fact, Input, Problem, Stack, Step};
+use swarm_plan_core::stack::{Input, Problem, Stack, StackProblemDetails, Step};
 use swarm_plan_core::value::cast::{Cast, Scalar};
 use swarm_plan_core::yaml::{Entry, Node, Value};
 
@@ -228,7 +228,7 @@ impl<'a> ComposeConfigPrinter<'a> {
             if likelihood == Likelihood::Certain {
                 let violation = violation(form, span, &path);
                 let weight = violation.depth;
-                let problem = Problem::at(Fact::Shape(Box::new(violation)), span);
+                let problem = Problem::at(StackProblemDetails::Shape(Box::new(violation)), span);
                 let problem = problem.refused(stack.release, Step::File(0, FileStep::Schema));
                 stack.problems.push(problem.weighing(weight));
             }
@@ -314,7 +314,7 @@ fn violation(form: ComposeForm, span: Span, path: &str) -> Violation {
 
     Violation {
         span,
-        place: Place::at(span),
+        place: ValueLocation::at(span),
         path: Vec::new(),
         is_type: matches!(kind, ViolationKind::WrongType { .. }),
         kind,

@@ -12,7 +12,7 @@ use crate::lsp::actions::{ActionContext, EditorAction, adds_no_errors};
 use crate::lsp::complete::matches;
 use crate::lsp::target::{holds, written};
 use crate::rules::framework::diagnostic::Edit;
-use crate::rules::framework::edit::{New, Patch, Site, quoted};
+use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment, quoted};
 
 /// The code action kind of these refactorings.
 pub(super) const KIND: &str = "refactor.rewrite";
@@ -249,7 +249,7 @@ fn to_secret(
     }
 
     let name = entry.key.text.to_lowercase();
-    let top = Site::top(context.source, context.text(), root);
+    let top = YamlCursor::top(context.source, context.text(), root);
     let service_site = top.find(service.key.span)?;
     let variable = service_site.child("environment")?.child(&entry.key.text)?;
     let reference = image::secret_reference(image, &file_variable, &name);
@@ -271,17 +271,22 @@ fn to_secret(
 }
 
 /// Gives a secret to a service, and declares it as external unless the file declares it.
-fn add_secret(top: &Site, service: &Site, name: &str) -> Option<Patch> {
+fn add_secret(top: &YamlCursor, service: &YamlCursor, name: &str) -> Option<Patch> {
     let used = match service.child("secrets") {
-        Some(secrets) if secrets.node().as_list().is_some() => secrets.append(New::text(name))?,
+        Some(secrets) if secrets.node().as_list().is_some() => {
+            secrets.append(YamlFragment::text(name))?
+        }
         Some(_) => return None,
-        None => service.insert(&["secrets"], New::List(vec![New::text(name)]))?,
+        None => service.insert(&["secrets"], YamlFragment::List(vec![YamlFragment::text(name)]))?,
     };
 
     let declared = if top.node().get("secrets").and_then(|it| it.get(name)).is_some() {
         Patch::default()
     } else {
-        let external = New::Map(vec![("external".to_owned(), New::Inline("true".to_owned()))]);
+        let external = YamlFragment::Map(vec![(
+            "external".to_owned(),
+            YamlFragment::Inline("true".to_owned()),
+        )]);
         top.insert(&["secrets", name], external)?
     };
     combine(used, declared)

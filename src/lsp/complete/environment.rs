@@ -12,7 +12,7 @@ use crate::lsp::complete::item::CompletionCandidate;
 use crate::lsp::complete::names::elsewhere;
 use crate::lsp::cursor::ExpectedElement;
 use crate::lsp::trees;
-use crate::rules::framework::edit::{New, Patch, Site};
+use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment};
 
 /// Completes the value in `NAME: VALUE` or `NAME=VALUE`.
 pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
@@ -84,11 +84,11 @@ fn secret_paths(context: &CompletionInputs, variable: &str) -> Vec<CompletionCan
 }
 
 /// Adds a secret to the list of a service.
-fn list_secret(service: &Site, name: &str) -> Option<Patch> {
+fn list_secret(service: &YamlCursor, name: &str) -> Option<Patch> {
     match service.child("secrets") {
-        Some(all) if all.node().as_list().is_some() => all.append(New::text(name)),
+        Some(all) if all.node().as_list().is_some() => all.append(YamlFragment::text(name)),
         Some(_) => None,
-        None => service.insert(&["secrets"], New::List(vec![New::text(name)])),
+        None => service.insert(&["secrets"], YamlFragment::List(vec![YamlFragment::text(name)])),
     }
 }
 

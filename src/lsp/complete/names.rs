@@ -11,7 +11,7 @@ use crate::lsp::complete::CompletionInputs;
 use crate::lsp::complete::item::CompletionCandidate;
 use crate::lsp::{symbols, trees};
 use crate::rules::framework::diagnostic::Edit;
-use crate::rules::framework::edit::{New, Patch, Site};
+use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment};
 
 /// The paths that hold a reference, each with the top-level section that it refers to.
 const USES: &[(&str, &str)] = &[
@@ -56,9 +56,14 @@ fn data_of(context: &CompletionInputs) -> &'static str {
 
 /// Returns names that are not declared yet: objects that exist in the swarm, or a conventional name
 /// if the section is empty. Each comes with a description and the value that declares it.
-fn undeclared(context: &CompletionInputs, section: &str) -> Vec<(String, &'static str, New)> {
-    let external = || New::Map(vec![("external".to_owned(), New::Inline("true".to_owned()))]);
-    let plain = || New::Inline("{}".to_owned());
+fn undeclared(
+    context: &CompletionInputs,
+    section: &str,
+) -> Vec<(String, &'static str, YamlFragment)> {
+    let external = || {
+        YamlFragment::Map(vec![("external".to_owned(), YamlFragment::Inline("true".to_owned()))])
+    };
+    let plain = || YamlFragment::Inline("{}".to_owned());
 
     let existing: Vec<&String> = match (section, context.cluster) {
         ("networks", Some(cluster)) => {
@@ -100,7 +105,12 @@ fn undeclared(context: &CompletionInputs, section: &str) -> Vec<(String, &'stati
 }
 
 /// Returns the edits that declare `name`, or `None` if the file does not currently parse.
-fn declare(context: &CompletionInputs, section: &str, name: &str, value: New) -> Option<Vec<Edit>> {
+fn declare(
+    context: &CompletionInputs,
+    section: &str,
+    name: &str,
+    value: YamlFragment,
+) -> Option<Vec<Edit>> {
     elsewhere(context, |top| top.insert(&[section, name], value))
 }
 
@@ -108,14 +118,14 @@ fn declare(context: &CompletionInputs, section: &str, name: &str, value: New) ->
 /// does not currently parse.
 pub(super) fn elsewhere(
     context: &CompletionInputs,
-    edit: impl FnOnce(&Site) -> Option<Patch>,
+    edit: impl FnOnce(&YamlCursor) -> Option<Patch>,
 ) -> Option<Vec<Edit>> {
     let own = context.trees.iter().find(|it| it.path == context.document.path)?;
     let is_current = own.text == context.document.text && own.document.errors.is_empty();
     if !is_current {
         return None;
     }
-    let patch = edit(&Site::top(SourceId::default(), &own.text, &own.document.root))?;
+    let patch = edit(&YamlCursor::top(SourceId::default(), &own.text, &own.document.root))?;
 
     // LSP does not allow additional edits to touch the main edit.
     let typed = &context.place.typed;

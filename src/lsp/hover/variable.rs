@@ -5,7 +5,7 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 use swarm_plan_core::secret;
-use swarm_plan_core::source::{Place, Span, Written};
+use swarm_plan_core::source::{SourceMapping, Span, ValueLocation};
 use swarm_plan_core::value::interpolation::{self, VariableUse};
 
 use crate::deploy_tools::shell_file;
@@ -51,7 +51,9 @@ pub(in crate::lsp) fn definitions(
 
 fn use_at(target: &NodeAtOffset, offset: usize) -> Option<(VariableUse, Span)> {
     let text = target.node.as_text().filter(|it| !target.on_key && it.contains('$'))?;
-    let Place { written: Written::Verbatim(start), .. } = target.node.place else { return None };
+    let ValueLocation { written: SourceMapping::Verbatim(start), .. } = target.node.place else {
+        return None;
+    };
     let start = start as usize;
     let uses = interpolation::substitute(text, &|_| None).uses;
     let own = uses

@@ -11,7 +11,7 @@ use crate::lsp::rename::Rename;
 use crate::lsp::server::Server;
 use crate::lsp::symbols::{SECRETS, SymbolCategory, entries, items};
 use crate::lsp::trees::ParsedStackFile;
-use crate::rules::framework::edit::{New, Patch, Site, quoted};
+use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment, quoted};
 
 /// The name that an object has in the swarm.
 enum RealName {
@@ -177,7 +177,7 @@ impl Rename<'_> {
                 format!("{{source: {}, target: {}}}", self.new, quoted(old)),
             ))
         } else {
-            site(tree, item.span()).and_then(|it| it.insert(&["target"], New::text(old)))
+            site(tree, item.span()).and_then(|it| it.insert(&["target"], YamlFragment::text(old)))
         };
 
         let Some(edit) = edit else {
@@ -227,15 +227,15 @@ fn with_name(tree: &ParsedStackFile, entry: &Entry, name: &str) -> Option<Patch>
         ));
     }
 
-    site(tree, entry.key.span)?.insert(&["name"], New::text(name)).or_else(|| {
+    site(tree, entry.key.span)?.insert(&["name"], YamlFragment::text(name)).or_else(|| {
         let space = if node.span().range().is_empty() { " " } else { "" };
         matches!(node.value, Value::Null)
             .then(|| Patch::raw(node.span(), format!("{space}{{name: {}}}", quoted(name))))
     })
 }
 
-fn site(tree: &ParsedStackFile, span: Span) -> Option<Site<'_>> {
-    Site::top(span.source, &tree.text, &tree.document.root).find(span)
+fn site(tree: &ParsedStackFile, span: Span) -> Option<YamlCursor<'_>> {
+    YamlCursor::top(span.source, &tree.text, &tree.document.root).find(span)
 }
 
 /// Counts how often a text has a name, other than as the start of a longer one.

@@ -18,7 +18,7 @@ use std::cell::RefCell;
 use std::sync::{Arc, LazyLock};
 
 use rustc_hash::FxHashSet;
-use swarm_plan_core::hidden::Hidden;
+use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::memo::Memo;
 use swarm_plan_core::source::Sources;
 
@@ -41,7 +41,7 @@ pub(crate) struct Mask {
 impl Mask {
     /// Creates the mask for the `versions` of a stack that an output can quote.
     pub(crate) fn new<'a>(
-        versions: impl Iterator<Item = (&'a Sources, &'a Hidden)>,
+        versions: impl Iterator<Item = (&'a Sources, &'a Redactions)>,
         vocabulary: Vocabulary,
     ) -> Self {
         let mut mask = Self { is_on: true, ..Self::default() };
@@ -97,7 +97,7 @@ struct VersionMask {
 
 impl VersionMask {
     /// Returns `None` if the version has no secrets.
-    fn new(sources: &Sources, hidden: &Hidden, vocabulary: Vocabulary) -> Option<Self> {
+    fn new(sources: &Sources, hidden: &Redactions, vocabulary: Vocabulary) -> Option<Self> {
         // Stacks that load one env file have the same secrets. Only what is public differs.
         static MATCHERS: Memo<Arc<SecretMatcher>> = Memo::new();
 
@@ -121,7 +121,7 @@ impl VersionMask {
 }
 
 /// Returns the secrets of a stack, as its variables and its files have them.
-fn secrets<'a>(sources: &'a Sources, hidden: &'a Hidden) -> impl Iterator<Item = &'a str> {
+fn secrets<'a>(sources: &'a Sources, hidden: &'a Redactions) -> impl Iterator<Item = &'a str> {
     let written = hidden.spans.iter().filter_map(|it| sources.get(it.source).text.get(it.range()));
     hidden.values.iter().map(String::as_str).chain(written)
 }

@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, OnceLock, PoisonError};
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use swarm_plan_core::hidden::{Hidden, is_unmistakable};
+use swarm_plan_core::hidden::{Redactions, is_unmistakable};
 use swarm_plan_core::secret;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
@@ -148,7 +148,7 @@ pub(crate) fn add_names(name: &str, stack: &Stack, environment: &Environment) {
 }
 
 /// Hides the secrets that only the loaded stack shows to be such.
-pub(crate) fn add_located(sources: &Sources, hidden: &Hidden) {
+pub(crate) fn add_located(sources: &Sources, hidden: &Redactions) {
     with_state(|state| {
         for secret in super::secrets(sources, hidden) {
             if !state.located.contains(secret) {

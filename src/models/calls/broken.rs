@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::spec::ServiceSpec;
@@ -38,7 +38,12 @@ pub(crate) fn lost_names<'a>(diff: &Diff<'a>) -> Vec<LostName<'a>> {
 
 impl LostName<'_> {
     /// Whether a call reached the service under this name, and nothing that we know answers it now.
-    pub(crate) fn breaks(&self, call: &ServiceCall, stack: &Stack, running: &Running) -> bool {
+    pub(crate) fn breaks(
+        &self,
+        call: &ServiceCall,
+        stack: &Stack,
+        running: &DeployedState,
+    ) -> bool {
         let is_unanswered = match &call.resolution {
             HostResolution::Service(target) => target.shares_network == Some(false),
             other => matches!(other, HostResolution::Missing | HostResolution::Unseen),
@@ -59,7 +64,7 @@ impl LostName<'_> {
     }
 
     /// Whether a service is on the network of this name, before or after the deploy.
-    fn network_has(&self, service: &ServiceId, stack: &Stack, running: &Running) -> bool {
+    fn network_has(&self, service: &ServiceId, stack: &Stack, running: &DeployedState) -> bool {
         if let Some(old) = running.services.get(&service.full_name())
             && names(&old.spec).any(|(network, _)| network == self.network)
         {
@@ -75,7 +80,10 @@ impl LostName<'_> {
 }
 
 /// Returns the running services that do not belong to the stack.
-fn foreign<'a>(running: &'a Running, stack: &'a Stack) -> impl Iterator<Item = &'a ServiceSpec> {
+fn foreign<'a>(
+    running: &'a DeployedState,
+    stack: &'a Stack,
+) -> impl Iterator<Item = &'a ServiceSpec> {
     let own = running.services_of(&stack.surroundings.stack_name);
     let own: BTreeSet<_> = own.map(|(name, _)| name).collect();
     running.services.values().map(|it| &it.spec).filter(move |it| !own.contains(it.name.as_str()))

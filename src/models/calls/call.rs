@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use swarm_plan_core::source::{Named, Place, Span};
+use swarm_plan_core::source::{Named, Span, ValueLocation};
 use swarm_plan_core::stack::neighborhood::StackName;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
@@ -57,7 +57,7 @@ pub(crate) struct ServiceCall {
     pub is_guess: bool,
     /// The value that contains the address. For a config it is the mount, and for the health check of
     /// an image it is the image.
-    pub place: Place,
+    pub place: ValueLocation,
     /// The bytes of the host, if a stack file or an env file has them literally.
     pub span: Option<Span>,
     /// The location of the host in a config.
@@ -216,7 +216,7 @@ impl ServiceCall {
     pub(super) fn new(
         caller: ServiceId,
         source: CallSource,
-        place: Place,
+        place: ValueLocation,
         text: &str,
         address: &AddressRanges,
     ) -> Self {

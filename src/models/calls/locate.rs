@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use swarm_plan_core::source::{Place, Sources, Span};
+use swarm_plan_core::source::{Sources, Span, ValueLocation};
 
 /// The size in bytes of the largest value in which a host is searched.
 const MAX_SEARCHED: usize = 16 << 10;
@@ -14,7 +14,7 @@ const MAX_SEARCHED: usize = 16 << 10;
 pub(super) fn span(
     value: &str,
     host: &Range<usize>,
-    place: Place,
+    place: ValueLocation,
     sources: &Sources,
 ) -> Option<Span> {
     let file = &sources.get(place.span.source).text;

@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use rustc_hash::FxHashMap;
 use swarm_plan_core::image::traefik::{TraefikKey, TraefikRelease};
-use swarm_plan_core::source::{Named, Place, Spanned};
+use swarm_plan_core::source::{Named, Spanned, ValueLocation};
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::neighborhood::{IndexedService, Neighborhood};
@@ -149,7 +149,10 @@ pub(crate) fn written(service: &Service) -> &[Named<Text>] {
 pub(super) fn of_spec(labels: &BTreeMap<String, String>) -> Vec<Named<Text>> {
     // A snapshot has hashes in place of secrets.
     let text = |it: &str| {
-        Spanned::new(if it.contains("sha256:") { "${…}" } else { it }.to_owned(), Place::default())
+        Spanned::new(
+            if it.contains("sha256:") { "${…}" } else { it }.to_owned(),
+            ValueLocation::default(),
+        )
     };
     labels.iter().map(|(name, value)| Named { name: text(name), value: text(value) }).collect()
 }
@@ -325,7 +328,7 @@ impl TraefikLabels {
     }
 
     /// Returns the place of one of the first labels.
-    pub(crate) fn place(&self) -> Option<Place> {
+    pub(crate) fn place(&self) -> Option<ValueLocation> {
         self.tree.children.iter().chain(&self.ignored.children).next().map(|it| it.name_at.place)
     }
 

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use swarm_plan_core::hidden::Hidden;
+use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
 use swarm_plan_core::secret;
 use swarm_plan_core::stack::Stack;
@@ -26,7 +26,7 @@ impl RouteChange {
     }
 
     /// Keeps the secrets of an earlier state out of its name. Reports mask only those of today's files.
-    pub(crate) fn hide(&mut self, hidden: &Hidden) {
+    pub(crate) fn hide(&mut self, hidden: &Redactions) {
         if hidden.values.iter().any(|it| !it.is_empty() && self.route.rule.contains(it)) {
             self.name = format!("{} (router)", self.route.router);
         }

@@ -8,7 +8,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::derived::DerivedCache;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::Text;
-use swarm_plan_core::stack::neighbors::{Neighbors, Tie};
+use swarm_plan_core::stack::neighbors::{Neighbors, SameSwarmEvidence};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
@@ -53,7 +53,7 @@ pub(crate) struct RoutingService<'a> {
 
 impl<'a> RoutingService<'a> {
     /// Takes from a service of a stack file what its routes depend on. Only a service of another stack has a `tie`.
-    fn of(service: &'a Service, tie: Option<Tie>) -> Self {
+    fn of(service: &'a Service, tie: Option<SameSwarmEvidence>) -> Self {
         let ports = service.ports.iter().filter(|it| it.published.is_some()).map(|port| {
             match (FieldValue::of(&port.published), FieldValue::of(&port.target)) {
                 (FieldValue::Known(published), FieldValue::Known(target)) => {
@@ -77,7 +77,7 @@ impl<'a> RoutingService<'a> {
             // `None` means that the ports are unknown. One unknown port is enough, and so is the host's network, on
             // which ports need not be published.
             ports: if may_have_other_ports { None } else { ports.collect() },
-            is_tied: tie != Some(Tie::Named),
+            is_tied: tie != Some(SameSwarmEvidence::Named),
             is_own: tie.is_none(),
         }
     }

@@ -6,7 +6,7 @@ use swarm_plan_core::image::build::Builds;
 use swarm_plan_core::source::{Files, Named, NoFiles, Spanned};
 use swarm_plan_core::stack::derived::DerivedCache;
 use swarm_plan_core::stack::model::Text;
-use swarm_plan_core::stack::neighbors::Tie;
+use swarm_plan_core::stack::neighbors::SameSwarmEvidence;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::config::traefik::tree::{TraefikNode, TraefikOrigin, TraefikValue};
@@ -176,7 +176,7 @@ pub(super) fn proxies(own: &DerivedCache, stack: &Stack) -> Vec<VisibleProxy> {
         VisibleProxy {
             proxy,
             stack: Some(other.stack.name.clone()),
-            is_tied: other.tie > Tie::Named,
+            is_tied: other.tie > SameSwarmEvidence::Named,
         }
     });
     own.chain(others).collect()

@@ -9,7 +9,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::neighborhood::{IndexedService, NeighborKey};
-use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack, Tie};
+use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack, SameSwarmEvidence};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::config::traefik::tree::{TraefikNode, has_unknown_part};
@@ -285,7 +285,7 @@ impl ProxyView {
 
     fn add_neighbor(&mut self, other: IndexedService, stack: &Stack) {
         let mut member = LabeledService::of(&other.service.service, Some(&other.stack.name));
-        member.is_tied = other.tie > Tie::Named;
+        member.is_tied = other.tie > SameSwarmEvidence::Named;
         let labels = TraefikLabels::of_neighbor(other, self.version(), stack.neighborhood());
         self.add_decoded(&member, labels, stack);
     }

@@ -9,7 +9,7 @@ use termcolor::WriteColor;
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::verdict::{Policy, Verdict};
 use crate::masking::escape::write_json;
-use crate::output::About;
+use crate::output::StackDescription;
 use crate::output::changes::document::UndeclaredStackJson;
 use crate::output::changes::report::{ComparedChange, ComparedStack, StackState};
 use crate::output::finding_json::StatusFindingJson;
@@ -66,7 +66,7 @@ struct Document<'a> {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Entry<'a> {
     #[serde(flatten)]
-    about: &'a About,
+    about: &'a StackDescription,
     /// The name, and what tells it from other stacks of that name, such as `shop (production)`.
     #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
     label: &'a str,

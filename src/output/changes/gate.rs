@@ -7,7 +7,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::source::{Sources, Span};
 use termcolor::WriteColor;
 
-use crate::analysis::verdict::{Entry, Objection, Policy, Verdict, Weight};
+use crate::analysis::verdict::{Entry, Objection, Policy, ProblemAssessment, Verdict};
 use crate::deploy::full_path;
 use crate::output::changes::View;
 use crate::output::changes::report::{ComparedChange, DiffReport, Problem, ReportOptions};
@@ -15,8 +15,8 @@ use crate::output::changes::terminal::Printer;
 use crate::output::links::WebLinks;
 use crate::output::summary::{existing_findings, finding_counts};
 use crate::output::{
-    CheckOptions, CheckReport, Checked, FindingMetadata, ReportFormat, ReportedFinding,
-    ReportedStack, check, fingerprint, place,
+    CheckOptions, CheckReport, FindingMetadata, ReportFormat, ReportedFinding, ReportedStack,
+    StackDiagnostics, check, fingerprint, place,
 };
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 
@@ -132,7 +132,7 @@ impl GateReport {
                     && !self.shown.contains(&key_of(finding, sources))
                 {
                     let stack = mark.listing.labels.first().cloned().unwrap_or_default();
-                    let weight = Weight::of_other_in_job(finding);
+                    let weight = ProblemAssessment::of_other_in_job(finding);
                     self.others.push(Entry { stack, rule: Some(finding.rule), weight });
                 }
             }
@@ -161,7 +161,7 @@ impl GateReport {
     }
 
     /// Returns the findings of `check` in a stack that the changes do not show.
-    fn other_findings(&self, stack: &Checked, least: Severity) -> Vec<Diagnostic> {
+    fn other_findings(&self, stack: &StackDiagnostics, least: Severity) -> Vec<Diagnostic> {
         let mut findings = stack.diagnostics.to_vec();
         findings
             .retain(|it| it.severity >= least && !self.shown.contains(&key_of(it, stack.sources)));
@@ -186,7 +186,7 @@ impl GateReport {
         let stacks = checked.masked_stacks();
         let findings: Vec<_> = stacks.iter().map(|it| self.other_findings(it, least)).collect();
         let stacks = stacks.iter().zip(&findings).map(|(stack, diagnostics)| {
-            ReportedStack::of_findings(Checked { diagnostics, ..*stack }, None)
+            ReportedStack::of_findings(StackDiagnostics { diagnostics, ..*stack }, None)
         });
         let other_findings_report = CheckReport::of_findings(
             stacks.collect(),

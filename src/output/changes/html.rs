@@ -12,7 +12,7 @@ use crate::output::changes::report::{
 };
 use crate::output::finding::{ALSO, FindingBlock};
 use crate::output::plan::{STYLE, SwarmPage, escaped_html as text};
-use crate::output::status_symbols::Sign;
+use crate::output::status_symbols::StatusSymbol;
 use crate::output::style::split_at_code;
 use crate::output::{escaped, few, not_checked};
 use crate::rules::framework::diagnostic::Severity;
@@ -193,7 +193,7 @@ fn section(section: &Section, page: &mut String) -> fmt::Result {
 fn row(row: &ShownRow, page: &mut String) -> fmt::Result {
     let class = match row.symbol {
         _ if row.fails => "bad",
-        Sign::Create | Sign::Update => "good",
+        StatusSymbol::Create | StatusSymbol::Update => "good",
         _ => "doubtful",
     };
     let (symbol, subject, predicate) =

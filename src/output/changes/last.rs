@@ -18,7 +18,7 @@ use crate::output::finding_json::StatusFindingJson;
 use crate::output::reported_finding::verdict_word;
 #[cfg(test)]
 use crate::output::schema;
-use crate::output::status_symbols::Sign;
+use crate::output::status_symbols::StatusSymbol;
 use crate::output::style::Style;
 use crate::output::text::{prose_width, wrap_to};
 use crate::rules;
@@ -120,7 +120,7 @@ impl CommitVerdict {
     /// Returns the row of a commit that could not be compared for this `reason`.
     pub(crate) fn unread(commit: String, subject: String, reason: &str) -> Self {
         let text = format!("not checked: {}", reason.lines().next().unwrap_or_default());
-        let doubtful = verdict_word(Sign::Unknown);
+        let doubtful = verdict_word(StatusSymbol::Unknown);
         Self {
             commit,
             subject,
@@ -172,7 +172,7 @@ impl LastCommits {
             wrap_to(&escaped(text), column, indent, prose_width(width))
         };
         for commit in &self.commits {
-            commit.status.map_or(Sign::Unknown, Sign::from).write(out)?;
+            commit.status.map_or(StatusSymbol::Unknown, StatusSymbol::from).write(out)?;
             Style::Dim.write(&format!(" {} ", commit.short_hash()), out)?;
             Style::Strong
                 .write_line(&wrap(&commit.subject, SHORT_HASH + 3, SHORT_HASH + 3), out)?;

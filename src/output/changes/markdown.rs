@@ -4,7 +4,7 @@ use crate::output::changes::report::{ComparedStack, DiffReport, Mark, Section, S
 use crate::output::links::WebLinks;
 use crate::output::markdown::{MarkdownComment, block, block_of, folded, plain, with_code};
 use crate::output::plan::markdown_table;
-use crate::output::status_symbols::Sign;
+use crate::output::status_symbols::StatusSymbol;
 use crate::output::text::{MAX_PROSE_WIDTH, wrap_to};
 use crate::output::{escaped, not_checked};
 
@@ -12,7 +12,7 @@ impl DiffReport<'_> {
     /// Returns the comment. Its locations lead to the `links`.
     pub(super) fn markdown(&self, links: WebLinks) -> MarkdownComment {
         let mut comment = MarkdownComment::default();
-        let status = Sign::from(self.verdict.status()).emoji();
+        let status = StatusSymbol::from(self.verdict.status()).emoji();
         comment.close(&format!("### {status} {}\n", with_code(&self.verdict_text)));
         comment.end_with(paragraphs(&self.closing) + &not_checked::markdown_list(&self.all_gaps));
         comment.add(&paragraphs(self.counts.as_slice()));
@@ -73,7 +73,7 @@ fn row_lines(row: &ShownRow) -> Vec<String> {
     };
 
     let heading = escaped(&format!("{} {}", row.subject, row.predicate)).into_owned();
-    let symbol = if row.symbol == Sign::Risk { "#" } else { row.symbol.sign() };
+    let symbol = if row.symbol == StatusSymbol::Risk { "#" } else { row.symbol.sign() };
     let mut lines = vec![format!("{symbol} {}", wrap_to(&heading, 2, 2, MAX_PROSE_WIDTH))];
     for edit in &row.edits {
         let mark = if edit.mark == Mark::Changed { '!' } else { edit.mark.symbol() };

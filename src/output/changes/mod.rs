@@ -41,7 +41,7 @@ use termcolor::WriteColor;
 
 use crate::analysis::verdict::Verdict;
 use crate::output::links::WebLinks;
-use crate::output::{Checked, PlanFormat};
+use crate::output::{PlanFormat, StackDiagnostics};
 
 /// A diff with everything that is needed to print it.
 #[derive(Clone, Copy, Debug)]
@@ -52,7 +52,7 @@ pub struct Comparison<'a> {
     /// The source files of the new stack.
     pub sources: &'a Sources,
     /// The stacks whose secrets must be masked, or `None` with `--show-secrets`.
-    pub hidden: Option<&'a [Checked<'a>]>,
+    pub hidden: Option<&'a [StackDiagnostics<'a>]>,
 }
 
 impl ComparedChange {

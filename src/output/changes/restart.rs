@@ -3,10 +3,10 @@
 use swarm_plan_core::plan::diff::{self, Object, Outcome, Reach, Stage};
 use swarm_plan_core::plan::{OneShot, Plan, Service, Update};
 use swarm_plan_core::plural::count;
-use swarm_plan_core::scheduler::Fate;
+use swarm_plan_core::scheduler::TaskDisposition;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
-use crate::analysis::requests::Entrances;
+use crate::analysis::requests::InboundRoutes;
 use crate::output::changes::ReviewedComparison;
 use crate::output::forecast::{UpdateForecast, UpdatedTasks};
 
@@ -58,7 +58,7 @@ impl ReviewedComparison<'_> {
         }
     }
 
-    fn entrances(&self) -> &Entrances {
+    fn entrances(&self) -> &InboundRoutes {
         &self.review.connections.entrances
     }
 
@@ -152,10 +152,12 @@ fn is_update(change: &diff::Change) -> bool {
 /// Whether a service exists, but only the deploy gets any of its tasks placed.
 fn had_no_node(service: &Service) -> bool {
     let replaces_none = service.change.as_ref().is_some_and(|it| it.replaced == 0);
-    let has_old_task = service
-        .tasks
-        .iter()
-        .any(|it| matches!(it.fate, Fate::Kept | Fate::Leaving | Fate::Replaced));
+    let has_old_task = service.tasks.iter().any(|it| {
+        matches!(
+            it.fate,
+            TaskDisposition::Kept | TaskDisposition::Leaving | TaskDisposition::Replaced
+        )
+    });
     replaces_none && !has_old_task && service.running() > 0
 }
 

@@ -8,7 +8,7 @@ use swarm_plan_core::plan::diff::{Object, Outcome};
 use swarm_plan_core::source::Sources;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
-use crate::analysis::verdict::Weight;
+use crate::analysis::verdict::ProblemAssessment;
 use crate::deploy::ChangedVariable;
 use crate::deploy::outside_values::ReleaseVariable;
 use crate::deploy_tools::command::SwarmSelection;
@@ -20,7 +20,7 @@ use crate::output::views::order::SafeDeployOrder;
 use crate::output::views::outside_inputs::ExternalObject;
 use crate::output::{Connections, ReportedFinding};
 use crate::rules::framework::change::UnshownEdit;
-use crate::rules::framework::rule::Stops;
+use crate::rules::framework::rule::FailureScope;
 
 /// The parts of an outcome for which [`Comparison`] has no fields.
 #[derive(Clone, Debug, Default)]
@@ -36,7 +36,7 @@ pub(crate) struct DiffReview {
     /// The findings of the deploy, each with its weight in the verdict.
     pub status_findings: Vec<ReportedFinding>,
     /// The failure of the deploy, if no finding explains it.
-    pub unexplained: Option<Weight>,
+    pub unexplained: Option<ProblemAssessment>,
     /// Why an image changes although the file does not, by the name of the service in the swarm.
     pub image_reasons: BTreeMap<String, &'static str>,
     /// Whether Docker refuses the old stack files, so that all services count as new.
@@ -79,7 +79,7 @@ impl DiffReview {
         let stopping = self
             .status_findings
             .iter()
-            .filter(|it| it.breaks && it.stops == Stops::Tasks && !it.is_of_placement());
+            .filter(|it| it.breaks && it.stops == FailureScope::Tasks && !it.is_of_placement());
         stopping.filter_map(|it| it.service.as_deref())
     }
 }
@@ -89,7 +89,7 @@ pub(crate) struct RejectedComparison {
     /// The findings that the change adds, or else the first mistake.
     pub findings: Vec<ReportedFinding>,
     /// Docker's error, if no finding explains it.
-    pub unexplained: Option<(Weight, String)>,
+    pub unexplained: Option<(ProblemAssessment, String)>,
     pub written: WrittenVersions,
     /// The files of the new version.
     pub sources: Sources,

@@ -9,7 +9,7 @@ use crate::output::changes::report::{
     ComparedStack, DiffReport, EditLine, Mark, Section, ShownRow,
 };
 use crate::output::plan::TerminalPage;
-use crate::output::status_symbols::Sign;
+use crate::output::status_symbols::StatusSymbol;
 use crate::output::style::Style;
 use crate::output::text::wrap_to;
 use crate::output::{escaped, not_checked};
@@ -67,7 +67,7 @@ impl<'a> Printer<'a> {
             self.is_empty = false;
         }
 
-        let symbol = Sign::from(report.verdict.status());
+        let symbol = StatusSymbol::from(report.verdict.status());
         self.paragraph()?;
         report.counts.iter().try_for_each(|it| self.indented(it, 0, Style::Prose))?;
         symbol.write(self.out)?;
@@ -93,7 +93,7 @@ impl<'a> Printer<'a> {
 
     fn row(&mut self, row: &ShownRow) -> io::Result<()> {
         write!(self.out, "{:ROW$}", "")?;
-        let color = Style::Sign(if row.fails { Sign::Fails } else { row.symbol });
+        let color = Style::Sign(if row.fails { StatusSymbol::Fails } else { row.symbol });
         color.write(row.symbol.sign(), self.out)?;
         write!(self.out, " ")?;
 

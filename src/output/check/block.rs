@@ -8,7 +8,7 @@ use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, IgnoreHint
 use crate::output::outline::Outlines;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{NoteRole, TrackedFinding};
-use crate::rules::framework::rule::Stops;
+use crate::rules::framework::rule::FailureScope;
 
 impl ListedFinding<'_> {
     /// Returns the finding with the notes that the report shows.
@@ -95,8 +95,10 @@ impl ListedFinding<'_> {
 /// Warns that a commit which passes the hook will not pass the later checks.
 fn note_about_diff(finding: &TrackedFinding) -> Option<&'static str> {
     finding.is_error_in_diff.then_some(match finding.stops {
-        Stops::Nothing => "`swarm-plan diff` will report this as an error, and CI will fail.",
-        Stops::Deploy | Stops::Tasks => {
+        FailureScope::Nothing => {
+            "`swarm-plan diff` will report this as an error, and CI will fail."
+        }
+        FailureScope::Deploy | FailureScope::Tasks => {
             "`swarm-plan diff` and CI will report this as an error and fail."
         }
     })

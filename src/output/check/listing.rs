@@ -16,7 +16,7 @@ use crate::output::summary::finding_counts;
 use crate::output::text::few;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Severity};
-use crate::rules::framework::rule::Stops;
+use crate::rules::framework::rule::FailureScope;
 use crate::rules::inventory::invalid_inventory;
 
 /// A longer report takes too long to read, so it counts the other findings. Each rule with errors still has a block.
@@ -193,7 +193,7 @@ fn drop_notes_of_earlier_blocks(blocks: &mut [(FindingBlock, ListedFinding)]) {
 
 /// Keeps only the first note that the previous version is assumed to be deployed. It applies to the whole change.
 fn state_base_assumption_once<'a>(blocks: impl Iterator<Item = &'a mut FindingBlock>) {
-    let Some(assumption) = Assumption::BaseRuns.note(Stops::Nothing) else { return };
+    let Some(assumption) = Assumption::BaseRuns.note(FailureScope::Nothing) else { return };
     for block in blocks.filter(|it| it.pinned_notes.contains(&assumption)).skip(1) {
         block.pinned_notes.retain(|it| *it != assumption);
     }

@@ -11,10 +11,10 @@ mod report;
 mod terminal;
 
 pub(super) use report::ListedFinding;
-pub use report::{About, Again};
 pub(crate) use report::{
     CheckOptions, CheckReport, CheckScope, ReportedDeploy, ReportedStack, Secrets,
 };
+pub use report::{RerunArgs, StackDescription};
 
 use std::io;
 

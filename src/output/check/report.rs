@@ -6,15 +6,17 @@ use std::path::Path;
 use std::sync::OnceLock;
 
 use serde::Serialize;
-use swarm_plan_core::hidden::Hidden;
+use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::source::{SourceId, Span, clean};
 
 use crate::analysis::not_checked::NotChecked;
-use crate::analysis::verdict::{Entry, Policy, Verdict, Weight};
+use crate::analysis::verdict::{Entry, Policy, ProblemAssessment, Verdict};
 use crate::deploy_tools::Tool;
 use crate::output::mask::{self, MaskedFindings};
-use crate::output::{ChangeOmissions, Checked, Corrections, FindingMetadata, WIDTH, from_folder};
+use crate::output::{
+    ChangeOmissions, Corrections, FindingMetadata, StackDiagnostics, WIDTH, from_folder,
+};
 use crate::repository::discovery::DeployEvidence;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 
@@ -56,27 +58,27 @@ pub(crate) struct CheckOptions<'a> {
     /// Whether the findings of each stack are counted.
     pub shows_stacks: bool,
     /// The arguments of the running command. `None` if the report suggests no command.
-    pub again: Option<&'a Again>,
+    pub again: Option<&'a RerunArgs>,
 }
 
 /// The secrets of a stack. Locating them is expensive, so a report asks only for those of the stacks that it quotes.
 pub(crate) trait Secrets: Sync {
     /// Returns the places and values to mask.
-    fn locate(&self) -> &Hidden;
+    fn locate(&self) -> &Redactions;
 }
 
 /// A stack in a report. To print its findings without secrets, get them from [`Self::masked`].
 ///
 /// There is one for each checked stack, such as `shop` from `base.yml` and `prod.yml`. A `StackReport` owns the
-/// results of the analysis, and [`Checked`] only borrows sources and diagnostics. This type adds what else the
+/// results of the analysis, and [`StackDiagnostics`] only borrows sources and diagnostics. This type adds what else the
 /// formats print about the stack and its findings, and masks the findings on first use.
 pub(crate) struct ReportedStack<'a> {
-    pub about: Option<&'a About>,
+    pub about: Option<&'a StackDescription>,
     /// `None` if the findings do not come from the analysis of a deploy.
     pub deploy: Option<ReportedDeploy<'a>>,
     /// The facts about each finding, in their order.
     pub marks: Cow<'a, [FindingMetadata]>,
-    unmasked: Checked<'a>,
+    unmasked: StackDiagnostics<'a>,
     secrets: &'a dyn Secrets,
     masked: OnceLock<Option<MaskedFindings>>,
 }
@@ -107,7 +109,7 @@ pub(in crate::output) struct ListedFinding<'a> {
 
 /// The command-line arguments of `swarm-plan check`, as the user typed them.
 #[derive(Clone, Debug, Default)]
-pub struct Again {
+pub struct RerunArgs {
     pub options: Vec<String>,
     pub paths: Vec<String>,
 }
@@ -115,7 +117,7 @@ pub struct Again {
 /// The name and the inputs of a stack. Paths are in the form that the user sees.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub struct About {
+pub struct StackDescription {
     pub name: String,
     /// The stack files, in the order in which Docker merges them.
     pub files: Vec<String>,
@@ -127,8 +129,8 @@ pub struct About {
     pub from: String,
 }
 
-impl Secrets for Hidden {
-    fn locate(&self) -> &Hidden {
+impl Secrets for Redactions {
+    fn locate(&self) -> &Redactions {
         self
     }
 }
@@ -154,7 +156,7 @@ impl<'a> CheckReport<'a> {
         let entries = findings.map(|it| Entry {
             stack: String::new(),
             rule: Some(it.rule),
-            weight: Weight::of_supplied(it),
+            weight: ProblemAssessment::of_supplied(it),
         });
         let verdict = Verdict::of(&entries.collect::<Vec<_>>(), Policy::of_check(Severity::Error));
         Self::new(stacks, verdict, options)
@@ -171,7 +173,7 @@ impl<'a> CheckReport<'a> {
     }
 
     /// Returns all stacks with their secrets masked.
-    pub(in crate::output) fn masked_stacks(&self) -> Vec<Checked<'_>> {
+    pub(in crate::output) fn masked_stacks(&self) -> Vec<StackDiagnostics<'_>> {
         in_parallel(self.stacks.iter().collect(), ReportedStack::masked)
     }
 
@@ -192,14 +194,18 @@ impl<'a> CheckReport<'a> {
     }
 
     /// Returns the path of the file that contains a span, for machine-readable formats.
-    pub(in crate::output) fn path<'s>(&self, stack: &Checked<'s>, span: Span) -> Cow<'s, str> {
+    pub(in crate::output) fn path<'s>(
+        &self,
+        stack: &StackDiagnostics<'s>,
+        span: Span,
+    ) -> Cow<'s, str> {
         self.name(stack, span.source)
     }
 
     /// Like `path`, but relative to the root of the repository, unless the path is absolute.
     pub(in crate::output) fn path_in_repository<'s>(
         &self,
-        stack: &Checked<'s>,
+        stack: &StackDiagnostics<'s>,
         span: Span,
     ) -> Cow<'s, str> {
         self.options.path_in_repository(&stack.sources.get(span.source).name)
@@ -209,7 +215,7 @@ impl<'a> CheckReport<'a> {
     /// the file is under it.
     pub(in crate::output) fn name<'s>(
         &self,
-        stack: &Checked<'s>,
+        stack: &StackDiagnostics<'s>,
         source: SourceId,
     ) -> Cow<'s, str> {
         from_folder(self.options.folder, &stack.sources.get(source).name)
@@ -231,10 +237,10 @@ impl CheckOptions<'_> {
 impl<'a> ReportedStack<'a> {
     /// Creates the stack of a deploy. The `secrets` replace those of `unmasked`.
     pub(crate) fn of_deploy(
-        unmasked: Checked<'a>,
+        unmasked: StackDiagnostics<'a>,
         secrets: &'a dyn Secrets,
         marks: &'a [FindingMetadata],
-        about: &'a About,
+        about: &'a StackDescription,
         deploy: ReportedDeploy<'a>,
     ) -> Self {
         Self {
@@ -248,7 +254,10 @@ impl<'a> ReportedStack<'a> {
     }
 
     /// Creates a stack of which only the diagnostics are known.
-    pub(crate) fn of_findings(stack: Checked<'a>, about: Option<&'a About>) -> Self {
+    pub(crate) fn of_findings(
+        stack: StackDiagnostics<'a>,
+        about: Option<&'a StackDescription>,
+    ) -> Self {
         Self {
             about,
             deploy: None,
@@ -260,13 +269,13 @@ impl<'a> ReportedStack<'a> {
     }
 
     /// Returns the files and the findings, with the secrets masked.
-    pub(in crate::output) fn masked(&self) -> Checked<'_> {
-        let stack = Checked { hidden: self.secrets.locate(), ..self.unmasked };
+    pub(in crate::output) fn masked(&self) -> StackDiagnostics<'_> {
+        let stack = StackDiagnostics { hidden: self.secrets.locate(), ..self.unmasked };
         stack.with_findings(self.masked.get_or_init(|| mask::findings(&stack)).as_ref())
     }
 
     /// Returns the files and the findings for counting and comparing. Their texts must not be printed.
-    pub(in crate::output) fn unmasked(&self) -> Checked<'a> {
+    pub(in crate::output) fn unmasked(&self) -> StackDiagnostics<'a> {
         self.unmasked
     }
 

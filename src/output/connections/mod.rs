@@ -9,13 +9,13 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::analysis::requests::Entrances;
+use crate::analysis::requests::InboundRoutes;
 use crate::masking::mask::Mask;
 use crate::models::calls::incoming;
 use crate::models::calls::{Balancing, HostResolution, ServiceCall, ServiceCalls, ServiceId};
 use crate::models::reach::ProxyKind;
 use crate::models::traefik::route;
-use crate::output::{Checked, place};
+use crate::output::{StackDiagnostics, place};
 use crate::rules::advice::dependents::{Caller, Dependents, PublicRoute};
 use crate::rules::shared::order::Dependencies;
 
@@ -33,7 +33,7 @@ pub(crate) struct Connections {
     pub(in crate::output) routes: Vec<ShownRoute>,
     /// How requests reach each service.
     #[serde(skip)]
-    pub entrances: Entrances,
+    pub entrances: InboundRoutes,
     /// What decides a safe order of updates.
     #[serde(skip)]
     pub dependencies: Dependencies,
@@ -105,7 +105,7 @@ pub(crate) struct CallingStack<'a> {
     /// Returns the name under which the report shows a file.
     pub file_name: &'a dyn Fn(&str) -> String,
     /// The secrets to mask, or `None` with `--show-secrets`.
-    pub hidden: Option<&'a Checked<'a>>,
+    pub hidden: Option<&'a StackDiagnostics<'a>>,
 }
 
 impl Connections {
@@ -132,7 +132,7 @@ impl Connections {
         connections
     }
 
-    fn masked(mut self, hidden: Option<&Checked>) -> Self {
+    fn masked(mut self, hidden: Option<&StackDiagnostics>) -> Self {
         if self.calls.is_empty() && self.routes.is_empty() {
             return self;
         }

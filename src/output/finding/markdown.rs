@@ -1,6 +1,6 @@
 //! Formats a finding as Markdown, with the same sentences as in a terminal.
 
-use crate::output::Sign;
+use crate::output::StatusSymbol;
 use crate::output::finding::{ALSO, FindingBlock, RemarkLine};
 use crate::output::links::WebLinks;
 use crate::output::markdown::{code, plain, with_code};
@@ -10,8 +10,8 @@ impl FindingBlock {
     /// Returns the finding as a list item.
     pub(in crate::output) fn markdown_item(&self, links: WebLinks) -> String {
         let lead = match self.severity {
-            Severity::Error => Sign::Fails.emoji().to_owned(),
-            Severity::Warning => Sign::Risk.emoji().to_owned(),
+            Severity::Error => StatusSymbol::Fails.emoji().to_owned(),
+            Severity::Warning => StatusSymbol::Risk.emoji().to_owned(),
             mild => format!("{mild}:"),
         };
         let mut parts = vec![format!("- {lead} **{}**", with_code(&self.message))];

@@ -2,7 +2,7 @@
 
 use swarm_plan_core::source::Span;
 
-use crate::output::{Checked, masked};
+use crate::output::{StackDiagnostics, masked};
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::Finding;
 
@@ -26,7 +26,7 @@ impl OwnNames {
         finding: &Diagnostic,
         facts: &Finding,
         span: Span,
-        stack: &Checked,
+        stack: &StackDiagnostics,
     ) -> Self {
         let text = stack.sources.get(span.source).text.get(span.range());
         let text = text.filter(|it| it.len() <= MAX_QUOTED).map(|it| it.trim_matches(['"', '\'']));

@@ -17,7 +17,7 @@ use crate::output::excerpt::{self, ExcerptLine};
 use crate::output::finding::FindingLocation;
 use crate::output::finding::terminal::{FindingFrame, MIN_MARGIN, border_color, severity_color};
 use crate::output::text::{prose_width, wrapped};
-use crate::output::{Checked, escaped};
+use crate::output::{StackDiagnostics, escaped};
 use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic, Label};
 
 /// The maximum number of related spans that are underlined.
@@ -31,7 +31,7 @@ pub(in crate::output) struct Snippet<'a> {
     pub(super) frame: FindingFrame,
     /// The directory that paths are relative to.
     folder: &'a Path,
-    stack: &'a Checked<'a>,
+    stack: &'a StackDiagnostics<'a>,
     finding: &'a Diagnostic,
     /// The span of the finding, followed by those of the `labels`.
     spans: Vec<Span>,
@@ -43,7 +43,7 @@ pub(in crate::output) struct Snippet<'a> {
 impl<'a> Snippet<'a> {
     /// Selects the spans to show in a terminal of `width` columns. Paths are relative to `folder`.
     pub(in crate::output) fn new(
-        stack: &'a Checked<'a>,
+        stack: &'a StackDiagnostics<'a>,
         finding: &'a Diagnostic,
         folder: &'a Path,
         width: usize,

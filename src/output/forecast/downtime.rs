@@ -7,7 +7,7 @@ use swarm_plan_core::plan::{Plan, Update};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::analysis::requests::{
-    Entrance, Entrances, Outage, OutageEdit, OutageRemedy, RequestPath,
+    Entrance, InboundRoutes, Outage, OutageEdit, OutageRemedy, RequestPath,
 };
 use crate::output::text::few;
 
@@ -87,7 +87,7 @@ impl fmt::Display for Downtime {
     }
 }
 
-impl Entrances {
+impl InboundRoutes {
     /// Returns how long requests fail during a simulated update, given the way in which they reach the service.
     pub(crate) fn downtime(&self, plan: &Plan, update: &Update) -> Option<Downtime> {
         let service = &plan.services[update.service];

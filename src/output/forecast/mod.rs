@@ -10,7 +10,7 @@ use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::{OneShot, Plan, Update};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
-use crate::analysis::requests::Entrances;
+use crate::analysis::requests::InboundRoutes;
 
 /// An update that takes longer than this many milliseconds surprises whoever waits for the deploy.
 const SLOW_UPDATE: u64 = 5 * 60 * 1000;
@@ -59,7 +59,7 @@ enum UpdateLength {
 
 impl UpdateForecast {
     /// Describes an update that was simulated on known nodes.
-    pub(crate) fn simulated(plan: &Plan, update: &Update, entrances: &Entrances) -> Self {
+    pub(crate) fn simulated(plan: &Plan, update: &Update, entrances: &InboundRoutes) -> Self {
         let service = &plan.services[update.service];
         // Tasks that the deploy adds or removes do not count.
         let all = update.course.initial_running.min(service.wanted());
@@ -83,7 +83,7 @@ impl UpdateForecast {
         spec: &ServiceSpec,
         tasks: UpdatedTasks,
         one_shot: Option<OneShot>,
-        entrances: &Entrances,
+        entrances: &InboundRoutes,
     ) -> Self {
         let config = spec.update_config.as_ref();
         let batch = config.map_or(1, |it| it.parallelism);

@@ -13,7 +13,7 @@ use termcolor::WriteColor;
 use crate::analysis::outcome::DeployStatus;
 use crate::output::plan::page::TerminalPage;
 use crate::output::plan::words;
-use crate::output::status_symbols::Sign;
+use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::{ColumnTable, TableCell};
 use crate::output::text::shortened;
 
@@ -32,7 +32,7 @@ pub fn write_nodes(
 ) -> io::Result<()> {
     let page = &mut TerminalPage { out, width };
     page.verdict(
-        Sign::from(DeployStatus::of_survey(false)),
+        StatusSymbol::from(DeployStatus::of_survey(false)),
         &format!("{name}: no problems found"),
     )?;
     if cluster.nodes.is_empty() {

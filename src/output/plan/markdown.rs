@@ -8,7 +8,7 @@ use swarm_plan_core::plan::Failure;
 use crate::output::markdown::plain;
 use crate::output::plan::report::{PlanSummary, SwarmSummary, table_after};
 use crate::output::plan::{ShownSections, SwarmPlan, human, mermaid, words};
-use crate::output::status_symbols::Sign;
+use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::ColumnTable;
 
 pub(super) fn write(
@@ -103,7 +103,7 @@ fn updates(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
         let name = plain(plan.services[update.service].name);
         writeln!(out, "- {name}: {}", rich(&words::crash(plan, update, planned.entrances)))?;
         for (_, text) in words::dead_ends(plan, update).into_iter().filter(|(blocks, _)| !blocks) {
-            writeln!(out, "  - {} {}", Sign::Risk.emoji(), rich(&text))?;
+            writeln!(out, "  - {} {}", StatusSymbol::Risk.emoji(), rich(&text))?;
         }
     }
     if planned.hides_nodes() { Ok(()) } else { mermaid::updates(plan, out) }

@@ -34,7 +34,7 @@ use std::collections::BTreeMap;
 
 use swarm_plan_core::plan::Plan;
 
-use crate::analysis::requests::Entrances;
+use crate::analysis::requests::InboundRoutes;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::output::reported_finding::DisprovedPart;
 use crate::output::table::ColumnTable;
@@ -49,7 +49,7 @@ pub(in crate::output) fn causes(plan: &Plan) -> Vec<String> {
 /// Returns the table of the services after the deploy of a diff. `broken` has what its errors break.
 pub(in crate::output) fn placement_table(
     plan: &Plan,
-    entrances: &Entrances,
+    entrances: &InboundRoutes,
     broken: &BTreeMap<String, DisprovedPart>,
 ) -> ColumnTable {
     let simulation = SwarmPlan::of_simulation(plan, SwarmSelection::DEFAULT);

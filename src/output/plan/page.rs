@@ -6,7 +6,7 @@ use termcolor::WriteColor;
 
 use crate::output::escaped;
 use crate::output::finding::FindingBlock;
-use crate::output::status_symbols::Sign;
+use crate::output::status_symbols::StatusSymbol;
 use crate::output::style::Style;
 use crate::output::table::ColumnTable;
 use crate::output::text::{padded, wrap_to};
@@ -59,7 +59,7 @@ impl TerminalPage<'_> {
     pub(in crate::output) fn marked(
         &mut self,
         indent: usize,
-        status: Sign,
+        status: StatusSymbol,
         text: &str,
     ) -> io::Result<()> {
         write!(self.out, "{}", " ".repeat(indent))?;
@@ -70,7 +70,11 @@ impl TerminalPage<'_> {
     }
 
     /// Writes the headline of a report.
-    pub(in crate::output) fn verdict(&mut self, status: Sign, text: &str) -> io::Result<()> {
+    pub(in crate::output) fn verdict(
+        &mut self,
+        status: StatusSymbol,
+        text: &str,
+    ) -> io::Result<()> {
         status.write(self.out)?;
         write!(self.out, " ")?;
         let text = wrap_to(&escaped(text), 2, 2, self.prose());

@@ -10,10 +10,10 @@ use swarm_plan_core::swarm::unknown::ServiceUnknowns;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::outcome::{self, DeployStatus};
-use crate::analysis::requests::Entrances;
+use crate::analysis::requests::InboundRoutes;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::output::reported_finding::DisprovedPart;
-use crate::output::status_symbols::Sign;
+use crate::output::status_symbols::StatusSymbol;
 use crate::output::{Connections, ReportedFinding};
 
 /// The simulation of one swarm, with what the files of its stacks add to it.
@@ -53,7 +53,7 @@ pub(crate) struct SwarmPlan<'a> {
     /// Each stack that creates a network, with a stack that needs it as an external one.
     pub network_users: &'a [(&'a str, &'a str)],
     pub connections: &'a Connections,
-    pub entrances: &'a Entrances,
+    pub entrances: &'a InboundRoutes,
 }
 
 /// The nodes on which a plan is simulated if the real ones are not known.
@@ -94,7 +94,7 @@ impl<'a> SwarmPlan<'a> {
             broken: &NOTHING_BROKEN,
             network_users: &[],
             connections: &NO_CONNECTIONS,
-            entrances: Entrances::NONE,
+            entrances: InboundRoutes::NONE,
         }
     }
 
@@ -142,8 +142,8 @@ impl<'a> SwarmPlan<'a> {
     }
 
     /// Returns the status of what goes wrong in the simulation, which is only a risk if it rests on a guess.
-    pub(super) fn fault(&self) -> Sign {
-        if self.is_certain { Sign::Fails } else { Sign::Risk }
+    pub(super) fn fault(&self) -> StatusSymbol {
+        if self.is_certain { StatusSymbol::Fails } else { StatusSymbol::Risk }
     }
 
     /// Whether something of this kind was not checked.

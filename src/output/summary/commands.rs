@@ -7,7 +7,7 @@ use swarm_plan_core::plural;
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::check::ListedFinding;
 use crate::output::summary::printed;
-use crate::output::{Again, CheckReport, CheckScope, ReportedStack};
+use crate::output::{CheckReport, CheckScope, ReportedStack, RerunArgs};
 use crate::repository::discovery::DeployEvidence;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
 use crate::rules::{self, id};
@@ -66,7 +66,7 @@ pub(in crate::output) fn suggested_commands(report: &CheckReport) -> Vec<String>
 
 /// Returns the command of a hook with the files of the stacks that have a fix, and without the options that then make
 /// no difference. After a commit, `--changed` alone would no longer select these stacks.
-fn for_fixes(again: &Again, report: &CheckReport) -> Again {
+fn for_fixes(again: &RerunArgs, report: &CheckReport) -> RerunArgs {
     let mut narrowed = again.clone();
     if !again.options.iter().any(|it| it == "--changed") {
         return narrowed;
@@ -115,7 +115,7 @@ fn fixable<'a>(all: impl Iterator<Item = &'a Diagnostic>) -> (usize, usize) {
     })
 }
 
-impl Again {
+impl RerunArgs {
     /// Whether the command checks the stacks that it finds, and does not leave out earlier findings.
     fn is_of_whole_repository(&self) -> bool {
         let narrows = |option: &String| {

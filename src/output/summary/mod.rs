@@ -18,11 +18,11 @@ use indexmap::IndexSet;
 use swarm_plan_core::plural::count;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::analysis::verdict::{Effect, Objection, Reason, Weight};
+use crate::analysis::verdict::{Effect, Objection, ProblemAssessment, Reason};
 use crate::output::check::ListedFinding;
 use crate::output::doubts::Doubts;
 use crate::output::text::{few, shortened};
-use crate::output::{CheckReport, CheckScope, ReportedStack, Sign, masked, not_checked};
+use crate::output::{CheckReport, CheckScope, ReportedStack, StatusSymbol, masked, not_checked};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::is_doubt;
 
@@ -31,7 +31,7 @@ const MAX_REJECTED: usize = 30;
 
 /// The verdict of `check`, and the sentences above it. The texts are not escaped.
 pub(super) struct CheckSummary {
-    pub status: Sign,
+    pub status: StatusSymbol,
     pub verdict: String,
     pub sentences: Vec<String>,
 }
@@ -103,7 +103,8 @@ fn verdict_on_all(report: &CheckReport, doubts: &Doubts) -> String {
 /// Returns the part of the verdict that names the stacks which Docker rejects, or else those which it might reject.
 fn rejections(report: &CheckReport) -> Option<String> {
     let is_certain = |it: &ListedFinding| {
-        Weight::of_listed(it.unmasked(), Some(&it.mark.facts)).effect() == Effect::Rejects
+        ProblemAssessment::of_listed(it.unmasked(), Some(&it.mark.facts)).effect()
+            == Effect::Rejects
     };
     let is_possible =
         |it: &ListedFinding| it.severity == Severity::Warning && it.is_doubted_rejection();

@@ -3,14 +3,14 @@
 use std::path::PathBuf;
 
 use crate::deploy::StackDeploy;
-use crate::output::About;
+use crate::output::StackDescription;
 use crate::repository::discovery::{DeployEvidence, Origin};
 
 impl StackDeploy {
     /// The description of the stack in reports.
-    pub(crate) fn about(&self) -> About {
+    pub(crate) fn about(&self) -> StackDescription {
         let shown = |path: &PathBuf| path.display().to_string();
-        About {
+        StackDescription {
             name: self.stack_name(),
             files: self.source.files.iter().map(shown).collect(),
             env_files: self.all_env_files().map(shown).collect(),

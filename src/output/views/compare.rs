@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use swarm_plan_core::hidden::Hidden;
+use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
-use crate::analysis::{Judgment, JudgmentScope, PlanRequest, PreparedDeploy};
+use crate::analysis::{DeployAnalysis, JudgmentScope, PlanRequest, PreparedDeploy};
 use crate::change::compare::{judge_after, judge_rejected, judge_unchanged};
 use crate::change::history::FixedRejection;
 use crate::change::not_checked::not_checked;
@@ -21,7 +21,8 @@ use crate::output::needs::{required_variables, variable_uses};
 use crate::output::views::order::{OrderSections, SafeDeployOrder};
 use crate::output::views::{connections, outside_inputs, status_findings};
 use crate::output::{
-    Checked, Comparison, DiffReview, RejectedComparison, ReviewedComparison, WrittenVersions,
+    Comparison, DiffReview, RejectedComparison, ReviewedComparison, StackDiagnostics,
+    WrittenVersions,
 };
 use crate::rules::framework::diagnostic::Severity;
 
@@ -68,10 +69,14 @@ pub(crate) fn compare<T>(
             outcome.diff.as_ref().expect("Docker reads the files, and the old state is known");
 
         let hidden = inputs.secrets(sources, &prepared.stack);
-        let mut secrets = vec![Checked { hidden: &hidden, ..Checked::new(sources, &[]) }];
+        let mut secrets =
+            vec![StackDiagnostics { hidden: &hidden, ..StackDiagnostics::new(sources, &[]) }];
         // The report prints old values too, so the secrets of both versions are masked.
         if let Some(old) = &old.stack {
-            secrets.push(Checked { hidden: &old.hidden, ..Checked::new(&old.sources, &[]) });
+            secrets.push(StackDiagnostics {
+                hidden: &old.hidden,
+                ..StackDiagnostics::new(&old.sources, &[])
+            });
         }
         let secrets = (!options.show_secrets).then_some(secrets.as_slice());
 
@@ -101,11 +106,11 @@ pub(crate) fn compare<T>(
 struct NewSide<'a, 'p, 'j> {
     inputs: &'a DeployInputs,
     prepared: &'a PreparedDeploy<'p>,
-    outcome: &'a Judgment<'j>,
+    outcome: &'a DeployAnalysis<'j>,
     /// Its files, before their names are made relative.
     sources: &'a Sources,
     /// Its secrets.
-    hidden: &'a Hidden,
+    hidden: &'a Redactions,
 }
 
 /// Collects what is reported together with a comparison, except for the order of the updates.
@@ -229,10 +234,12 @@ pub(crate) fn rejection(
 
     let hidden = inputs.secrets(&refused.sources, &refused.stack);
     let to_mask = (!options.show_secrets).then_some(&hidden);
-    let mut versions = vec![Checked { hidden: &hidden, ..Checked::new(&refused.sources, &[]) }];
-    versions.extend(
-        old.stack.iter().map(|it| Checked { hidden: &it.hidden, ..Checked::new(&it.sources, &[]) }),
-    );
+    let mut versions =
+        vec![StackDiagnostics { hidden: &hidden, ..StackDiagnostics::new(&refused.sources, &[]) }];
+    versions.extend(old.stack.iter().map(|it| StackDiagnostics {
+        hidden: &it.hidden,
+        ..StackDiagnostics::new(&it.sources, &[])
+    }));
 
     let is_untouched = old.impact.as_ref().is_some_and(|it| !it.is_touched);
     // One misindented line can turn `ports` into a service, and take all later keys from the real one.

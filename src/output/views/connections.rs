@@ -2,14 +2,14 @@
 
 use std::path::Path;
 
-use swarm_plan_core::hidden::Hidden;
+use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::source::Sources;
 
 use crate::analysis::PreparedDeploy;
-use crate::analysis::requests::Entrances;
+use crate::analysis::requests::InboundRoutes;
 use crate::deploy::DeployInputs;
 use crate::deploy::relative;
-use crate::output::{CallingStack, Checked, Connections};
+use crate::output::{CallingStack, Connections, StackDiagnostics};
 use crate::repository::disk;
 
 /// Returns the calls and routes of a deploy, with the `hidden` secrets masked. Those of the stacks in
@@ -17,7 +17,7 @@ use crate::repository::disk;
 pub(super) fn describe(
     prepared: &PreparedDeploy,
     sources: &Sources,
-    hidden: Option<&Hidden>,
+    hidden: Option<&Redactions>,
     inputs: &DeployInputs,
     others: &[String],
 ) -> Connections {
@@ -25,7 +25,8 @@ pub(super) fn describe(
         path if path.is_absolute() => relative(disk::clean(path)).display().to_string(),
         _ => name.to_owned(),
     };
-    let hidden = hidden.map(|hidden| Checked { hidden, ..Checked::new(sources, &[]) });
+    let hidden =
+        hidden.map(|hidden| StackDiagnostics { hidden, ..StackDiagnostics::new(sources, &[]) });
 
     let own = CallingStack {
         name: &inputs.name,
@@ -36,5 +37,5 @@ pub(super) fn describe(
         hidden: hidden.as_ref(),
     };
     let connections = Connections::of(own, |name| others.iter().any(|it| it == name));
-    Connections { entrances: Entrances::new(prepared, sources), ..connections }
+    Connections { entrances: InboundRoutes::new(prepared, sources), ..connections }
 }

@@ -1,26 +1,26 @@
 //! Describes the findings that keep a deploy from getting `✓`.
 
-use swarm_plan_core::hidden::Hidden;
+use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::source::Sources;
 
-use crate::analysis::Judgment;
+use crate::analysis::DeployAnalysis;
 use crate::analysis::outcome::{StatusFinding, doubted_service};
-use crate::analysis::verdict::Weight;
+use crate::analysis::verdict::ProblemAssessment;
 use crate::change::LooseFinding;
 use crate::change::weigh::weigh_alone;
 use crate::deploy::judged_swarm::RejectedStack;
 use crate::deploy::{DeployInputs, make_names_relative};
 use crate::output::finding::{FindingLocation, OwnNames};
 use crate::output::outline::Outlines;
-use crate::output::{self, Checked, ReportedFinding, without_secrets};
+use crate::output::{self, ReportedFinding, StackDiagnostics, without_secrets};
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::TrackedFinding;
 
 /// Describes the status findings of an outcome for a report. The `hidden` secrets are masked.
 pub(super) fn describe(
-    outcome: &Judgment,
+    outcome: &DeployAnalysis,
     sources: &Sources,
-    hidden: Option<&Hidden>,
+    hidden: Option<&Redactions>,
     inputs: &DeployInputs,
 ) -> Vec<ReportedFinding> {
     shown(&outcome.status_findings(), sources, hidden, !inputs.in_editor)
@@ -31,13 +31,13 @@ pub(crate) fn of_rejected(rejected: &RejectedStack, show_secrets: bool) -> Vec<R
     let RejectedStack { inputs, refused, errors } = rejected;
     let hidden = (!show_secrets).then(|| inputs.secrets(&refused.sources, &refused.stack));
 
-    let mut outcome = Judgment::default();
+    let mut outcome = DeployAnalysis::default();
     outcome.report.findings.clone_from(errors);
     describe(&outcome, &refused.sources, hidden.as_ref(), inputs)
 }
 
 /// Returns a sentence for each impact that a comment silences without naming it. Secrets are not masked yet.
-pub(super) fn asides(outcome: &Judgment, sources: &Sources) -> Vec<String> {
+pub(super) fn asides(outcome: &DeployAnalysis, sources: &Sources) -> Vec<String> {
     let silenced = outcome.report.unnamed_impacts.iter();
     silenced.map(|it| format!("Ignored by a comment: {}.", located(it, sources))).collect()
 }
@@ -62,7 +62,7 @@ pub(crate) fn of_findings(
     findings: Vec<TrackedFinding>,
     sources: &Sources,
 ) -> Vec<ReportedFinding> {
-    let mut outcome = Judgment::default();
+    let mut outcome = DeployAnalysis::default();
     outcome.report.findings = findings;
     shown(&outcome.status_findings(), sources, None, false)
 }
@@ -71,7 +71,7 @@ pub(crate) fn of_findings(
 pub(super) fn shown(
     status_findings: &[StatusFinding],
     sources: &Sources,
-    hidden: Option<&Hidden>,
+    hidden: Option<&Redactions>,
     is_relative: bool,
 ) -> Vec<ReportedFinding> {
     let findings: Vec<_> = status_findings.iter().map(|it| (it.finding, it.weight())).collect();
@@ -82,9 +82,9 @@ pub(super) fn shown(
 ///
 /// The secrets in `hidden` are masked. With `is_relative`, file names become relative paths.
 pub(super) fn weighed(
-    status_findings: &[(&TrackedFinding, Weight)],
+    status_findings: &[(&TrackedFinding, ProblemAssessment)],
     sources: &Sources,
-    hidden: Option<&Hidden>,
+    hidden: Option<&Redactions>,
     is_relative: bool,
 ) -> Vec<ReportedFinding> {
     if status_findings.is_empty() {
@@ -94,7 +94,10 @@ pub(super) fn weighed(
     let mut findings: Vec<Diagnostic> =
         status_findings.iter().map(|(it, _)| it.diagnostic.clone()).collect();
     if let Some(hidden) = hidden {
-        findings = without_secrets(&Checked { hidden, ..Checked::new(sources, &findings) });
+        findings = without_secrets(&StackDiagnostics {
+            hidden,
+            ..StackDiagnostics::new(sources, &findings)
+        });
     }
 
     let mut sources = sources.clone();
@@ -102,8 +105,8 @@ pub(super) fn weighed(
         make_names_relative(&mut sources);
     }
 
-    let stack = Checked::new(&sources, &[]);
-    let stack = Checked { hidden: hidden.unwrap_or(stack.hidden), ..stack };
+    let stack = StackDiagnostics::new(&sources, &[]);
+    let stack = StackDiagnostics { hidden: hidden.unwrap_or(stack.hidden), ..stack };
     let mut outlines = Outlines::of(&stack);
     let described = status_findings.iter().zip(findings).map(|(&(original, weight), finding)| {
         describe_one(original, weight, finding, outlines.keys(original.span), &stack)
@@ -114,10 +117,10 @@ pub(super) fn weighed(
 /// Describes a finding with the texts of its `masked` diagnostic.
 fn describe_one(
     original: &TrackedFinding,
-    weight: Weight,
+    weight: ProblemAssessment,
     masked: Diagnostic,
     keys: Vec<String>,
-    stack: &Checked,
+    stack: &StackDiagnostics,
 ) -> ReportedFinding {
     let sources = stack.sources;
     let mut finding = original.clone();

@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use swarm_plan_core::cluster::TaskState;
-use swarm_plan_core::cluster::running::{Running, RunningService};
+use swarm_plan_core::cluster::running::{DeployedState, RunningService};
 use swarm_plan_core::swarm::lifetime::calls;
 
 /// Returns the names of the services that are down, and that a crashing service calls, also through others. The most
 /// distant one comes first, as it is the likeliest cause.
-pub(super) fn down<'a>(service: &'a RunningService, swarm: &'a Running) -> Vec<&'a str> {
+pub(super) fn down<'a>(service: &'a RunningService, swarm: &'a DeployedState) -> Vec<&'a str> {
     // No other service is to blame for a task whose program never started.
     let versions = service.versions();
     let tasks = if service.update == "rollback_completed" {

@@ -7,7 +7,7 @@ mod callees;
 mod data;
 
 use swarm_plan_core::cluster::Cluster;
-use swarm_plan_core::cluster::running::{Running, RunningService, RunningTask, VersionState};
+use swarm_plan_core::cluster::running::{DeployedState, RunningService, RunningTask, VersionState};
 use swarm_plan_core::plan::undo::{UndoMethod, UndoObstacle, UndoTarget};
 use swarm_plan_core::plural::{count, few};
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
@@ -24,7 +24,7 @@ const PREVIOUS_FAILED: &str = "its previous version has failed too";
 #[derive(Debug, Default)]
 pub(crate) struct SwarmState {
     /// The followed services, and after a failure also the others.
-    pub(crate) running: Running,
+    pub(crate) running: DeployedState,
     /// The nodes. There are none if the manager does not show them.
     pub(crate) cluster: Cluster,
 }

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use crate::remote::engine::target::EngineTransport;
-use crate::remote::engine::{Error, Surroundings, Target};
+use crate::remote::engine::{DockerClientEnv, Error, Target};
 
 /// The connection options of a `docker` command, other than `--host` and `--context`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -22,7 +22,7 @@ impl ClientOptions {
         host: Option<&str>,
         context: Option<&str>,
     ) -> Result<Target, Error> {
-        let mut surroundings = Surroundings::of_the_process();
+        let mut surroundings = DockerClientEnv::of_the_process();
         if let Some(directory) = &self.config {
             surroundings.folder.clone_from(directory);
         }

@@ -27,7 +27,7 @@ pub use error::Error;
 pub(crate) use session::percent_encoded;
 pub use session::{List, Session};
 pub(crate) use target::may_hide_objects;
-pub use target::{Surroundings, Target};
+pub use target::{DockerClientEnv, Target};
 
 use std::time::{Duration, Instant};
 
@@ -40,6 +40,10 @@ use crate::remote::engine::keep::{
     CONFIG, INFO, JsonSelection, NETWORK, NODE, SECRET, SERVICE, TASK,
 };
 use crate::remote::engine::manager_time::ManagerTime;
+
+// The released API also has this name.
+#[doc(hidden)]
+pub use self::DockerClientEnv as Surroundings;
 
 /// The time limit for one request.
 pub const TIME: Duration = Duration::from_secs(10);

@@ -44,7 +44,7 @@ impl fmt::Display for Target {
 
 /// The environment variables with which the Docker CLI finds an Engine.
 #[derive(Clone, Debug, Default)]
-pub struct Surroundings {
+pub struct DockerClientEnv {
     /// `DOCKER_HOST`
     pub host: Option<String>,
     /// `DOCKER_CONTEXT`
@@ -55,7 +55,7 @@ pub struct Surroundings {
     pub folder: PathBuf,
 }
 
-impl Surroundings {
+impl DockerClientEnv {
     /// Reads the environment of this process.
     pub fn of_the_process() -> Self {
         let set = |name| std::env::var(name).ok().filter(|it| !it.is_empty());
@@ -109,7 +109,7 @@ impl Target {
     pub fn find(
         host: Option<&str>,
         context: Option<&str>,
-        around: &Surroundings,
+        around: &DockerClientEnv,
     ) -> Result<Self, Error> {
         let path = around.folder.join("config.json");
         let config = match std::fs::read(&path) {
@@ -147,7 +147,7 @@ impl Target {
     }
 
     /// Reads the address of a Docker context from its files, whose folder is named by the hash of the `name`.
-    fn of_context(name: &str, around: &Surroundings) -> Result<Self, Error> {
+    fn of_context(name: &str, around: &DockerClientEnv) -> Result<Self, Error> {
         if name.is_empty() || name == "default" {
             return match &around.host {
                 Some(host) => Self::of_host(host, around.tls),
@@ -257,10 +257,10 @@ fn shown(path: &Path) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{EngineTransport, Surroundings, Target};
+    use super::{DockerClientEnv, EngineTransport, Target};
     use std::path::PathBuf;
 
-    fn describe(host: Option<&str>, context: Option<&str>, around: &Surroundings) -> String {
+    fn describe(host: Option<&str>, context: Option<&str>, around: &DockerClientEnv) -> String {
         match Target::find(host, context, around) {
             Ok(it) => match &it.transport {
                 EngineTransport::Unix(path) => format!("{it}: socket {}", path.display()),
@@ -273,8 +273,8 @@ mod tests {
 
     #[test]
     fn the_address_selects_the_transport() {
-        let plain = Surroundings::default();
-        let tls = Surroundings { tls: true, ..Surroundings::default() };
+        let plain = DockerClientEnv::default();
+        let tls = DockerClientEnv { tls: true, ..DockerClientEnv::default() };
         for (host, around, expected) in [
             ("unix:///run/d.sock", &plain, "unix:///run/d.sock: socket /run/d.sock"),
             ("unix:///run/d.sock", &tls, "unix:///run/d.sock: socket /run/d.sock"),
@@ -311,7 +311,7 @@ mod tests {
         std::fs::create_dir_all(folder.path().join("contexts/tls").join(keys)).expect("a folder");
         context("broken", "{");
         let mut around =
-            Surroundings { folder: folder.path().to_owned(), ..Surroundings::default() };
+            DockerClientEnv { folder: folder.path().to_owned(), ..DockerClientEnv::default() };
         let usual = "unix:///var/run/docker.sock: socket /var/run/docker.sock";
         assert_eq!(describe(None, None, &around), usual);
         std::fs::write(folder.path().join("config.json"), r#"{"currentContext": "here"}"#)

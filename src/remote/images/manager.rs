@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, PoisonError};
 
-use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::image::facts::{Access, ImageFacts};
 use swarm_plan_core::swarm::images::with_tag;
 use swarm_plan_core::value::image::{self, Image};
@@ -23,7 +23,7 @@ static SLOW_REGISTRIES: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
 /// Returns the manager's answer for each image that `--resolve-image` selects.
 pub(super) fn ask(
     target: &Target,
-    running: &Running,
+    running: &DeployedState,
     request: ImageLookupRequest,
 ) -> BTreeMap<String, ImageFacts> {
     let services = request.stack.services.iter();

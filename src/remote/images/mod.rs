@@ -11,7 +11,7 @@ mod manager;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
-use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::image::facts::{Access, ImageFacts};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
@@ -23,7 +23,7 @@ use swarm_plan_core::value::namespace::Namespace;
 use crate::deploy_tools::DeployFlags;
 use crate::masking::confidential::ConfidentialValues;
 use crate::masking::mask::stream;
-use crate::remote::engine::{Surroundings, Target};
+use crate::remote::engine::{DockerClientEnv, Target};
 use crate::remote::images::batch::ImageLookupCache;
 use crate::remote::registry::RegistryClient;
 
@@ -34,7 +34,7 @@ const REGISTRY_WORKERS: usize = 20;
 const WITHHELD: &str = "its name contains a hidden value, which is never sent";
 
 static CLIENT: LazyLock<RegistryClient> =
-    LazyLock::new(|| RegistryClient::new(&Surroundings::of_the_process().folder));
+    LazyLock::new(|| RegistryClient::new(&DockerClientEnv::of_the_process().folder));
 
 static FROM_REGISTRIES: ImageLookupCache = ImageLookupCache::new();
 
@@ -50,7 +50,7 @@ pub(crate) struct ImageLookupRequest<'a> {
     /// Whether the registries are read directly.
     pub reads_registries: bool,
     /// The manager to ask, and the state of its swarm.
-    pub manager: Option<(&'a Target, &'a Running)>,
+    pub manager: Option<(&'a Target, &'a DeployedState)>,
     /// Whether the progress bar is turned off.
     pub quiet: bool,
 }
@@ -87,7 +87,7 @@ pub(crate) fn look_up(request: ImageLookupRequest) -> BTreeMap<String, ImageFact
 
 /// Marks an image as unknown if its registry lacks it, but a service runs it without a digest. Such
 /// an image was built or loaded on the node, and new tasks can still use it there.
-fn exempt_local_images(images: &mut BTreeMap<String, ImageFacts>, running: &Running) {
+fn exempt_local_images(images: &mut BTreeMap<String, ImageFacts>, running: &DeployedState) {
     for service in running.services.values() {
         let written = service.spec.labels.get(IMAGE_LABEL);
         let Some(facts) = written.and_then(|it| images.get_mut(it)) else { continue };
@@ -136,7 +136,7 @@ fn is_resolved(
     service: &Named<Service>,
     stack: &str,
     flags: DeployFlags,
-    running: &Running,
+    running: &DeployedState,
 ) -> bool {
     let old = running.services.get(&Namespace(stack).name_of(&service.name.value));
     flags.resolves(

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use swarm_plan_core::source::{SourceId, Sources};
-use swarm_plan_core::stack::environment::{Environment, Given};
+use swarm_plan_core::stack::environment::{DeployTimeVariables, Environment};
 use swarm_plan_core::stack::{self, Input};
 use swarm_plan_core::yaml;
 
@@ -11,7 +11,7 @@ use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::heuristics::RepositoryContext;
 use crate::repository::discovery::role::is_named_for_swarm;
 use crate::repository::discovery::world::DiscoveryFiles;
-use crate::repository::discovery::{DeployEvidence, LeftOut, Reason, path, script};
+use crate::repository::discovery::{DeployEvidence, ExcludedStackFile, Reason, path, script};
 use crate::rules;
 
 /// Removes the guessed stacks that only Compose could run, if other files are clearly the stacks. Returns their files.
@@ -22,7 +22,7 @@ pub(super) fn take(
     world: &DiscoveryFiles,
     context: &RepositoryContext,
     stacks: &mut Vec<DiscoveredStack>,
-) -> Vec<LeftOut> {
+) -> Vec<ExcludedStackFile> {
     let is_for_swarm =
         |file: &String| world.stack_files.get(file).is_some_and(|it| it.is_for_swarm);
     let is_clearly_stack = |file: &String| is_for_swarm(file) && is_named_for_swarm(file);
@@ -46,7 +46,10 @@ pub(super) fn take(
     compose_only.retain(|it| !(is_for_swarm(it) && is_among_stacks(world, it, &accepted)));
 
     stacks.retain(|stack| guessed_file(stack).is_none_or(|it| !compose_only.contains(it)));
-    compose_only.into_iter().map(|path| LeftOut { path, reason: Reason::Development }).collect()
+    compose_only
+        .into_iter()
+        .map(|path| ExcludedStackFile { path, reason: Reason::Development })
+        .collect()
 }
 
 /// Returns the only file of a guessed stack, if nothing is known to change it before the deploy.
@@ -92,7 +95,8 @@ pub(super) fn needs_compose(world: &DiscoveryFiles, file: &str) -> bool {
     let input = Input {
         files: &[sources.add(file, &*text)],
         working_dir: &world.tree.path(path::folder(file)),
-        environment: &Environment::default().with(Given { others: true, ..Given::default() }),
+        environment: &Environment::default()
+            .with(DeployTimeVariables { others: true, ..DeployTimeVariables::default() }),
         interpolate: true,
         disk: world.tree.texts,
     };

@@ -7,7 +7,7 @@ use log::{Level, debug, log_enabled};
 
 use crate::repository::discovery::kind::kind;
 use crate::repository::discovery::{
-    DeployEvidence, DeployFacts, Deployment, LeftOut, Origin, Project, Reason, Tree,
+    DeployEvidence, DeployFacts, ExcludedStackFile, Origin, Project, Reason, StackDefinition, Tree,
 };
 
 /// Logs a file that discovery reads because of its name.
@@ -35,7 +35,7 @@ pub(super) fn decisions(tree: &Tree, project: &Project, facts: &[DeployFacts]) {
         debug!("discovery chooses {}, because {reason}", files.join(" + "));
     }
 
-    for LeftOut { path, reason } in &project.left_out {
+    for ExcludedStackFile { path, reason } in &project.left_out {
         let reason = why_left_out(project, path, reason);
         debug!("discovery leaves out {}, because {reason}", shown(tree, path));
     }
@@ -73,7 +73,12 @@ fn shown(tree: &Tree, file: &str) -> String {
 }
 
 /// Says why some files count as a stack, such as "deploy.sh:3 deploys it".
-fn why_chosen(tree: &Tree, project: &Project, stack: &Deployment, facts: &DeployFacts) -> String {
+fn why_chosen(
+    tree: &Tree,
+    project: &Project,
+    stack: &StackDefinition,
+    facts: &DeployFacts,
+) -> String {
     match &stack.from {
         Origin::Settings { path, line } => {
             format!("the settings list it in {}:{line}", shown(tree, path))

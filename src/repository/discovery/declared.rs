@@ -11,7 +11,7 @@ use crate::analysis::settings::{PlaceholderPattern, WILDCARD};
 use crate::repository::discovery::facts::{DiscoveredStack, ListedEntry};
 use crate::repository::discovery::open::{Failure, relative_to};
 use crate::repository::discovery::settings::{NAME, ProjectSettings, SettingsCache};
-use crate::repository::discovery::{DeployEvidence, Deployment, Origin, Tree, path};
+use crate::repository::discovery::{DeployEvidence, Origin, StackDefinition, Tree, path};
 
 /// The settings files that decide the stacks of a tree. Paths are relative to its root.
 #[derive(Clone, Debug, Default)]
@@ -222,12 +222,12 @@ impl Scope {
         file.settings.stacks.iter().zip(&deploys.stacks).map(move |(stack, deploy)| {
             let span = stack.name.span();
             let line = file.sources.get(span.source).line_of(span.start()) + 1;
-            let mut entry = DiscoveredStack::from(Deployment {
+            let mut entry = DiscoveredStack::from(StackDefinition {
                 name: Some(stack.name.value.clone()),
                 files: paths(&stack.files),
                 env_files: paths(&stack.env_files),
                 from: Origin::Settings { path: relative_to(&self.root, &file.path), line },
-                ..Deployment::default()
+                ..StackDefinition::default()
             });
             entry.facts.evidence = DeployEvidence::Deployed;
             entry.facts.entry =
@@ -238,7 +238,7 @@ impl Scope {
 }
 
 /// Returns the path that selects the stacks of an entry, if its name has a `*`.
-fn pattern_of(entry: &Deployment) -> Option<&String> {
+fn pattern_of(entry: &StackDefinition) -> Option<&String> {
     if !entry.name.as_ref()?.contains(WILDCARD) {
         return None;
     }
@@ -254,7 +254,7 @@ fn matched<'f>(pattern: &str, file: &'f str) -> Option<&'f str> {
 
 /// Replaces the `*` in the name and the paths of an entry.
 fn filled(mut entry: DiscoveredStack, text: &str) -> DiscoveredStack {
-    let Deployment { name, files, env_files, .. } = &mut entry.stack;
+    let StackDefinition { name, files, env_files, .. } = &mut entry.stack;
     let nodes = entry.facts.entry.iter_mut().flat_map(|it| &mut it.deploy.nodes);
     for value in name.iter_mut().chain(files).chain(env_files).chain(nodes) {
         *value = value.replace(WILDCARD, text);
@@ -263,7 +263,7 @@ fn filled(mut entry: DiscoveredStack, text: &str) -> DiscoveredStack {
 }
 
 /// The parts of an entry that two of its versions have in common.
-type Likeness = fn(&Deployment) -> Vec<&String>;
+type Likeness = fn(&StackDefinition) -> Vec<&String>;
 
 /// Returns for each of the `later` entries the index of the earlier one that it was edited from, or is equal to.
 fn earlier_versions(earlier: &[DiscoveredStack], later: &[DiscoveredStack]) -> Vec<Option<usize>> {

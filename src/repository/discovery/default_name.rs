@@ -5,7 +5,7 @@ use std::path::Path;
 use rustc_hash::FxHashMap;
 
 use crate::repository::discovery::words::{GENERIC, words};
-use crate::repository::discovery::{Deployment, path};
+use crate::repository::discovery::{StackDefinition, path};
 use crate::repository::disk::stack_name;
 
 /// Returns the default name of a stack whose first file is in `directory`.
@@ -21,9 +21,9 @@ pub(crate) fn default_stack_name(directory: &Path, first_file: Option<&Path>) ->
 
 /// Names unnamed stacks after their files if several share a directory. They would otherwise all
 /// get the directory's name.
-pub(super) fn name_siblings(stacks: &mut [Deployment]) {
+pub(super) fn name_siblings(stacks: &mut [StackDefinition]) {
     let folder =
-        |stack: &Deployment| stack.files.first().map_or("", |it| path::folder(it)).to_owned();
+        |stack: &StackDefinition| stack.files.first().map_or("", |it| path::folder(it)).to_owned();
     let mut counts: FxHashMap<String, usize> = FxHashMap::default();
     for stack in stacks.iter().filter(|it| it.name.is_none()) {
         *counts.entry(folder(stack)).or_default() += 1;

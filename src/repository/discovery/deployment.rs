@@ -1,15 +1,15 @@
 //! The results of discovery: the stacks that a repository deploys, and the files that were skipped.
 
-use swarm_plan_core::stack::environment::Given;
+use swarm_plan_core::stack::environment::DeployTimeVariables;
 
 /// The result of searching a tree for stacks. All paths are relative to its root and use `/`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Found {
     /// The stacks, sorted by their files. Two of them differ in their name, files, env files, variables or
     /// target.
-    pub deployments: Vec<Deployment>,
+    pub deployments: Vec<StackDefinition>,
     /// The files that resemble stack files but belong to no deployment, sorted by path.
-    pub left_out: Vec<LeftOut>,
+    pub left_out: Vec<ExcludedStackFile>,
 }
 
 /// A stack and the inputs that it is deployed with.
@@ -20,7 +20,7 @@ pub struct Found {
 /// This is a result of discovery, and holds only names and paths. Unlike the input of the rules, it has neither the
 /// contents of the files nor a loaded stack.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Deployment {
+pub struct StackDefinition {
     /// The stack name, or `None` if it is not specified or is known only at deploy time.
     pub name: Option<String>,
     /// The stack files, in merge order.
@@ -29,7 +29,7 @@ pub struct Deployment {
     /// omitted.
     pub env_files: Vec<String>,
     /// The variables whose values are known only at deploy time.
-    pub given: Given,
+    pub given: DeployTimeVariables,
     /// The files that the deploy creates, decrypts or downloads before it uses them, such as the
     /// file of a config.
     pub made: Vec<String>,
@@ -50,7 +50,7 @@ pub enum Origin {
 
 /// A file that has services or is named like a stack file, but is not checked as part of any stack.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LeftOut {
+pub struct ExcludedStackFile {
     pub path: String,
     pub reason: Reason,
 }

@@ -5,7 +5,7 @@ use swarm_plan_core::stack::unknown::Doubt;
 use crate::analysis::not_checked::UnreadFilePart;
 use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::resolve::is_arbitrary;
-use crate::repository::discovery::script_facts::{DeployCommand, WantedFile};
+use crate::repository::discovery::script_facts::{DeployCommand, StackFileArgument};
 use crate::repository::discovery::{DeployEvidence, DeployGap, DeployRoute, Origin};
 
 /// The endings of programs of which only the deploy command is read. The strings of a `package.json` or a
@@ -64,7 +64,6 @@ fn starts_in_program(route: &DeployRoute) -> bool {
 
 /// Whether a script gives Docker whichever file its caller names, as with `-c "$1"`.
 fn passes_any_file(command: &DeployCommand) -> bool {
-    let is_argument =
-        |wanted: &WantedFile| matches!(wanted, WantedFile::File(it) if is_arbitrary(&it.path));
+    let is_argument = |wanted: &StackFileArgument| matches!(wanted, StackFileArgument::File(it) if is_arbitrary(&it.path));
     !is_program(&command.path) && !command.files.is_empty() && command.files.iter().all(is_argument)
 }

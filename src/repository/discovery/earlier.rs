@@ -3,11 +3,11 @@
 use std::path::Path;
 
 use crate::repository::discovery::default_name::default_stack_name;
-use crate::repository::discovery::{Deployment, Project};
+use crate::repository::discovery::{Project, StackDefinition};
 
 /// Returns the name of a stack, which is inferred from its path by default. The stack's paths are
 /// relative to `root`.
-pub fn name_of(root: &Path, stack: &Deployment) -> Option<String> {
+pub fn name_of(root: &Path, stack: &StackDefinition) -> Option<String> {
     stack.name.clone().or_else(|| {
         let file = root.join(stack.files.first()?);
         Some(default_stack_name(file.parent()?, Some(&file)))
@@ -19,7 +19,7 @@ impl Project {
     /// the indexes of the candidates in `self.stacks`, and the result is an index into `among`.
     pub fn earlier(&self, among: &[usize], name: Option<&str>, files: &[String]) -> Option<usize> {
         let candidates = || among.iter().map(|at| &self.stacks[*at]);
-        let has_name = |stack: &Deployment| name_of(&self.root, stack).as_deref() == name;
+        let has_name = |stack: &StackDefinition| name_of(&self.root, stack).as_deref() == name;
 
         // Files alone match only a stack that has no explicit name.
         candidates()

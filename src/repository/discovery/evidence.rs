@@ -2,12 +2,12 @@
 //!
 //! `DeployEvidence` has three strengths. A command in `deploy.sh` makes a stack `Deployed`, and the same command in
 //! a README makes it `Described`. Reports say "deployed by" and "described in" for these. A `stack.yml` that no
-//! command names only `Resembles` a stack. Anything weaker than `Deployed` sets `Unknown::is_undeployed` for the
-//! rules, and adds no second stack for files that stronger evidence explains.
+//! command names only `Resembles` a stack. Anything weaker than `Deployed` sets `UnknownDeployInputs::is_undeployed`
+//! for the rules, and adds no second stack for files that stronger evidence explains.
 
 use rustc_hash::FxHashSet;
 
-use crate::repository::discovery::deployment::Deployment;
+use crate::repository::discovery::deployment::StackDefinition;
 use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::world::DiscoveryFiles;
 
@@ -33,13 +33,13 @@ struct Explained {
 }
 
 impl Explained {
-    fn add(&mut self, stack: &Deployment) {
+    fn add(&mut self, stack: &StackDefinition) {
         self.files.extend(stack.files.iter().cloned());
         self.names.extend(stack.name.clone());
     }
 
     /// Whether a candidate with weaker evidence would be a second stack for these files or names.
-    fn covers(&self, stack: &Deployment) -> bool {
+    fn covers(&self, stack: &StackDefinition) -> bool {
         stack.files.iter().all(|it| self.files.contains(it))
             || stack.name.as_ref().is_some_and(|it| self.names.contains(it))
     }
@@ -92,7 +92,7 @@ fn drop_failing_alternatives(world: &DiscoveryFiles, commands: &mut Vec<Discover
     });
 }
 
-fn lacks_images(world: &DiscoveryFiles, stack: &Deployment) -> bool {
+fn lacks_images(world: &DiscoveryFiles, stack: &StackDefinition) -> bool {
     stack.files.iter().all(|file| world.stack_files.get(file).is_some_and(|it| it.lacks_images))
 }
 
@@ -142,7 +142,7 @@ pub(super) fn add(
 /// Gives a stack without a name the name and the variables of weaker evidence for the same files.
 fn supply_missing_name(
     chosen: &mut [DiscoveredStack],
-    weaker: &Deployment,
+    weaker: &StackDefinition,
     explained: &mut Explained,
 ) {
     let Some(name) = weaker.name.as_ref().filter(|it| !explained.names.contains(*it)) else {

@@ -1,23 +1,23 @@
-//! Facts about a discovered stack for which the public [`Deployment`] has no fields.
+//! Facts about a discovered stack for which the public [`StackDefinition`] has no fields.
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use swarm_plan_core::stack::unknown::Unknown;
+use swarm_plan_core::stack::unknown::UnknownDeployInputs;
 
 use crate::analysis::settings::StackDeploySettings;
 use crate::deploy_tools::DeployMethod;
-use crate::repository::discovery::deployment::Deployment;
+use crate::repository::discovery::deployment::StackDefinition;
 use crate::repository::discovery::forgotten_variables::CommandVariables;
 use crate::repository::discovery::shell::OutputProcessing;
 use crate::repository::discovery::{DeployEvidence, DeployId, DeployRoute, Qualifier};
 
 /// How a stack is deployed, and which inputs of that deploy are unknown.
 ///
-/// For `docker --context prod stack deploy --prune -c stack.yml shop`, the [`Deployment`] has the name and the
+/// For `docker --context prod stack deploy --prune -c stack.yml shop`, the [`StackDefinition`] has the name and the
 /// file. Here, `method` has `--prune`, and `routes` has the context `prod`.
 ///
-/// The two are separate because users of the library can construct a [`Deployment`], so a new field would break
+/// The two are separate because users of the library can construct a [`StackDefinition`], so a new field would break
 /// their code. A `Project` keeps them in two lists with the same indexes.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct DeployFacts {
@@ -32,7 +32,7 @@ pub(crate) struct DeployFacts {
     /// The one-based line of the comment in the last stack file that describes the deploy.
     pub(crate) comment: Option<usize>,
     /// The unknown inputs of the deploy. Empty for an entry without a command, unless discovery is off.
-    pub(crate) unknown: Unknown,
+    pub(crate) unknown: UnknownDeployInputs,
     /// The tool, its flags and the variables that it sets.
     pub(crate) method: DeployMethod,
     /// The ways in which the stack is deployed. Empty if no deploy was found.
@@ -55,12 +55,12 @@ pub(crate) struct ListedEntry {
 
 /// A stack, or a candidate for one, while discovery is still working on it.
 ///
-/// It pairs a [`Deployment`] with its [`DeployFacts`], and adds two fields that only discovery needs. For
+/// It pairs a [`StackDefinition`] with its [`DeployFacts`], and adds two fields that only discovery needs. For
 /// `sed s/__TAG__/1/ stack.yml | docker stack deploy -c - shop`, `processing` has the `sed` command, from which a
 /// later stage learns that `__TAG__` is replaced. A `Project` keeps only `stack` and `facts`.
 #[derive(Clone, Debug, Default)]
 pub(super) struct DiscoveredStack {
-    pub(super) stack: Deployment,
+    pub(super) stack: StackDefinition,
     pub(super) facts: DeployFacts,
     /// The programs and files through which the stack files reach Docker.
     pub(super) processing: OutputProcessing,
@@ -68,8 +68,8 @@ pub(super) struct DiscoveredStack {
     pub(super) commands: Vec<CommandVariables>,
 }
 
-impl From<Deployment> for DiscoveredStack {
-    fn from(stack: Deployment) -> Self {
+impl From<StackDefinition> for DiscoveredStack {
+    fn from(stack: StackDefinition) -> Self {
         Self { stack, ..Self::default() }
     }
 }

@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use swarm_plan_core::stack::environment::Given;
+use swarm_plan_core::stack::environment::DeployTimeVariables;
 use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 
 use crate::deploy_tools::shell_file;
 use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::gather::is_always_set;
 use crate::repository::discovery::world::DiscoveryFiles;
-use crate::repository::discovery::{DeployEvidence, DeployFacts, Deployment, Tree};
+use crate::repository::discovery::{DeployEvidence, DeployFacts, StackDefinition, Tree};
 
 /// The most deploys, or commands of one deploy, that are compared with each other.
 const MAX_COMPARED: usize = 32;
@@ -24,7 +24,7 @@ pub(super) struct CommandVariables {
     /// The one-based line of the command.
     pub(super) line: usize,
     pub(super) env_files: Vec<String>,
-    pub(super) given: Given,
+    pub(super) given: DeployTimeVariables,
     /// Whether a command that was not understood may give it more.
     pub(super) is_opaque: bool,
 }
@@ -85,7 +85,11 @@ fn compare_commands(world: &DiscoveryFiles, found: &mut DiscoveredStack) {
 /// environments of one stack if they have the same name or the same first file.
 ///
 /// For example, `SMTP_HOST` was added to `staging.env`, but not to `prod.env`.
-pub(super) fn record_environments(tree: &Tree, stacks: &[Deployment], facts: &mut [DeployFacts]) {
+pub(super) fn record_environments(
+    tree: &Tree,
+    stacks: &[StackDefinition],
+    facts: &mut [DeployFacts],
+) {
     let mut groups: BTreeMap<_, Vec<usize>> = BTreeMap::new();
     for (index, (stack, facts)) in stacks.iter().zip(&*facts).enumerate() {
         let has_env_file = !(stack.env_files.is_empty() && facts.sourced.is_empty());
@@ -121,7 +125,7 @@ pub(super) fn record_environments(tree: &Tree, stacks: &[Deployment], facts: &mu
 
 /// Records the variables of `all` environments that a deploy gets neither from its `own` env files nor otherwise.
 fn record_forgotten(
-    stack: &Deployment,
+    stack: &StackDefinition,
     facts: &mut DeployFacts,
     own: &Assignments,
     all: &BTreeMap<&String, &(String, usize)>,

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::deploy_tools::DeployMethod;
-use crate::repository::discovery::deployment::{Deployment, Origin};
+use crate::repository::discovery::deployment::{Origin, StackDefinition};
 use crate::repository::discovery::path;
 use crate::repository::discovery::tree::Tree;
 use crate::repository::discovery::words::words;
@@ -31,7 +31,7 @@ pub(super) fn complete(
     writes: &writes::WritesByFile,
     method: &DeployMethod,
     with_examples: &BTreeSet<&str>,
-    stack: &mut Deployment,
+    stack: &mut StackDefinition,
 ) {
     add_dot_env(world.tree, with_examples, stack);
     settle_given_variables(world, stack);
@@ -42,7 +42,7 @@ pub(super) fn complete(
 
 /// Gives a guessed stack the `.env` of its directory or of the root. An example without a `.env` means that
 /// there are unknown variables.
-fn add_dot_env(tree: &Tree, with_examples: &BTreeSet<&str>, stack: &mut Deployment) {
+fn add_dot_env(tree: &Tree, with_examples: &BTreeSet<&str>, stack: &mut StackDefinition) {
     for folder in [path::folder(&stack.files[0]), ""] {
         let dot_env = path::join(folder, ".env");
         if !tree.has(&dot_env) {
@@ -54,7 +54,7 @@ fn add_dot_env(tree: &Tree, with_examples: &BTreeSet<&str>, stack: &mut Deployme
 }
 
 /// Limits the given variables to those that the files use, and adds those that are always set.
-fn settle_given_variables(world: &DiscoveryFiles, stack: &mut Deployment) {
+fn settle_given_variables(world: &DiscoveryFiles, stack: &mut StackDefinition) {
     let summaries: Option<Vec<_>> =
         stack.files.iter().map(|it| world.stack_files.get(it)).collect();
     let Some(summaries) = summaries else { return };
@@ -69,7 +69,7 @@ fn settle_given_variables(world: &DiscoveryFiles, stack: &mut Deployment) {
 /// Returns the paths of the stack's configs, secrets and env files that the repository lacks, relative to its root.
 pub(super) fn missing_files(
     world: &DiscoveryFiles,
-    stack: &Deployment,
+    stack: &StackDefinition,
     method: &DeployMethod,
 ) -> BTreeSet<String> {
     let own = stack.files.first().map_or("", |it| path::folder(it));

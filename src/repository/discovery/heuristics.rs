@@ -8,7 +8,9 @@ use swarm_plan_core::source::SourceId;
 use swarm_plan_core::stack::loader::ComposeUse;
 use swarm_plan_core::yaml::{self, Node};
 
-use crate::repository::discovery::deployment::{Deployment, LeftOut, Origin, Reason};
+use crate::repository::discovery::deployment::{
+    ExcludedStackFile, Origin, Reason, StackDefinition,
+};
 use crate::repository::discovery::marks::without_template_ending;
 use crate::repository::discovery::purpose::{PathPurposes, PathWordMeaning, is_vendored, means};
 use crate::repository::discovery::role::{FileRole, needs_swarm};
@@ -163,7 +165,7 @@ pub(super) fn is_sample(file: &str, stack_file: &StackFile, context: &Repository
 }
 
 /// Returns whether Compose runs the files of a stack too.
-pub(super) fn compose_use(stack: &Deployment, context: &RepositoryContext) -> ComposeUse {
+pub(super) fn compose_use(stack: &StackDefinition, context: &RepositoryContext) -> ComposeUse {
     if stack.files.iter().any(|it| context.started.contains(it)) {
         ComposeUse::Known
     } else if stack.from == Origin::Look && !stack.files.iter().any(|it| is_called_stack(it)) {
@@ -194,7 +196,7 @@ pub(super) fn stacks(
     world: &DiscoveryFiles,
     files: Vec<(&String, Option<Reason>)>,
     context: &RepositoryContext,
-) -> (Vec<Deployment>, Vec<LeftOut>) {
+) -> (Vec<StackDefinition>, Vec<ExcludedStackFile>) {
     let certain: Vec<&String> =
         files.iter().filter(|(_, reason)| reason.is_none()).map(|(file, _)| *file).collect();
     let is_last_resort =
@@ -206,7 +208,7 @@ pub(super) fn stacks(
     for (file, reason) in files {
         match guesser.stack_of(file, reason) {
             Ok(files) => found.push(files),
-            Err(reason) => left_out.push(LeftOut { path: file.clone(), reason }),
+            Err(reason) => left_out.push(ExcludedStackFile { path: file.clone(), reason }),
         }
     }
 
@@ -216,7 +218,8 @@ pub(super) fn stacks(
     found.retain(|it| it.len() > 1 || !bases.contains(&it[0]));
     left_out.retain(|it| !bases.contains(&it.path));
 
-    let stacks = found.into_iter().map(|files| Deployment { files, ..Deployment::default() });
+    let stacks =
+        found.into_iter().map(|files| StackDefinition { files, ..StackDefinition::default() });
     (stacks.collect(), left_out)
 }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use swarm_plan_core::stack::unknown::{Doubt, Unknown};
+use swarm_plan_core::stack::unknown::{Doubt, UnknownDeployInputs};
 
 use crate::deploy_tools::DeployMethod;
 use crate::deploy_tools::command::SwarmSelection;
@@ -12,18 +12,21 @@ use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::forgotten_variables::assignments;
 use crate::repository::discovery::label::telling_words;
 use crate::repository::discovery::words::{environment, spelled_out};
-use crate::repository::discovery::{DeployEvidence, DeployRoute, LeftOut, Origin, Reason, Tree};
+use crate::repository::discovery::{
+    DeployEvidence, DeployRoute, ExcludedStackFile, Origin, Reason, Tree,
+};
 
 /// Replaces the `stacks` to which `discover = false` applies with the `declared` ones. Their other files are left out.
 pub(super) fn replace_discovered(
     declarations: &StackDeclarations,
     mut declared: Vec<DiscoveredStack>,
     stacks: &mut Vec<DiscoveredStack>,
-    left_out: &mut Vec<LeftOut>,
+    left_out: &mut Vec<ExcludedStackFile>,
 ) {
     let replaced = stacks.extract_if(.., |it| is_in_complete_list(declarations, it));
     let files: BTreeSet<_> = replaced.flat_map(|it| it.stack.files).collect();
-    left_out.extend(files.into_iter().map(|path| LeftOut { path, reason: Reason::NoSign }));
+    left_out
+        .extend(files.into_iter().map(|path| ExcludedStackFile { path, reason: Reason::NoSign }));
 
     let listed: FxHashSet<_> = declared.iter().flat_map(|it| &it.stack.files).collect();
     left_out.retain(|it| !listed.contains(&it.path));
@@ -217,7 +220,7 @@ fn with_command(entry: &DiscoveredStack, command: &DiscoveredStack) -> Discovere
     deploy.facts.method.clone_from(&command.facts.method);
     deploy.facts.routes.clone_from(&command.facts.routes);
     deploy.facts.parts.clone_from(&command.facts.parts);
-    deploy.facts.unknown = Unknown { name: false, ..command.facts.unknown.clone() };
+    deploy.facts.unknown = UnknownDeployInputs { name: false, ..command.facts.unknown.clone() };
 
     let unknown = &mut deploy.facts.unknown;
     if command.stack.from == Origin::Look {

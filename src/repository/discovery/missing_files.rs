@@ -3,7 +3,7 @@
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::repository::discovery::facts::DiscoveredStack;
-use crate::repository::discovery::script_facts::{DeployCommand, ScriptFacts, WantedFile};
+use crate::repository::discovery::script_facts::{DeployCommand, ScriptFacts, StackFileArgument};
 use crate::repository::discovery::shell::ScriptPath;
 use crate::repository::discovery::world::{DiscoveryFiles, has_glob};
 use crate::repository::discovery::{DeployEvidence, DeployRoute, path, placeholder};
@@ -78,11 +78,11 @@ fn inputs(generated: &GeneratedFiles, deploy: &DeployCommand) -> Vec<Vec<String>
     let mut inputs = Vec::new();
     for wanted in &deploy.files {
         match wanted {
-            WantedFile::File(source) => inputs.extend(possible_paths(source)),
-            WantedFile::Printed(output) => {
+            StackFileArgument::File(source) => inputs.extend(possible_paths(source)),
+            StackFileArgument::Printed(output) => {
                 inputs.extend(output.sources.iter().filter_map(possible_paths));
             }
-            WantedFile::Exact(path) => inputs.push(vec![path.clone()]),
+            StackFileArgument::Exact(path) => inputs.push(vec![path.clone()]),
         }
     }
 

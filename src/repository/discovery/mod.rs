@@ -74,7 +74,7 @@ mod writes;
 
 pub use crate::compat::WithMade;
 pub(crate) use default_name::default_stack_name;
-pub use deployment::{Deployment, Found, LeftOut, Origin, Reason};
+pub use deployment::{ExcludedStackFile, Found, Origin, Reason, StackDefinition};
 pub use earlier::name_of;
 pub(crate) use evidence::DeployEvidence;
 pub(crate) use facts::DeployFacts;
@@ -118,6 +118,12 @@ use crate::repository::discovery::script_facts::{DeployCommand, ScriptFacts};
 use crate::repository::discovery::world::{DiscoveryFiles, SearchAmong};
 use crate::repository::disk::walk::link_target;
 
+// The released API also has these names.
+#[doc(hidden)]
+pub use self::ExcludedStackFile as LeftOut;
+#[doc(hidden)]
+pub use self::StackDefinition as Deployment;
+
 /// Finds the stacks that a tree deploys, and the files that resemble stacks but were skipped.
 pub fn find(tree: &Tree) -> Found {
     let Discovery { stacks, left_out, .. } =
@@ -129,7 +135,7 @@ pub fn find(tree: &Tree) -> Found {
 /// Like [`Found`], with the facts about how each stack is deployed.
 struct Discovery {
     stacks: Vec<DiscoveredStack>,
-    left_out: Vec<LeftOut>,
+    left_out: Vec<ExcludedStackFile>,
     /// The paths of those that a deploy might use.
     possibly_deployed: BTreeSet<String>,
     /// The paths of those that have Swarm's keys.
@@ -191,7 +197,7 @@ fn discover(
 
     // Reports must tell the skipped files that might be deployed from those that don't matter.
     let unreadable = facts.unreadable.iter().cloned();
-    left_out.extend(unreadable.map(|path| LeftOut { path, reason: Reason::Unreadable }));
+    left_out.extend(unreadable.map(|path| ExcludedStackFile { path, reason: Reason::Unreadable }));
     let results = skipped::DiscoveryResults {
         world: &world,
         context: &context,
@@ -363,7 +369,7 @@ fn resolve_deploys<'f>(
 /// The stacks, the files that belong to none, and the facts that decided between them.
 struct Choice {
     stacks: Vec<DiscoveredStack>,
-    left_out: Vec<LeftOut>,
+    left_out: Vec<ExcludedStackFile>,
     context: RepositoryContext,
 }
 
@@ -374,7 +380,7 @@ fn choose_stacks(
     scripts: &[&ScriptFile],
     candidates: Vec<DiscoveredStack>,
     missing_bases: &MissingBases,
-    set_aside: Vec<LeftOut>,
+    set_aside: Vec<ExcludedStackFile>,
 ) -> Choice {
     let mut stacks = evidence::choose(world, candidates);
     parts::record(world, &mut stacks);
@@ -427,7 +433,7 @@ fn started_files(world: &DiscoveryFiles, facts: &ScriptFacts) -> BTreeSet<String
     found.map(|it| it.path).collect()
 }
 
-fn is_requested(tree: &Tree, stack: &Deployment) -> bool {
+fn is_requested(tree: &Tree, stack: &StackDefinition) -> bool {
     stack.files.iter().any(|file| tree.is_asked(file))
 }
 
@@ -455,8 +461,8 @@ fn guess_stacks(
     context: &RepositoryContext,
     deployed: &[DiscoveredStack],
     missing_bases: &MissingBases,
-    set_aside: Vec<LeftOut>,
-) -> (Vec<Deployment>, Vec<LeftOut>) {
+    set_aside: Vec<ExcludedStackFile>,
+) -> (Vec<StackDefinition>, Vec<ExcludedStackFile>) {
     let mut deployed: FxHashSet<&String> = deployed.iter().flat_map(|it| &it.stack.files).collect();
     // The target of a deployed symbolic link is deployed too.
     let links = deployed.iter().filter(|it| !world.tree.has(it));
@@ -479,14 +485,14 @@ fn guess_stacks(
     left_out.extend(set_aside.into_iter().filter(|it| !deployed.contains(&it.path)));
     let only_resources = undeployed()
         .filter(|(path, file)| !file.has_services && heuristics::is_called_stack(path))
-        .map(|(path, _)| LeftOut { path: path.clone(), reason: Reason::NoServices });
+        .map(|(path, _)| ExcludedStackFile { path: path.clone(), reason: Reason::NoServices });
     left_out.extend(only_resources);
 
     (stacks, left_out)
 }
 
 /// Returns the candidate for files that resemble a stack. A comment in them may describe their deploy.
-fn with_comment(world: &DiscoveryFiles, stack: Deployment) -> DiscoveredStack {
+fn with_comment(world: &DiscoveryFiles, stack: StackDefinition) -> DiscoveredStack {
     let mut found = DiscoveredStack::from(stack);
     let Some(file) = found.stack.files.last() else { return found };
     let Some(summary) = world.stack_files.get(file) else { return found };

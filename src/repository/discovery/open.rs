@@ -21,8 +21,8 @@ use crate::repository::discovery::settings::{
     ProjectSettings, SettingsCache, SettingsFile, Unreadable, is_repository,
 };
 use crate::repository::discovery::{
-    DeployEvidence, DeployFacts, DeployId, Deployment, LeftOut, Reason, RepositoryOverview, Tree,
-    debug_log, discover, forgotten_variables, label, listed, name_of,
+    DeployEvidence, DeployFacts, DeployId, ExcludedStackFile, Reason, RepositoryOverview,
+    StackDefinition, Tree, debug_log, discover, forgotten_variables, label, listed, name_of,
 };
 use crate::repository::disk::{base, below, clean, is_tidy};
 use crate::repository::phase::Phase;
@@ -33,9 +33,9 @@ pub struct Project {
     /// The absolute directory that the paths of the stacks are relative to.
     pub root: PathBuf,
     /// The stacks, starting with those that the settings list.
-    pub stacks: Vec<Deployment>,
+    pub stacks: Vec<StackDefinition>,
     /// The files that resemble stack files but belong to no stack.
-    pub left_out: Vec<LeftOut>,
+    pub left_out: Vec<ExcludedStackFile>,
     /// The paths of those that a deploy might use.
     pub(super) possibly_deployed: BTreeSet<String>,
     /// The paths of those that have Swarm's keys.
@@ -169,8 +169,10 @@ impl Project {
             }
 
             if stack.files.iter().any(|file| self.declarations.exclude(file)) {
-                let as_excluded =
-                    |path: &String| LeftOut { path: path.clone(), reason: Reason::Excluded };
+                let as_excluded = |path: &String| ExcludedStackFile {
+                    path: path.clone(),
+                    reason: Reason::Excluded,
+                };
                 self.left_out.extend(stack.files.iter().map(as_excluded));
             } else {
                 self.stacks.push(stack);
@@ -193,7 +195,7 @@ impl Project {
         let wanted: Vec<String> = wanted.cloned().collect();
 
         self.left_out.retain(|it| !wanted.contains(&it.path));
-        let alone = |it: String| Deployment { files: vec![it], ..Deployment::default() };
+        let alone = |it: String| StackDefinition { files: vec![it], ..StackDefinition::default() };
         self.stacks.extend(wanted.into_iter().map(alone));
         self.facts.resize_with(self.stacks.len(), DeployFacts::default);
     }
@@ -210,7 +212,7 @@ impl Project {
     }
 
     /// Returns the index of one of [`Self::stacks`]. For a copy, it is that of the first equal stack.
-    pub(crate) fn index_of(&self, stack: &Deployment) -> Option<usize> {
+    pub(crate) fn index_of(&self, stack: &StackDefinition) -> Option<usize> {
         let indexes = stack.files.first().and_then(|it| self.by_file.get(it));
         let mut indexes = indexes.into_iter().flatten().copied();
         // Stacks that differ only in their targets or variables are equal, so the address comes first.
@@ -220,7 +222,7 @@ impl Project {
     }
 
     /// Returns the facts about one of [`Self::stacks`]. Any other stack has only an identity.
-    pub(crate) fn facts(&self, stack: &Deployment) -> DeployFacts {
+    pub(crate) fn facts(&self, stack: &StackDefinition) -> DeployFacts {
         let known = self.index_of(stack).and_then(|it| self.facts.get(it));
         known.cloned().unwrap_or_else(|| DeployFacts {
             id: DeployId { files: stack.files.clone(), number: 0 },
@@ -229,7 +231,7 @@ impl Project {
     }
 
     /// Returns what the repository shows about the nodes of a stack with these facts.
-    pub(crate) fn node_signs(&self, stack: &Deployment, facts: &DeployFacts) -> NodeSigns {
+    pub(crate) fn node_signs(&self, stack: &StackDefinition, facts: &DeployFacts) -> NodeSigns {
         self.nodes.signs(stack, facts)
     }
 
@@ -259,7 +261,7 @@ impl Project {
     #[doc(hidden)]
     pub fn tool_environment(
         &self,
-        stack: &Deployment,
+        stack: &StackDefinition,
         tree: &Tree,
         environment: Environment,
     ) -> Environment {
@@ -313,21 +315,21 @@ impl Project {
     }
 
     /// Returns the absolute directory of a stack's first file.
-    pub fn folder(&self, stack: &Deployment) -> PathBuf {
+    pub fn folder(&self, stack: &StackDefinition) -> PathBuf {
         let first = stack.files.first().map(|it| self.path(it));
         first.and_then(|it| it.parent().map(Path::to_owned)).unwrap_or_else(|| self.root.clone())
     }
 
     /// Returns the stacks that include the file at the absolute `path`.
-    pub fn stacks_with(&self, path: &Path) -> impl Iterator<Item = &Deployment> {
+    pub fn stacks_with(&self, path: &Path) -> impl Iterator<Item = &StackDefinition> {
         let places = self.by_file.get(&self.relative(path));
         places.into_iter().flatten().filter_map(|at| self.stacks.get(*at))
     }
 
     /// Treats a file as its own stack. An override file is combined with its base.
-    pub fn alone(&self, path: &Path) -> Deployment {
+    pub fn alone(&self, path: &Path) -> StackDefinition {
         let base = base::base_of(path).into_iter();
         let names = base.chain([path.to_owned()]).map(|it| self.relative(&it)).collect();
-        Deployment { files: names, ..Deployment::default() }
+        StackDefinition { files: names, ..StackDefinition::default() }
     }
 }

@@ -9,7 +9,7 @@ use rustc_hash::FxHashSet;
 
 use crate::repository::discovery::purpose::PathPurposes;
 use crate::repository::discovery::script_facts::{
-    DeployCommand, GeneratedFile, ScriptFacts, WantedFile,
+    DeployCommand, GeneratedFile, ScriptFacts, StackFileArgument,
 };
 use crate::repository::discovery::world::{DiscoveryFiles, SearchAmong, is_specific};
 use crate::repository::discovery::{path, placeholder};
@@ -93,9 +93,9 @@ impl DeployGap {
         let mut pending = Vec::new();
         for wanted in &deploy.files {
             match wanted {
-                WantedFile::File(source) => pending.push(source),
-                WantedFile::Printed(output) => pending.extend(&output.sources),
-                WantedFile::Exact(file) => reads.extend([file.clone()]),
+                StackFileArgument::File(source) => pending.push(source),
+                StackFileArgument::Printed(output) => pending.extend(&output.sources),
+                StackFileArgument::Exact(file) => reads.extend([file.clone()]),
             }
         }
 

@@ -9,7 +9,7 @@ use crate::repository::discovery::declared::StackDeclarations;
 use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::heuristics::is_called_stack;
 use crate::repository::discovery::world::DiscoveryFiles;
-use crate::repository::discovery::{DeployEvidence, LeftOut, path, script};
+use crate::repository::discovery::{DeployEvidence, ExcludedStackFile, path, script};
 
 /// Records the parts of each stack that Compose renders, so that naming or opening a part checks that stack.
 pub(super) fn record(world: &DiscoveryFiles, stacks: &mut [DiscoveredStack]) {
@@ -55,7 +55,7 @@ pub(super) fn of_guesses(
 pub(super) fn remove(
     parts: &BTreeSet<String>,
     stacks: &mut Vec<DiscoveredStack>,
-    left_out: &mut Vec<LeftOut>,
+    left_out: &mut Vec<ExcludedStackFile>,
 ) {
     stacks.retain(|it| !is_guessed(it) || it.stack.files.iter().any(|file| !parts.contains(file)));
     left_out.retain(|it| !parts.contains(&it.path));

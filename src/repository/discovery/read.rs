@@ -11,7 +11,7 @@ use swarm_plan_core::parallel::in_parallel;
 
 use crate::deploy_tools::{DOKPLOY_NETWORK, Tool};
 use crate::repository::discovery::builds::mentions_build;
-use crate::repository::discovery::deployment::{LeftOut, Reason};
+use crate::repository::discovery::deployment::{ExcludedStackFile, Reason};
 use crate::repository::discovery::kind::{ScriptFormat, kind};
 use crate::repository::discovery::purpose::PathPurposes;
 use crate::repository::discovery::script::budget::MAX_SCRIPT;
@@ -35,7 +35,7 @@ pub(super) struct ClassifiedFiles {
     /// The files that do not mention a deploy but may call a script that does, or write one of its files.
     pub(super) possible_callers: Vec<ScriptFile>,
     /// The files that are named like stack files but have no services, and the templates that are not named like YAML.
-    pub(super) set_aside: Vec<LeftOut>,
+    pub(super) set_aside: Vec<ExcludedStackFile>,
     /// The stack files whose content shows which tool deploys them.
     pub(super) tools: BTreeMap<String, Tool>,
 }
@@ -68,7 +68,7 @@ pub(super) fn read(tree: &Tree, needs_scripts: bool) -> ClassifiedFiles {
             FileClass::Script(it) => files.scripts.push(it),
             FileClass::PossibleCaller(it) => files.possible_callers.push(it),
             FileClass::NoServices => {
-                files.set_aside.push(LeftOut { path, reason: Reason::NoServices });
+                files.set_aside.push(ExcludedStackFile { path, reason: Reason::NoServices });
             }
         }
     }
@@ -88,11 +88,11 @@ fn classify_all(tree: &Tree, files: &[(&String, ScriptFormat)]) -> Vec<(String, 
 }
 
 /// Returns a file of no known kind as skipped, if it is the template of a stack.
-fn template(tree: &Tree, path: &str) -> Option<LeftOut> {
+fn template(tree: &Tree, path: &str) -> Option<ExcludedStackFile> {
     let is_template = may_be_template(path)
         && !PathPurposes::default().is_illustration(path)
         && is_stack_template(path, &tree.text_to_guess(path)?);
-    is_template.then(|| LeftOut { path: path.to_owned(), reason: Reason::Template })
+    is_template.then(|| ExcludedStackFile { path: path.to_owned(), reason: Reason::Template })
 }
 
 enum FileClass {

@@ -3,14 +3,14 @@
 use rustc_hash::FxHashSet;
 use std::rc::Rc;
 use std::sync::Arc;
-use swarm_plan_core::stack::environment::Given;
+use swarm_plan_core::stack::environment::DeployTimeVariables;
 use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 use swarm_plan_core::stack::unknown::PartialStack;
 
 use crate::deploy_tools::Tool;
 use crate::deploy_tools::loaded_env_files::{EnvFileSyntax, LoadedFile};
 use crate::deploy_tools::{env_file, shell_file};
-use crate::repository::discovery::deployment::{Deployment, Origin};
+use crate::repository::discovery::deployment::{Origin, StackDefinition};
 use crate::repository::discovery::evidence::DeployEvidence;
 use crate::repository::discovery::facts::{DeployFacts, DiscoveredStack};
 use crate::repository::discovery::forgotten_variables::CommandVariables;
@@ -22,7 +22,7 @@ use crate::repository::discovery::placeholder::{self, StringPart};
 use crate::repository::discovery::purpose::is_retired;
 use crate::repository::discovery::route::DeployRoute;
 use crate::repository::discovery::script_facts::{
-    DeployCommand, GeneratedFile, ScriptFacts, WantedFile,
+    DeployCommand, GeneratedFile, ScriptFacts, StackFileArgument,
 };
 use crate::repository::discovery::shell::{
     ExportedEnvironment, OutputProcessing, ProgramOutput, RenderCommand, ScriptPath,
@@ -105,11 +105,16 @@ struct Resolver<'r, 't> {
 
 impl Resolver<'_, '_> {
     /// Extends each of the `readings` with one file argument of the command.
-    fn wanted(&self, readings: Vec<Reading>, wanted: &WantedFile, depth: usize) -> Vec<Reading> {
+    fn wanted(
+        &self,
+        readings: Vec<Reading>,
+        wanted: &StackFileArgument,
+        depth: usize,
+    ) -> Vec<Reading> {
         let all = readings.into_iter().flat_map(|reading| match wanted {
-            WantedFile::File(source) => self.extend_with_path(reading, source, depth),
-            WantedFile::Printed(output) => self.printed(reading, output, depth),
-            WantedFile::Exact(path) => {
+            StackFileArgument::File(source) => self.extend_with_path(reading, source, depth),
+            StackFileArgument::Printed(output) => self.printed(reading, output, depth),
+            StackFileArgument::Exact(path) => {
                 let files = reading.files.iter().chain([path]).cloned().collect();
                 vec![Reading { files, ..reading }]
             }
@@ -565,7 +570,7 @@ impl Resolver<'_, '_> {
 
         let ExportedEnvironment { values, loaded, given, others, mut env_files, absent_env_files } =
             self.exported(&reading);
-        let given = Given { names: given, others: others || reading.others };
+        let given = DeployTimeVariables { names: given, others: others || reading.others };
         facts.method.variables = values;
         facts.method.loaded = loaded;
         facts.method.absent_env_files = absent_env_files;
@@ -573,7 +578,7 @@ impl Resolver<'_, '_> {
 
         remove_repeated(&mut env_files);
         env_files.retain(|it| self.is_env_file(it));
-        let mut stack = Deployment {
+        let mut stack = StackDefinition {
             name: self.stack_name(&reading, evidence),
             files: reading.files,
             env_files,
@@ -659,7 +664,7 @@ impl Resolver<'_, '_> {
         &self,
         reading: &Reading,
         facts: &DeployFacts,
-        given: &Given,
+        given: &DeployTimeVariables,
     ) -> Vec<LostVariable> {
         // A program in front of Docker may have its own source for the variables.
         if !reading.processing.filters.is_empty() || facts.method.pipeline.is_some() {

@@ -12,7 +12,7 @@ use crate::repository::discovery::script::ScriptFile;
 use crate::repository::discovery::stack_file::StackFile;
 use crate::repository::discovery::words::{EnvironmentSet, GENERIC, stem_words, words};
 use crate::repository::discovery::world::DiscoveryFiles;
-use crate::repository::discovery::{DeployFacts, DeployRoute, Deployment, path};
+use crate::repository::discovery::{DeployFacts, DeployRoute, StackDefinition, path};
 
 /// What a file with services is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,7 +46,7 @@ impl FileRole {
 
     /// Returns the role of a stack that is checked. One that a pipeline or a tool deploys, or that goes to
     /// another machine, is deployed whatever its name.
-    fn of_stack(stack: &Deployment, facts: &DeployFacts, has_production: bool) -> Self {
+    fn of_stack(stack: &StackDefinition, facts: &DeployFacts, has_production: bool) -> Self {
         let is_remote = |route: &DeployRoute| {
             let script = route.run.split([' ', ':']).next().unwrap_or_default();
             let is_task = path::name(script).to_ascii_lowercase().starts_with("taskfile");
@@ -188,7 +188,7 @@ impl NodesByEnvironment {
     }
 
     /// Returns the signs that apply to one stack.
-    pub(super) fn signs(&self, stack: &Deployment, facts: &DeployFacts) -> NodeSigns {
+    pub(super) fn signs(&self, stack: &StackDefinition, facts: &DeployFacts) -> NodeSigns {
         let is_for_development =
             FileRole::of_stack(stack, facts, self.has_production) == FileRole::Development;
         let targets: Vec<_> = facts.routes.iter().filter_map(DeployRoute::destination).collect();

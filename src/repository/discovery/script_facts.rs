@@ -109,7 +109,7 @@ pub(super) struct DeployCommand {
     /// The stack name, which can contain placeholders.
     pub(super) name: Option<String>,
     /// The stack files, in merge order.
-    pub(super) files: Vec<WantedFile>,
+    pub(super) files: Vec<StackFileArgument>,
     /// The files that were loaded into the command's environment.
     pub(super) env_files: Vec<String>,
     /// The names of the variables that are exported to the command, or that the script expects from its caller.
@@ -147,7 +147,7 @@ pub(super) enum Reached {
 
 /// One of the files that are deployed together.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) enum WantedFile {
+pub(super) enum StackFileArgument {
     File(ScriptPath),
     /// The output of a program.
     Printed(ProgramOutput),
@@ -237,8 +237,12 @@ impl DeployCommand {
     /// Returns the paths of the deployed files, or of those that they are generated from, as they are written.
     pub(super) fn paths(&self) -> impl Iterator<Item = &String> {
         self.files.iter().flat_map(|it| match it {
-            WantedFile::File(ScriptPath { path, .. }) | WantedFile::Exact(path) => vec![path],
-            WantedFile::Printed(output) => output.sources.iter().map(|it| &it.path).collect(),
+            StackFileArgument::File(ScriptPath { path, .. }) | StackFileArgument::Exact(path) => {
+                vec![path]
+            }
+            StackFileArgument::Printed(output) => {
+                output.sources.iter().map(|it| &it.path).collect()
+            }
         })
     }
 
@@ -479,7 +483,7 @@ impl ScriptFacts {
         at: usize,
         state: &ShellState,
         name: Option<String>,
-        files: Vec<WantedFile>,
+        files: Vec<StackFileArgument>,
         mut method: DeployMethod,
     ) -> Option<&mut DeployCommand> {
         if !self.budget.spend(self.cost_of_deploy(at, state, &files)) {
@@ -537,12 +541,12 @@ impl ScriptFacts {
     }
 
     /// Returns the units of the budget that a deploy at the byte offset `at` costs.
-    fn cost_of_deploy(&self, at: usize, state: &ShellState, files: &[WantedFile]) -> usize {
+    fn cost_of_deploy(&self, at: usize, state: &ShellState, files: &[StackFileArgument]) -> usize {
         let file_costs = files.iter().map(|file| match file {
-            WantedFile::File(ScriptPath { path, .. }) | WantedFile::Exact(path) => {
+            StackFileArgument::File(ScriptPath { path, .. }) | StackFileArgument::Exact(path) => {
                 SEARCH / 4 + 64 * path.len()
             }
-            WantedFile::Printed(output) => SEARCH / 4 + 64 * output.size(),
+            StackFileArgument::Printed(output) => SEARCH / 4 + 64 * output.size(),
         });
         let copies = state.size() / 2 + 64 * (self.logins.len() + self.created.len());
         SEARCH / 2 + at / 16 + copies + file_costs.sum::<usize>()

@@ -9,7 +9,7 @@ use crate::repository::discovery::purpose::{PathWordMeaning, means};
 use crate::repository::discovery::role::{is_for_production, needs_swarm};
 use crate::repository::discovery::world::DiscoveryFiles;
 use crate::repository::discovery::{
-    DeployEvidence, DeployGap, LeftOut, Project, Reason, path, resembles_stack, words,
+    DeployEvidence, DeployGap, ExcludedStackFile, Project, Reason, path, resembles_stack, words,
 };
 
 /// A file that resembles a stack file, but belongs to no stack.
@@ -31,7 +31,7 @@ impl Project {
         // The only stack of a repository can have a misleading path, such as `tests/servers/reports.yml`.
         let has_no_stack = self.stacks.is_empty() && self.is_whole();
 
-        self.left_out.iter().map(move |LeftOut { path, reason }| {
+        self.left_out.iter().map(move |ExcludedStackFile { path, reason }| {
             let is_excluded = *reason == Reason::Excluded;
             let has_swarm_keys = !is_excluded && self.with_swarm_keys.contains(path);
             let may_be_deployed = (!is_excluded && self.possibly_deployed.contains(path))
@@ -61,7 +61,7 @@ impl DiscoveryResults<'_, '_> {
     /// Returns the paths of the skipped files that are not known to be undeployed.
     ///
     /// Skipping such a file leaves a gap in the check, whereas skipping a sample doesn't.
-    pub(super) fn possibly_deployed(&self, left_out: &[LeftOut]) -> BTreeSet<String> {
+    pub(super) fn possibly_deployed(&self, left_out: &[ExcludedStackFile]) -> BTreeSet<String> {
         // A deploy command whose inputs were not found could use any file.
         let has_unknown_source = self.gaps.iter().any(|it| it.reads.is_empty());
         let knows_all_deploys = !has_unknown_source
@@ -74,7 +74,7 @@ impl DiscoveryResults<'_, '_> {
             .flat_map(|it| path::ancestors(path::folder(&it.path)))
             .collect();
 
-        let may_be_deployed = |LeftOut { path: file, reason }: &&LeftOut| {
+        let may_be_deployed = |ExcludedStackFile { path: file, reason }: &&ExcludedStackFile| {
             let summary = self.world.stack_files.get(file);
             let is_for_swarm = summary.is_some_and(|it| needs_swarm(file, it));
             let is_unlisted = self.declarations.are_complete_at(file);
@@ -107,8 +107,8 @@ impl DiscoveryResults<'_, '_> {
     }
 
     /// Returns the paths of the skipped files that have Swarm's keys, or are named like a stack.
-    pub(super) fn with_swarm_keys(&self, left_out: &[LeftOut]) -> BTreeSet<String> {
-        let has_swarm_keys = |LeftOut { path: file, reason }: &&LeftOut| {
+    pub(super) fn with_swarm_keys(&self, left_out: &[ExcludedStackFile]) -> BTreeSet<String> {
+        let has_swarm_keys = |ExcludedStackFile { path: file, reason }: &&ExcludedStackFile| {
             match self.world.stack_files.get(file) {
                 _ if *reason == Reason::NoServices => false,
                 Some(summary) if !summary.is_template && !summary.is_unreadable => {

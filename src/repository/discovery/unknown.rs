@@ -6,11 +6,13 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use swarm_plan_core::stack::unknown::{Candidates, Elsewhere, PartialStack, Unknown};
+use swarm_plan_core::stack::unknown::{Candidates, Elsewhere, PartialStack, UnknownDeployInputs};
 
 use crate::models::words::is_misspelling;
 use crate::repository::discovery::DeployEvidence;
-use crate::repository::discovery::deployment::{Deployment, LeftOut, Origin, Reason};
+use crate::repository::discovery::deployment::{
+    ExcludedStackFile, Origin, Reason, StackDefinition,
+};
 use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::gather::{has_sample, missing_files};
 use crate::repository::discovery::kind::ScriptFormat;
@@ -36,7 +38,7 @@ pub(super) fn record(
     world: &DiscoveryFiles,
     scripts: &[&ScriptFile],
     script_facts: &ScriptFacts,
-    left_out: &[LeftOut],
+    left_out: &[ExcludedStackFile],
     stacks: &mut [DiscoveredStack],
 ) {
     // This matches both `replace(` and `Replace(`.
@@ -141,8 +143,8 @@ fn add_suspected_marks(
 fn record_foreign_aliases(
     world: &DiscoveryFiles,
     anchors: &OnceCell<FxHashMap<String, String>>,
-    stack: &Deployment,
-    unknown: &mut Unknown,
+    stack: &StackDefinition,
+    unknown: &mut UnknownDeployInputs,
 ) {
     let is_broken =
         |file: &&String| world.stack_files.get(*file).is_some_and(|it| it.is_unreadable);
@@ -206,7 +208,7 @@ type Downloads<'s> = FxHashMap<&'s str, Vec<&'s str>>;
 /// Returns whether the deploy downloads the stack file, and so does not run in this repository.
 fn runs_elsewhere<'s>(
     scripts: &[&'s ScriptFile],
-    stack: &Deployment,
+    stack: &StackDefinition,
     known: &mut Downloads<'s>,
 ) -> bool {
     let Origin::Deployed { path, .. } = &stack.from else { return false };
@@ -218,7 +220,7 @@ fn runs_elsewhere<'s>(
 }
 
 /// Returns whether the playbook that deploys a stack renders templates in a loop, which may include its files.
-fn renders_in_loop(scripts: &[&ScriptFile], stack: &Deployment) -> bool {
+fn renders_in_loop(scripts: &[&ScriptFile], stack: &StackDefinition) -> bool {
     let Origin::Deployed { path, .. } = &stack.from else { return false };
     let playbook = scripts.iter().find(|it| it.kind == ScriptFormat::Yaml && it.path == *path);
     let mut tasks = playbook.into_iter().flat_map(|it| it.text.split("template:").skip(1));
@@ -229,7 +231,7 @@ fn renders_in_loop(scripts: &[&ScriptFile], stack: &Deployment) -> bool {
 fn suspected_marks(
     world: &DiscoveryFiles,
     scripts: &[&ScriptFile],
-    stack: &Deployment,
+    stack: &StackDefinition,
 ) -> Vec<String> {
     let mut found = Vec::new();
     for file in &stack.files {
@@ -249,7 +251,7 @@ fn suspected_marks(
 /// Returns the absolute paths of the missing files that exist if their paths start in a directory above the
 /// stack file, as they do for some tools. If no command deploys the stack, a path that starts with a tool's
 /// placeholder can lead anywhere.
-fn files_in_other_directory(world: &DiscoveryFiles, stack: &Deployment) -> Vec<PathBuf> {
+fn files_in_other_directory(world: &DiscoveryFiles, stack: &StackDefinition) -> Vec<PathBuf> {
     let tree = world.tree;
     let may_exist = |file: &str| tree.has(file) || tree.texts.is_ignored(&tree.path(file));
     let directory = stack.files.first().map_or("", |it| path::folder(it));
@@ -292,7 +294,7 @@ fn without_root_sign(path: &str) -> Option<&str> {
 /// directory of the stack file. No copy of the tree puts them where Docker looks.
 fn written_from_root(
     world: &DiscoveryFiles,
-    stack: &Deployment,
+    stack: &StackDefinition,
     missing: &BTreeSet<String>,
 ) -> BTreeSet<PathBuf> {
     let folder = stack.files.first().map_or("", |it| path::folder(it));
@@ -311,7 +313,7 @@ fn written_from_root(
 fn files_beside_copy(
     world: &DiscoveryFiles,
     scripts: &[&ScriptFile],
-    stack: &Deployment,
+    stack: &StackDefinition,
     mut missing: BTreeSet<String>,
 ) -> Vec<PathBuf> {
     if missing.is_empty() {
@@ -368,7 +370,7 @@ fn names_after(sign: char, text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Returns the stack files that are not samples, and their number.
-fn candidates(world: &DiscoveryFiles, left_out: &[LeftOut]) -> (Arc<Candidates>, usize) {
+fn candidates(world: &DiscoveryFiles, left_out: &[ExcludedStackFile]) -> (Arc<Candidates>, usize) {
     let samples = left_out.iter().filter(|it| it.reason == Reason::Sample);
     let samples: FxHashSet<&String> = samples.map(|it| &it.path).collect();
     let paths: Vec<_> =
@@ -379,7 +381,7 @@ fn candidates(world: &DiscoveryFiles, left_out: &[LeftOut]) -> (Arc<Candidates>,
 
 /// Returns the files that are deployed in several combinations, or are in the same directory as an
 /// overlay.
-fn shared_files(stacks: &[DiscoveredStack], left_out: &[LeftOut]) -> FxHashSet<String> {
+fn shared_files(stacks: &[DiscoveredStack], left_out: &[ExcludedStackFile]) -> FxHashSet<String> {
     let overlays =
         left_out.iter().filter(|it| matches!(it.reason, Reason::Override | Reason::MadeBase(_)));
     let directories: FxHashSet<&str> = overlays.map(|it| path::folder(&it.path)).collect();

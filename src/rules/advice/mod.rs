@@ -25,10 +25,10 @@ pub(crate) use workload::Workload;
 use std::collections::BTreeSet;
 
 use swarm_plan_core::cluster::Cluster;
-use swarm_plan_core::image::{self, Known};
+use swarm_plan_core::image::{self, RecognizedImage};
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::plan::{self, Quorum};
-use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{Mount, Port};
 use swarm_plan_core::stack::{Object, Service, Stack};
@@ -44,7 +44,7 @@ use crate::models::calls::{ServiceCall, incoming};
 use crate::models::services::{may_be_global, replicas};
 use crate::rules::advice::loss::CostRole;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 
 /// Something that a report tells people to do, and that can cost them data, tasks, callers, routes or the quorum.
 ///
@@ -63,7 +63,7 @@ pub(crate) enum SuggestedAction<'a> {
         spec: &'a ServiceSpec,
         others: &'a Specs,
         diff: &'a Diff<'a>,
-        found: &'a Findings<'a>,
+        context: &'a RuleContext<'a>,
     },
     /// Remove a service, which the next deploy creates again.
     Recreate(&'a ServiceSpec),
@@ -77,7 +77,7 @@ pub(crate) enum SuggestedAction<'a> {
     /// Replace the tasks of a service, of which some do not run.
     Restart(Workload),
     /// Replace the tasks of a healthy service, so that they return from these moves.
-    Spread(&'a plan::Service<'a>, &'a [plan::Move]),
+    Spread(&'a plan::Service<'a>, &'a [plan::DisplacedTask]),
     /// Drain a node, as far as one service is concerned.
     Drain(Drain<'a>),
     /// Reboot the node with this index.
@@ -129,13 +129,13 @@ pub(crate) enum SuggestedAction<'a> {
     /// Make a program ask for a password.
     RequireLogin,
     /// Stop publishing a port.
-    ClosePort(&'a Port, &'a Findings<'a>),
+    ClosePort(&'a Port, &'a RuleContext<'a>),
     /// Take a port from a running service, so that the deploy can give it to another.
     FreePort,
     /// Make updates stop a task first. Holds the place of the order that is written.
-    StopFirst(Place, &'a Service),
+    StopFirst(ValueLocation, &'a Service),
     /// Restart a server whenever it exits. Holds the place of the condition that is written.
-    RestartAlways(Place),
+    RestartAlways(ValueLocation),
     /// Change the nodes with these indexes, in a swarm with these services.
     ChangeNodes {
         change: NodeChange<'a>,
@@ -154,8 +154,8 @@ impl SuggestedAction<'_> {
                 losses.extend(routes::of_removed([*spec], others));
                 losses.extend(Workload::of_spec(spec).data_in_task());
             }
-            Self::RemoveOrphan { spec, others, diff, found } => {
-                losses.extend(callers_of_orphan(spec, diff, found));
+            Self::RemoveOrphan { spec, others, diff, context } => {
+                losses.extend(callers_of_orphan(spec, diff, context));
                 losses.extend(SuggestedAction::Remove(spec, others).losses());
             }
             Self::Recreate(spec) => {
@@ -225,9 +225,9 @@ impl SuggestedAction<'_> {
                     .extend(workload::owns_files(mount, stack).then_some(ActionCost::FilesOfMount));
             }
 
-            Self::ClosePort(port, found) => {
-                losses.push(ActionCost::Callers(callers(port, found)));
-                losses.extend(found.stack().and_then(|it| routes::of_port(port, it)));
+            Self::ClosePort(port, context) => {
+                losses.push(ActionCost::Callers(callers(port, context)));
+                losses.extend(context.stack().and_then(|it| routes::of_port(port, it)));
             }
             Self::StopFirst(order, service) => {
                 losses.extend(of_anchor(*order, "update_config"));
@@ -297,7 +297,7 @@ fn of_joining(service: &Service, call: Option<&ServiceCall>, stack: &Stack) -> O
 }
 
 /// Returns the cost of replacing the tasks of a healthy service.
-fn of_spread(service: &plan::Service, moves: &[plan::Move]) -> Vec<ActionCost> {
+fn of_spread(service: &plan::Service, moves: &[plan::DisplacedTask]) -> Vec<ActionCost> {
     let workload = Workload::of_spec(service.spec);
     let update = service.spec.update_config.as_ref().filter(|it| !it.starts_first());
     let at_once = update.map_or(1, |it| it.parallelism);
@@ -312,12 +312,12 @@ fn of_spread(service: &plan::Service, moves: &[plan::Move]) -> Vec<ActionCost> {
 }
 
 /// Returns the services of all stacks that call a name which only `spec` still answers to.
-fn callers_of_orphan(spec: &ServiceSpec, diff: &Diff, found: &Findings) -> Option<ActionCost> {
-    let stack = found.stack()?;
+fn callers_of_orphan(spec: &ServiceSpec, diff: &Diff, context: &RuleContext) -> Option<ActionCost> {
+    let stack = context.stack()?;
     let mut callers = BTreeSet::new();
     for name in lost_names(diff).iter().filter(|it| it.service == spec.name) {
         let outside: Vec<_> = incoming::anywhere(stack, name.name).collect();
-        let calls = found.calls().iter().chain(&outside);
+        let calls = context.calls().iter().chain(&outside);
         callers.extend(
             calls.filter(|it| name.breaks(it, stack, diff.running)).map(|it| it.caller.full_name()),
         );
@@ -349,14 +349,14 @@ fn of_stack(specs: &Specs, others: &Specs) -> Vec<ActionCost> {
 }
 
 /// Returns the services that call a published port at a node.
-fn callers(port: &Port, found: &Findings) -> Vec<String> {
-    let Some(stack) = found.stack() else { return Vec::new() };
+fn callers(port: &Port, context: &RuleContext) -> Vec<String> {
+    let Some(stack) = context.stack() else { return Vec::new() };
     let FieldValue::Known(published) = FieldValue::of(&port.published) else { return Vec::new() };
     let Some(target) = &port.target else { return Vec::new() };
 
     let port = PublishedPort { published: published.value, target: target.value, nodes: &[] };
     let names: BTreeSet<_> =
-        port.users(stack, found.calls()).iter().map(|it| it.service.full_name()).collect();
+        port.users(stack, context.calls()).iter().map(|it| it.service.full_name()).collect();
     names.into_iter().collect()
 }
 
@@ -369,7 +369,7 @@ pub(crate) fn for_call(call: &ServiceCall, stack: &Stack, help: impl Into<Help>)
 }
 
 /// Returns the cost of editing a value under `key`, if it comes from an anchor.
-fn of_anchor(place: Place, key: &'static str) -> Option<ActionCost> {
+fn of_anchor(place: ValueLocation, key: &'static str) -> Option<ActionCost> {
     place.via.map(|_| ActionCost::SharedAnchor(key))
 }
 
@@ -387,5 +387,5 @@ fn of_rollback(progress: &Progress, details: &ProgressDetails) -> Option<ActionC
 
 /// Returns the major version of an image, if it is that of a data store.
 fn major_of_data(image: &str) -> Option<u32> {
-    image::known(image).filter(Known::is_stateful)?.major()
+    image::known(image).filter(RecognizedImage::is_stateful)?.major()
 }

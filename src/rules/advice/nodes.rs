@@ -1,7 +1,7 @@
 //! Advice that changes nodes.
 
 use swarm_plan_core::cluster::{Cluster, Node};
-use swarm_plan_core::plan::{Hit, Move, Outcome, Plan};
+use swarm_plan_core::plan::{DisplacedTask, Hit, Outcome, Plan};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::constraint::Role;
 
@@ -79,7 +79,7 @@ impl NodeChange<'_> {
 pub(crate) struct Drain<'a> {
     pub plan: &'a Plan<'a>,
     pub hit: &'a Hit,
-    pub moves: &'a [Move],
+    pub moves: &'a [DisplacedTask],
     /// The number of its running tasks after the node is active again.
     pub restored: usize,
     pub dependents: &'a Dependents<'a>,

@@ -1,6 +1,6 @@
 //! What a service has to lose.
 
-use swarm_plan_core::image::Known;
+use swarm_plan_core::image::RecognizedImage;
 use swarm_plan_core::plan::{host_directory, is_system_path, left_behind};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
@@ -44,7 +44,7 @@ impl Workload {
             name: service.name.value.clone(),
             local_data: written.find_map(|it| local_storage(it, stack)),
             has_data_in_task: service.volumes.iter().all(|it| is_read_only(it, stack))
-                && known(service).as_ref().is_some_and(Known::is_keeper),
+                && known(service).as_ref().is_some_and(RecognizedImage::is_keeper),
             has_several_nodes: nodes.let_move(service) != HoldsOnNodes::No,
             is_global: service.is_global(),
             host_port: host_ports.find_map(|port| match FieldValue::of(&port.published) {

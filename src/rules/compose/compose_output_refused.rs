@@ -44,7 +44,7 @@ use swarm_plan_core::stack::loader::{ComposeForm, Likelihood};
 
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "compose-output-refused",
@@ -59,11 +59,11 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports what Docker rejects if the deploy passes the stack through Compose first. Compose rewrites valid values,
 /// such as a `depends_on` list into a mapping.
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     let outputs = &stack.tool.compose_output;
     for output in outputs.iter().filter(|it| it.likelihood != Likelihood::Unknown) {
         let (form, help) = describe(output.form);
-        let finding = found
+        let finding = context
             .draft()
             .assuming_if(output.likelihood == Likelihood::Likely, Assumption::Likely)
             .report(output.span, format!("Compose prints {form}, which Docker will reject"));
@@ -77,7 +77,7 @@ fn check(stack: &Stack, found: &mut Findings) {
 
     // All the uncertain cases have the same advice, so they share one finding.
     if let Some(output) = outputs.iter().find(|it| it.likelihood == Likelihood::Unknown) {
-        found
+        context
             .draft()
             .assuming(Assumption::Possible)
             .report(output.span, "Docker might reject the output of `docker compose config`")

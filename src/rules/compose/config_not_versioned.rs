@@ -54,8 +54,8 @@ use swarm_plan_core::stack::model::{FileObject, Text, is_true, text};
 
 use crate::models::words::{advice, code};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::edit::{New, Patch};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::edit::{Patch, YamlFragment};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "config-not-versioned",
@@ -68,21 +68,26 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     for secret in stack.secrets.iter().filter(|it| it.file.is_some()) {
-        check_name(secret, None, stack, found);
+        check_name(secret, None, stack, context);
     }
 
     for config in &stack.configs {
         let Some(file) = &config.file else { continue };
         let hash = stack.beside.hashes.get(&file.value).map(String::as_str);
-        check_name(config, hash, stack, found);
+        check_name(config, hash, stack, context);
     }
 }
 
 /// Reports a config or secret whose name won't change with its file: it has no `name`, or one with an outdated
 /// hash. Swarm rejects new content under an existing name. `hash` is that of the current content.
-fn check_name(object: &Named<FileObject>, hash: Option<&str>, stack: &Stack, found: &mut Findings) {
+fn check_name(
+    object: &Named<FileObject>,
+    hash: Option<&str>,
+    stack: &Stack,
+    context: &mut RuleContext,
+) {
     if is_true(&object.external) {
         return;
     }
@@ -100,8 +105,8 @@ fn check_name(object: &Named<FileObject>, hash: Option<&str>, stack: &Stack, fou
         Some(_) => return,
     };
 
-    let patch = hash.and_then(|hash| add_hash(object, hash, stack, found));
-    found
+    let patch = hash.and_then(|hash| add_hash(object, hash, stack, context));
+    context
         .report(at, message)
         .note("Swarm cannot change the content of a config or secret.")
         .help(format!(
@@ -116,16 +121,16 @@ fn add_hash(
     config: &Named<FileObject>,
     hash: &str,
     stack: &Stack,
-    found: &Findings,
+    context: &RuleContext,
 ) -> Option<Patch> {
     let new = versioned(&config.name.value, hash)?;
     if is_credential_spec(stack, &config.name.value) {
         return None;
     }
 
-    let site = found.site(config.name.place.span)?;
+    let site = context.site(config.name.place.span)?;
     if text(config.value.name.as_ref()).is_empty() {
-        site.insert(&["name"], New::text(&new))
+        site.insert(&["name"], YamlFragment::text(&new))
     } else {
         site.child("name")?.replace(&new)
     }

@@ -41,7 +41,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::files::config_path;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "config-target-root",
@@ -55,7 +55,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for config in service.configs.iter().filter(|it| text(it.target.as_ref()).is_empty()) {
         let FieldValue::Known(source) = FieldValue::of(&config.source) else { continue };
         let path = config_path(config);
@@ -70,6 +70,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 
         let message =
             format!("Docker mounts the config at {}, because it has no `target`", code(&path));
-        found.report(source, message).help("add `target` with the path that the application reads");
+        context
+            .report(source, message)
+            .help("add `target` with the path that the application reads");
     }
 }

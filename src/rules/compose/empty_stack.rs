@@ -34,7 +34,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::is_true;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "empty-stack",
@@ -47,7 +47,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     let Some(file) = stack.files.first() else { return };
     let files = stack.secrets.iter().chain(&stack.configs);
     let creates = !stack.services.is_empty() || files.into_iter().any(|it| !is_true(&it.external));
@@ -57,7 +57,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     }
 
     let start = file.document.root.span().start();
-    found
+    context
         .report(
             Span::new(file.source, start, start),
             "the stack has no services, so a deploy will do nothing",

@@ -31,12 +31,12 @@
 //!
 //! Docker CLI 28.2.2, `cli/compose/loader/loader.go`.
 
-use swarm_plan_core::stack::fact::Fact;
+use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::problem::Problem;
 
 use crate::rules::framework::diagnostic::{Fix, Severity};
-use crate::rules::framework::edit::{New, Patch, Site};
-use crate::rules::framework::rule::{Check, Findings, Group, Mark, Rule, RuleImpact};
+use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment};
+use crate::rules::framework::rule::{Check, Group, Mark, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "external-name-deprecated",
@@ -49,25 +49,25 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(problem: &Problem, found: &mut Findings) {
-    let Fact::ExternalNameDeprecated { object } = &problem.fact else { return };
+fn check(problem: &Problem, context: &mut RuleContext) {
+    let StackProblemDetails::ExternalNameDeprecated { object } = &problem.fact else { return };
 
-    let patch = found.site(problem.span).and_then(|it| move_name(&it));
-    found
+    let patch = context.site(problem.span).and_then(|it| move_name(&it));
+    context
         .report(problem, format!("`external.name` of a {} is deprecated", object.word()))
         .help("write `external: true`, and move the name to `name`")
         .fix(Patch::safe(patch, "move the name to `name`").map(Fix::without_effect));
 }
 
 /// Moves the name out of `external`.
-fn move_name(name: &Site) -> Option<Patch> {
+fn move_name(name: &YamlCursor) -> Option<Patch> {
     let external = name.up()?;
     let alone = external.node().as_map()?.entries.len() == 1 && name.is_single();
     if !alone {
         return None;
     }
 
-    let name = New::Inline(name.as_written().to_owned());
+    let name = YamlFragment::Inline(name.as_written().to_owned());
     let named = external.up()?.insert(&["name"], name)?;
     external.collapse("true")?.and(named)
 }

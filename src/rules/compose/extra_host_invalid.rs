@@ -37,7 +37,7 @@ use swarm_plan_core::value::extra_host::from_item;
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "extra-host-invalid",
@@ -49,7 +49,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for written in known_items(&service.extra_hosts) {
         let Some(host) = from_item(&written.value) else { continue };
         let address = host.address.trim();
@@ -58,7 +58,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         }
 
         let message = format!("nodes will reject the task: {} is not an IP address", code(address));
-        found.report(written, message).help(format!(
+        context.report(written, message).help(format!(
             "write the IP address of {}, or `{HOST_GATEWAY}` for the node",
             code(&host.name)
         ));

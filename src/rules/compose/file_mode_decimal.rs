@@ -39,7 +39,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "file-mode-decimal",
@@ -59,10 +59,10 @@ const MODES: &[&str] = &[
 ];
 
 /// Reports a file mode that is meant as octal but read as decimal. For example, `mode: 440` gives `0670`.
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for reference in service.secrets.iter().chain(&service.configs) {
         let Some(mode) = &reference.mode else { continue };
-        let written = found.text(mode.span());
+        let written = context.text(mode.span());
 
         // A number with a leading zero is decimal only if a deploy tool has rewritten the file.
         if let Some(digits) = written.strip_prefix('0')
@@ -70,8 +70,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             && digits.parse() == Ok(mode.value)
         {
             let octal = format!("0o{digits}");
-            let patch = found.site(mode.span()).and_then(|it| it.write(&octal));
-            found
+            let patch = context.site(mode.span()).and_then(|it| it.write(&octal));
+            context
                 .report(mode, format!("Dokploy reads the mode `{written}` as `0{:o}`", mode.value))
                 .help(format!("write `{octal}`"))
                 .note("Dokploy rewrites the file as YAML 1.2, in which a leading zero has no meaning.")
@@ -82,8 +82,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             continue;
         }
         let octal = format!("0{written}");
-        let patch = found.site(mode.span()).and_then(|it| it.write(&octal));
-        found
+        let patch = context.site(mode.span()).and_then(|it| it.write(&octal));
+        context
             .report(mode, format!("YAML reads the mode `{written}` as `0{:o}`", mode.value))
             .help(format!("write `{octal}`"))
             .fix(Patch::risky(patch, "add a leading zero"));

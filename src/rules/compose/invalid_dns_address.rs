@@ -36,7 +36,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use std::net::IpAddr;
 
 pub(crate) const RULE: Rule = Rule {
@@ -49,13 +49,13 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for server in known_items(service.dns.iter().flatten()) {
         // An IPv6 address can end in `%` and an interface name.
         let address = server.value.split('%').next().unwrap_or_default();
         if address.parse::<IpAddr>().is_err() {
             let message = format!("the DNS server {} is not an IP address", code(&server.value));
-            found.report(server, message).help(if server.starts_with('-') {
+            context.report(server, message).help(if server.starts_with('-') {
                 "add a space after the dash"
             } else {
                 "use the IP address of the server"

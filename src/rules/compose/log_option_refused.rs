@@ -54,7 +54,7 @@ use crate::models::words::{change_to, code, guess, listed, nearest};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::placement::placing::eligible;
 use crate::rules::shared::engines::{closed_list, described, running};
 
@@ -173,28 +173,28 @@ impl Driver {
     }
 }
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(logging) = &service.logging else { return };
     let options = logging.options.as_deref().unwrap_or_default();
     match &logging.driver {
-        Some(name) => check_driver(name, options, stack, found),
-        None => check_spelling(options, found),
+        Some(name) => check_driver(name, options, stack, context),
+        None => check_spelling(options, context),
     }
 }
 
 /// Checks the options for the default driver of the nodes. That is unknown, so only misspellings are reported.
-fn check_spelling(options: &[Named<Text>], found: &mut Findings) {
+fn check_spelling(options: &[Named<Text>], context: &mut RuleContext) {
     for option in options {
         let name = option.name.value.as_str();
         let is_known = DRIVERS.iter().flat_map(Driver::all_options).any(|it| it == name);
         if !is_known && nearest(name, JSON_FILE.all_options()).is_some() {
-            report_unknown(option, &JSON_FILE, Some(Assumption::Likely), found);
+            report_unknown(option, &JSON_FILE, Some(Assumption::Likely), context);
         }
     }
 }
 
 /// Checks the options of a built-in driver.
-fn check_driver(name: &Text, options: &[Named<Text>], stack: &Stack, found: &mut Findings) {
+fn check_driver(name: &Text, options: &[Named<Text>], stack: &Stack, context: &mut RuleContext) {
     let Some(driver) =
         DRIVERS.iter().find(|it| it.name == name.value && !FieldValue::of(name).is_unknown())
     else {
@@ -204,7 +204,7 @@ fn check_driver(name: &Text, options: &[Named<Text>], stack: &Stack, found: &mut
     let mut has_unknown_option = false;
     for option in options.iter().filter(|it| !it.name.value.starts_with("cache-")) {
         if !driver.all_options().any(|it| it == option.name.value) {
-            report_unknown(option, driver, closed_list(stack), found);
+            report_unknown(option, driver, closed_list(stack), context);
             has_unknown_option = true;
         } else if let Some(expected) = expected_value(&option.name.value, &option.value, driver) {
             let message = format!(
@@ -212,7 +212,7 @@ fn check_driver(name: &Text, options: &[Named<Text>], stack: &Stack, found: &mut
                 driver.name,
                 code(&option.name.value)
             );
-            found
+            context
                 .draft()
                 .assuming(closed_list(stack))
                 .report(&option.value, message)
@@ -222,13 +222,17 @@ fn check_driver(name: &Text, options: &[Named<Text>], stack: &Stack, found: &mut
 
     // A misspelled option would also be reported as missing, and an unknown value can't be compared.
     if !has_unknown_option && options.iter().all(|it| !FieldValue::of(&it.value).is_unknown()) {
-        check_required_options(name, options, driver, found);
-        check_conflicts(options, stack, found);
+        check_required_options(name, options, driver, context);
+        check_conflicts(options, stack, context);
     }
 }
 
 /// Reports options that the version of Docker on a node does not have.
-fn check_versions(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
+fn check_versions(
+    service: &Named<Service>,
+    deployment: &StackOnCluster,
+    context: &mut RuleContext,
+) {
     let Some(logging) = &service.logging else { return };
     let driver = text(logging.driver.as_ref());
     for option in logging.options.iter().flatten() {
@@ -255,7 +259,7 @@ fn check_versions(service: &Named<Service>, deployment: &Deployment, found: &mut
         // An unknown constraint may keep the tasks off that node.
         let doubt =
             if has_unknown_constraint(service) { Assumption::Possible } else { Assumption::Likely };
-        let finding = found
+        let finding = context
             .draft()
             .assuming_if(lacking.len() < nodes.len(), doubt)
             .report(&option.name, message)
@@ -269,7 +273,7 @@ fn check_versions(service: &Named<Service>, deployment: &Deployment, found: &mut
 }
 
 /// Reports options that another option of the service rules out.
-fn check_conflicts(options: &[Named<Text>], stack: &Stack, found: &mut Findings) {
+fn check_conflicts(options: &[Named<Text>], stack: &Stack, context: &mut RuleContext) {
     let option = |name: &str| options.iter().find(|it| it.name.value == name);
     let address = option("gelf-address").filter(|it| !stack.is_unknown(it.value.span()));
     let has_scheme = |scheme| address.is_some_and(|it| it.value.value.starts_with(scheme));
@@ -288,7 +292,7 @@ fn check_conflicts(options: &[Named<Text>], stack: &Stack, found: &mut Findings)
 
         let message =
             format!("the driver rejects {} together with {other}", code(&entry.name.value));
-        found
+        context
             .report(&entry.name, message)
             .note("The nodes will reject every task of the service.")
             .help("remove the option");
@@ -299,13 +303,13 @@ fn report_unknown(
     option: &Named<Text>,
     driver: &Driver,
     doubt: Option<Assumption>,
-    found: &mut Findings,
+    context: &mut RuleContext,
 ) {
     let name = &option.name;
     let near = nearest(&name.value, driver.all_options());
-    let patch = near.and_then(|it| found.corrected(name.span(), &name.value, it));
+    let patch = near.and_then(|it| context.corrected(name.span(), &name.value, it));
     let others = || format!("remove it, or use one of {}", listed(driver.all_options())).into();
-    found
+    context
         .draft()
         .assuming(doubt)
         .of_typo_if(patch.is_some())
@@ -375,12 +379,12 @@ fn check_required_options(
     name: &Text,
     options: &[Named<Text>],
     driver: &Driver,
-    found: &mut Findings,
+    context: &mut RuleContext,
 ) {
     let option = |name: &str| options.iter().find(|it| it.name.value == name);
     let value = |name: &str| text(option(name).map(|it| &it.value));
     let mut report = |at: &Text, what: &str, help: &str| {
-        found
+        context
             .draft()
             .assuming(Assumption::Likely)
             .report(at, format!("the `{}` driver needs {what}", driver.name))

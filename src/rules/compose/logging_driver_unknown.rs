@@ -45,7 +45,7 @@ use crate::models::words::{change_to, code, guess, nearest};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::placement::placing::eligible;
 use crate::rules::shared::engines::{closed_list, described, running};
 
@@ -75,15 +75,15 @@ const KNOWN: &[&str] = &[
     "syslog",
 ];
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(driver) = service.logging.as_ref().and_then(|it| it.driver.as_ref()) else { return };
     if FieldValue::of(driver).is_unknown() || KNOWN.contains(&driver.value.as_str()) {
         return;
     }
     let Some(near) = nearest(&driver.value, KNOWN.iter().copied()) else { return };
 
-    let patch = found.site(driver.span()).and_then(|it| it.replace(near));
-    found
+    let patch = context.site(driver.span()).and_then(|it| it.replace(near));
+    context
         .draft()
         .assuming(closed_list(stack))
         .of_typo_if(patch.is_some())
@@ -95,14 +95,14 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 /// The former built-in drivers, each with the first version that lacks it.
 const REMOVED: &[(&str, Version)] = &[("logentries", Version(25, 0, 0))];
 
-fn check_removed(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
+fn check_removed(service: &Named<Service>, deployment: &StackOnCluster, context: &mut RuleContext) {
     let Some(driver) = service.logging.as_ref().and_then(|it| it.driver.as_ref()) else { return };
     let Some((name, since)) = REMOVED.iter().find(|(name, _)| *name == driver.value) else {
         return;
     };
     let lacking = running(&eligible(service, deployment.cluster), |it| it >= *since);
     let Some(node) = lacking.first() else { return };
-    found
+    context
         .draft()
         .assuming(Assumption::Likely)
         .report(driver, format!("{} has no logging driver `{name}`", described(node)))

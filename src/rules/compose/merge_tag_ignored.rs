@@ -39,7 +39,7 @@ use swarm_plan_core::yaml::Value;
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::texts::{self, KeyOrText};
 
 pub(crate) const RULE: Rule = Rule {
@@ -54,17 +54,17 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports `!override` and `!reset`, which only Compose honors when it merges files. They are fine if the deploy
 /// lets Compose do the merging (`is_merged`).
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     const TAGS: [&str; 2] = ["!override", "!reset"];
     if stack.tool.is_merged
-        || !texts::is_any(stack, found, |text| TAGS.iter().any(|it| text.contains(it)))
+        || !texts::is_any(stack, context, |text| TAGS.iter().any(|it| text.contains(it)))
     {
         return;
     }
 
     texts::each(stack, &mut |_, item| {
         let KeyOrText::Key(entry) = item else { return };
-        let written = entry.key.tag(found.whole_text(entry.key.span));
+        let written = entry.key.tag(context.whole_text(entry.key.span));
         let Some(tag) = TAGS.iter().find(|it| written.starts_with(*it)) else { return };
 
         // These are replaced without a tag, too.
@@ -76,7 +76,7 @@ fn check(stack: &Stack, found: &mut Findings) {
                 code(tag),
                 code(&entry.key.text)
             );
-            found
+            context
                 .report(entry.key.span, message)
                 .help("move the earlier value to a file that this deploy does not use");
         }

@@ -35,7 +35,7 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::{File, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "not-a-stack-file",
@@ -65,9 +65,9 @@ const PROGRAMS: &[(&[&str], &str)] = &[
 pub(crate) const PASS_STACK_FILE: &str =
     "pass a stack file instead, which has a top-level `services` key";
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     for (program, key) in stack.files.iter().filter_map(program_of) {
-        found
+        context
             .report(key, format!("the file seems to belong to {program}, not to Docker"))
             .help(format!("{PASS_STACK_FILE}\nor exclude this file in the settings"));
     }

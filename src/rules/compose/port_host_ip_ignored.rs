@@ -37,13 +37,13 @@
 //!
 //! Docker CLI 28.2.2, `cli/compose/loader/loader.go`. Reported in moby/moby#32299.
 
-use swarm_plan_core::stack::fact::Fact;
+use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::problem::Problem;
 
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Mark, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Mark, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "port-host-ip-ignored",
@@ -58,20 +58,20 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(problem: &Problem, found: &mut Findings) {
-    let Fact::PortAddressIgnored { address, .. } = &problem.fact else { return };
+fn check(problem: &Problem, context: &mut RuleContext) {
+    let StackProblemDetails::PortAddressIgnored { address, .. } = &problem.fact else { return };
 
     let firewall = "use the firewall chain `DOCKER-USER` to limit access";
     let service =
-        found.stack().zip(problem.service.as_ref()).and_then(|(stack, name)| stack.service(name));
+        context.stack().zip(problem.service.as_ref()).and_then(|(stack, name)| stack.service(name));
     let port = service
         .and_then(|service| service.ports.iter().find(|it| it.place.span.contains(problem.span)));
     let help = port.map_or_else(
         || firewall.into(),
-        |port| SuggestedAction::ClosePort(port, found).in_help("remove the port").or(firewall),
+        |port| SuggestedAction::ClosePort(port, context).in_help("remove the port").or(firewall),
     );
 
     let message =
         format!("Swarm ignores {} and will publish the port on every node", code(address));
-    found.report(problem, message).help(help);
+    context.report(problem, message).help(help);
 }

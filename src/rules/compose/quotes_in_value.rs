@@ -39,7 +39,7 @@
 use std::ops::Range;
 
 use swarm_plan_core::secret::is_secret_name;
-use swarm_plan_core::source::Place;
+use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::Stack;
 
 use crate::models::words::code;
@@ -47,7 +47,7 @@ use crate::rules::compose::command_in_one_word::shell;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::texts::{self, KeyOrText};
 
 pub(crate) const RULE: Rule = Rule {
@@ -66,8 +66,8 @@ const CHANGES_SECRET: &str = "Removing the quotes changes the secret, so its oth
 
 /// Reports an item such as `- MODE="fast"`. YAML only removes quotes around a whole item, so these reach the
 /// container.
-fn check(stack: &Stack, found: &mut Findings) {
-    if !texts::is_any(stack, found, may_have_some) {
+fn check(stack: &Stack, context: &mut RuleContext) {
+    if !texts::is_any(stack, context, may_have_some) {
         return;
     }
 
@@ -84,11 +84,11 @@ fn check(stack: &Stack, found: &mut Findings) {
         } else {
             REMOVE.into()
         };
-        let patch = found.site(node.span()).and_then(|it| it.replace(&unquoted));
+        let patch = context.site(node.span()).and_then(|it| it.replace(&unquoted));
         let place = quoted(text).map_or(node.span(), |it| node.place.part(it.start, it.end));
         let message = format!("the quotes are part of the value of {}", code(name));
-        found
-            .report(Place { span: place, ..node.place }, message)
+        context
+            .report(ValueLocation { span: place, ..node.place }, message)
             .help(help)
             .fix(Patch::risky(patch, REMOVE));
     });

@@ -40,7 +40,7 @@ use swarm_plan_core::swarm::convert::{IMAGE_LABEL, NAMESPACE_LABEL};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "reserved-label",
@@ -52,7 +52,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     let deployed = stack.services.iter().flat_map(|it| &it.deploy).flat_map(|it| &it.labels);
     let labels = stack.services.iter().flat_map(|it| &it.labels);
     let networks = stack.networks.iter().flat_map(|it| &it.labels);
@@ -63,9 +63,9 @@ fn check(stack: &Stack, found: &mut Findings) {
     for (label, is_service) in deployed.map(|it| (it, true)).chain(everywhere) {
         let name = label.name.value.as_str();
         if name == NAMESPACE_LABEL || is_service && name == IMAGE_LABEL {
-            let patch = found.site(label.name.span()).and_then(|it| it.remove());
+            let patch = context.site(label.name.span()).and_then(|it| it.remove());
             let message = format!("`docker stack deploy` replaces the value of {}", code(name));
-            found
+            context
                 .report(label.name.place, message)
                 .help("use a different name for the label")
                 .fix(Patch::risky(patch, "remove the label"));

@@ -47,7 +47,7 @@ use crate::models::words::code;
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "restart-conflict",
@@ -61,7 +61,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// Reports a `restart` that disagrees with `deploy.restart_policy`, which is the one that Docker uses.
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let (Some(restart), Some(key)) = (&service.restart, service.key("restart")) else { return };
     let policy = service.deploy.as_ref().and_then(|it| it.restart_policy.as_ref());
     let Some(policy) = policy else { return };
@@ -85,11 +85,11 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 
     // If Swarm restarts a service that is meant to end, removing the key would only hide that.
     let patch =
-        if condition == "any" { None } else { found.site(key.span).and_then(|it| it.remove()) };
+        if condition == "any" { None } else { context.site(key.span).and_then(|it| it.remove()) };
     let ignored = code(&format!("restart: {}", restart.value));
     let used = code(&format!("condition: {condition}"));
     let message = format!("Docker ignores {ignored}, because `deploy.restart_policy` has {used}");
-    found
+    context
         .draft()
         .mild_unless_added()
         .report(key, message)

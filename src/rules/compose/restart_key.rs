@@ -34,12 +34,12 @@
 //! Docker CLI 28.2.2, `cli/compose/types/types.go` lists `restart` as unsupported,
 //! `cli/compose/convert/service.go` uses it.
 
-use swarm_plan_core::stack::fact::Fact;
+use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::problem::Problem;
 
 use crate::rules::framework::diagnostic::{Fix, Severity};
-use crate::rules::framework::edit::{New, Patch, Site};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "restart-key",
@@ -53,13 +53,13 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(problem: &Problem, found: &mut Findings) {
+fn check(problem: &Problem, context: &mut RuleContext) {
     match &problem.fact {
-        Fact::UnsupportedKey { key } if key == "restart" => {}
+        StackProblemDetails::UnsupportedKey { key } if key == "restart" => {}
         _ => return,
     }
 
-    let site = found.site(problem.span);
+    let site = context.site(problem.span);
     let is_dropped = site.as_ref().is_some_and(|it| has_policy(it));
     let fix = site.and_then(|it| if is_dropped { dropped(&it) } else { moved(&it) });
 
@@ -71,11 +71,11 @@ fn check(problem: &Problem, found: &mut Findings) {
             "replace `restart` with `deploy.restart_policy`",
         )
     };
-    found.report(problem, message).help(help).fix(fix.map(Fix::without_effect));
+    context.report(problem, message).help(help).fix(fix.map(Fix::without_effect));
 }
 
 /// Whether the service also has a restart policy.
-fn has_policy(restart: &Site) -> bool {
+fn has_policy(restart: &YamlCursor) -> bool {
     let service = restart.up();
     let policy = service.and_then(|it| it.node().get("deploy")?.get("restart_policy"));
     policy.is_some_and(|it| it.as_map().is_some())
@@ -83,13 +83,13 @@ fn has_policy(restart: &Site) -> bool {
 
 /// Returns a fix that removes `restart`. It is safe because Docker ignores the key if a restart
 /// policy is set.
-fn dropped(restart: &Site) -> Option<Fix> {
+fn dropped(restart: &YamlCursor) -> Option<Fix> {
     Patch::safe(restart.remove(), "remove `restart`")
 }
 
 /// Returns a fix that converts `restart` to a restart policy. It is unsafe because `docker compose`
 /// may still need the key.
-fn moved(restart: &Site) -> Option<Fix> {
+fn moved(restart: &YamlCursor) -> Option<Fix> {
     let text = restart.node().as_text()?;
     let (word, count) =
         text.split_once(':').map_or((text, None), |(word, count)| (word, Some(count)));
@@ -99,11 +99,11 @@ fn moved(restart: &Site) -> Option<Fix> {
         _ => return None,
     };
 
-    let mut policy = vec![("condition".to_owned(), New::text(condition))];
+    let mut policy = vec![("condition".to_owned(), YamlFragment::text(condition))];
     if let Some(count) = count {
         let count: u32 = count.parse().ok()?;
-        policy.push(("max_attempts".to_owned(), New::Inline(count.to_string())));
+        policy.push(("max_attempts".to_owned(), YamlFragment::Inline(count.to_string())));
     }
-    let patch = restart.move_as(&["deploy", "restart_policy"], New::Map(policy));
+    let patch = restart.move_as(&["deploy", "restart_policy"], YamlFragment::Map(policy));
     Patch::risky(patch, "use `deploy.restart_policy`")
 }

@@ -38,7 +38,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "sysctl-not-namespaced",
@@ -68,15 +68,15 @@ const OWN: &[&str] = &[
 /// they may be newer than this list.
 const OF_NODE: &[&str] = &["kernel.", "vm.", "fs.", "dev.", "debug."];
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for sysctl in &service.sysctls {
         let name = sysctl.name.value.replace('/', ".");
         let of_node = OF_NODE.iter().any(|prefix| name.starts_with(prefix));
         if of_node && !name.starts_with("fs.mqueue.") && !OWN.contains(&name.as_str()) {
-            let patch = found.site(sysctl.name.span()).and_then(|it| it.remove());
+            let patch = context.site(sysctl.name.span()).and_then(|it| it.remove());
             let message =
                 format!("no task can start, because {} applies to the whole node", code(&name));
-            found
+            context
                 .report(sysctl.name.place, message)
                 .help(format!("set {} on each node, in `/etc/sysctl.d`", code(&name)))
                 .fix(Patch::risky(patch, format!("remove {}", code(&name))));

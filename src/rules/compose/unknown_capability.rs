@@ -39,7 +39,7 @@ use crate::models::services::named;
 use crate::models::words::{change_to, code, guess, nearest};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "unknown-capability",
@@ -52,7 +52,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for capability in service.cap_add.iter().chain(&service.cap_drop) {
         let full = normalize(&capability.value);
         let name = full.strip_prefix("CAP_").unwrap_or(&full);
@@ -63,7 +63,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         }
 
         let near = nearest(name, KNOWN.split_whitespace());
-        let patch = near.and_then(|near| found.site(capability.span())?.replace(near));
+        let patch = near.and_then(|near| context.site(capability.span())?.replace(near));
         let help =
             near.map_or_else(|| "use a name from the manual page capabilities(7)".into(), guess);
         let message = format!(
@@ -71,7 +71,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             named(service),
             code(&capability.value)
         );
-        found
+        context
             .draft()
             .of_typo_if(patch.is_some())
             .report(capability, message)

@@ -38,7 +38,7 @@ use crate::models::services::named;
 use crate::models::words::{change_to, code, guess, nearest};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "unknown-stop-signal",
@@ -51,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let FieldValue::Known(signal) = FieldValue::of(&service.stop_signal) else {
         return;
     };
@@ -64,10 +64,10 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     // Compare without the `SIG` prefix, which would make all names look similar.
     let near = nearest(name, KNOWN.iter().filter_map(|it| it.strip_prefix("SIG")));
     let near = near.map(|it| format!("SIG{it}"));
-    let patch = near.as_ref().and_then(|near| found.site(signal.span())?.replace(near));
+    let patch = near.as_ref().and_then(|near| context.site(signal.span())?.replace(near));
     let message =
         format!("no task of {} can start: unknown signal {}", named(service), code(&signal.value));
-    found
+    context
         .draft()
         .of_typo_if(patch.is_some())
         .report(signal, message)

@@ -38,7 +38,7 @@ use crate::models::services::named;
 use crate::models::words::{change_to, code, guess, listed, nearest};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "unknown-ulimit",
@@ -70,18 +70,18 @@ const KNOWN: &[&str] = &[
     "stack",
 ];
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     // The Engine converts the name to upper case, and passes it to the runtime unchecked.
     let is_known = |name: &str| KNOWN.iter().any(|it| it.eq_ignore_ascii_case(name));
     for limit in service.ulimits.iter().filter(|it| !is_known(&it.name.value)) {
         let near = nearest(&limit.name.value, KNOWN.iter().copied());
-        let patch = near.and_then(|near| found.site(limit.name.span())?.rename(near));
+        let patch = near.and_then(|near| context.site(limit.name.span())?.rename(near));
         let message = format!(
             "no task of {} can start: unknown limit {}",
             named(service),
             code(&limit.name.value)
         );
-        found
+        context
             .draft()
             .of_typo_if(patch.is_some())
             .report(limit.name.place, message)

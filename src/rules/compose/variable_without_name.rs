@@ -38,7 +38,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "variable-without-name",
@@ -53,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
 /// The longest value that a message repeats, in bytes.
 const LONGEST_WORD: usize = 12;
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let nameless = service.environment.iter().filter(|it| it.name.value.is_empty());
     for variable in
         nameless.filter(|it| !it.place.is_unset() && !FieldValue::of(&it.name).is_unknown())
@@ -70,7 +70,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             "a variable".to_owned()
         };
 
-        found
+        context
             .report(variable.place, format!("{subject} has no name"))
             .note("The nodes will reject every task of the service.")
             .help("write the name before `=`, or remove the item");

@@ -28,12 +28,12 @@
 //!
 //! Docker CLI 28.2.2, `cli/compose/schema/schema.go`: the default version.
 
-use swarm_plan_core::source::Place;
+use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::Stack;
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Mark, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "version-obsolete",
@@ -47,17 +47,17 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     for file in &stack.files {
         let root = file.document.root.as_map();
         let Some(entry) = root.and_then(|it| it.entry("version")) else { continue };
         // Offer the fix only for a single valid file: merged files must have the same version, and
         // errors should be fixed first.
         let alone = stack.files.len() == 1 && stack.problems.iter().all(|it| it.refusal.is_none());
-        let site = if alone { found.site(entry.key.span) } else { None };
+        let site = if alone { context.site(entry.key.span) } else { None };
 
-        found
-            .report(Place::at(entry.key.span), "`version` is obsolete")
+        context
+            .report(ValueLocation::at(entry.key.span), "`version` is obsolete")
             .note("Docker 23 and newer use the latest format if `version` is missing.")
             .help("remove `version`, unless a Docker client older than 23 reads this file")
             .fix(Patch::safe(site.and_then(|it| it.remove()), "remove `version`"));

@@ -39,7 +39,7 @@ use crate::models::services::named;
 use crate::models::words::advice;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "working-dir-relative",
@@ -51,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let FieldValue::Known(directory) = FieldValue::of(&service.working_dir) else {
         return;
     };
@@ -61,10 +61,10 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     }
 
     let absolute = format!("/{}", path.trim_start_matches("./"));
-    let fix = found.site(directory.span()).and_then(|it| it.replace(&absolute));
+    let fix = context.site(directory.span()).and_then(|it| it.replace(&absolute));
     let message =
         format!("no task of {} can start, because `working_dir` is not absolute", named(service));
-    found
+    context
         .report(directory, message)
         .help(format!("write {}", advice(&absolute)))
         .fix(Patch::risky(fix, "write an absolute path"));

@@ -8,7 +8,7 @@ use swarm_plan_core::source::{SourceId, Span};
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::rules::framework::finding::{Finding, JudgedFinding, NoteRole};
-use crate::rules::framework::suppression::{Directive, Name, Silenced, Standing};
+use crate::rules::framework::suppression::{Directive, Name, Silenced, SuppressionUsage};
 
 impl Name {
     /// Returns the id of the rule, and the text after its colon.
@@ -97,7 +97,7 @@ pub(crate) fn accept(
 
     // Otherwise, `unused-ignore` would report these comments.
     for NameIndex { directive, name } in used {
-        directives[directive].names[name].standing = Standing::Used;
+        directives[directive].names[name].standing = SuppressionUsage::Used;
     }
     accepted
 }

@@ -4,7 +4,7 @@ use swarm_plan_core::stack::nodes::HoldsOnNodes;
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, FindingOrigin, JudgedFinding};
-use crate::rules::framework::rule::{Group, Rule, Stops};
+use crate::rules::framework::rule::{FailureScope, Group, Rule};
 
 /// Something that a finding rests on, and that the files do not prove.
 ///
@@ -136,7 +136,7 @@ impl Assumption {
     /// Returns the note that tells the user what a finding assumes. `stops` is what fails if the finding holds.
     ///
     /// There is none for the assumptions that rules explain in their own words, or that usually hide the finding.
-    pub(crate) fn note(&self, stops: Stops) -> Option<String> {
+    pub(crate) fn note(&self, stops: FailureScope) -> Option<String> {
         let note = match self {
             Self::MoreNodes(assumed) => {
                 return Some(format!(
@@ -180,7 +180,7 @@ impl Assumption {
             Self::WeakStack => {
                 "This assumes that the stack runs in the same swarm as the deployed ones."
             }
-            Self::BaseRuns if stops == Stops::Deploy => {
+            Self::BaseRuns if stops == FailureScope::Deploy => {
                 "The deploy will fail if the previous version is currently deployed."
             }
             Self::BaseRuns => "This assumes that the previous version is currently deployed.",
@@ -208,7 +208,8 @@ pub(crate) fn decide(
     let impact = rule.unwrap_or(&Rule::DEFAULT).impact;
     // Assumptions are not applied yet, so a level below the rule's can only mean a milder case, which stops
     // nothing.
-    let usual_stops = if stated.severity < usual_level { Stops::Nothing } else { impact.stops() };
+    let usual_stops =
+        if stated.severity < usual_level { FailureScope::Nothing } else { impact.stops() };
     let stops = stated.stated_stops.unwrap_or(usual_stops);
     let mut finding = JudgedFinding::new(stated, stops, impact.of_finding(stops));
 

@@ -5,7 +5,7 @@ use std::fmt;
 
 use swarm_plan_core::plan::Cause;
 use swarm_plan_core::sentence::Sentence;
-use swarm_plan_core::source::{Place, Span, Spanned};
+use swarm_plan_core::source::{Span, Spanned, ValueLocation};
 use swarm_plan_core::stack::problem::Problem;
 
 use crate::models::calls::{CallSource, ServiceCall};
@@ -279,8 +279,8 @@ impl From<Span> for Spot {
     }
 }
 
-impl From<Place> for Spot {
-    fn from(place: Place) -> Self {
+impl From<ValueLocation> for Spot {
+    fn from(place: ValueLocation) -> Self {
         Self { span: place.span, via: place.via }
     }
 }

@@ -15,6 +15,10 @@ use crate::rules::framework::found::{self, Unlisted};
 
 pub use crate::compat::found::apply;
 
+// The released API also has this name.
+#[doc(hidden)]
+pub use self::SuppressionUsage as Standing;
+
 /// A suppression comment.
 #[derive(Clone, Debug)]
 pub struct Directive {
@@ -53,12 +57,12 @@ pub struct Name {
     /// The id of the rule. If the comment accepts only one loss, a colon and that loss follow.
     pub id: String,
     pub span: Span,
-    pub standing: Standing,
+    pub standing: SuppressionUsage,
 }
 
 /// The effect that a rule name in a directive had.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Standing {
+pub enum SuppressionUsage {
     /// It silenced a finding.
     Used,
     /// There was nothing to silence.
@@ -139,7 +143,7 @@ fn names(id: SourceId, text: &str, open: usize, at: usize) -> (Vec<Name>, bool) 
         let from = start + (part.len() - part.trim_start().len());
         if !name.is_empty() {
             let span = Span::new(id, from, from + name.len());
-            names.push(Name { id: name.to_owned(), span, standing: Standing::Unjudged });
+            names.push(Name { id: name.to_owned(), span, standing: SuppressionUsage::Unjudged });
         }
         start += part.len() + 1;
     }
@@ -315,7 +319,7 @@ impl Sweep {
                 self.reason = directives[*at].reason;
             }
             if lines.contains(&line) {
-                directives[*at].names[*name].standing = Standing::Used;
+                directives[*at].names[*name].standing = SuppressionUsage::Used;
             }
         }
         (line < self.silent_until).then_some(self.reason)

@@ -38,7 +38,7 @@
 //!
 //! docker-library/postgres#1259.
 
-use swarm_plan_core::image::Known;
+use swarm_plan_core::image::RecognizedImage;
 use swarm_plan_core::image::repository;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
@@ -47,7 +47,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::known;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::built::unchanged_copy;
 
 pub(crate) const RULE: Rule = Rule {
@@ -61,7 +61,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(known) = known(service) else { return };
     let Some(path) = known.data() else { return };
     for target in refused_targets(service, &known) {
@@ -71,7 +71,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let at = code(target_path);
         let message = format!("PostgreSQL {version} will not start with a volume at {at}");
 
-        let finding = found.draft().assuming(unchanged_copy(service)).report(target, message);
+        let finding = context.draft().assuming(unchanged_copy(service)).report(target, message);
         if known.major().is_none() {
             let name = code(name);
             finding.note(format!("{name} without a version is PostgreSQL 18 or newer."));
@@ -85,7 +85,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 }
 
 /// Returns the targets of the mounts with which this version of a program does not start.
-fn refused_targets<'a>(service: &'a Service, known: &Known) -> Vec<&'a Text> {
+fn refused_targets<'a>(service: &'a Service, known: &RecognizedImage) -> Vec<&'a Text> {
     if service.environment.iter().any(|it| it.name.value == "PGDATA") {
         return Vec::new();
     }
@@ -95,7 +95,7 @@ fn refused_targets<'a>(service: &'a Service, known: &Known) -> Vec<&'a Text> {
 }
 
 /// Whether this version of a program does not start with a mount at `target`, if it has its default data directory.
-pub(super) fn refuses_target(known: &Known, target: &str) -> bool {
+pub(super) fn refuses_target(known: &RecognizedImage, target: &str) -> bool {
     let Some(path) = known.data() else { return false };
     let mut former = known.product.data.iter().map(|(_, path)| *path).take_while(|it| *it != path);
     known.product.speaks == "PostgreSQL" && former.any(|it| it == target.trim_end_matches('/'))

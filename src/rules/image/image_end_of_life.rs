@@ -35,7 +35,7 @@ use crate::models::services::image;
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-end-of-life",
@@ -48,13 +48,15 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(written) = image(service) else { return };
     if let Some(day) = ended_by(&written.value, stack.today) {
-        found.report(written, format!("support for {} ended on {day}", code(&written.value))).help(
-            SuggestedAction::Upgrade(&written.value)
-                .in_help("use a version that is still supported"),
-        );
+        context
+            .report(written, format!("support for {} ended on {day}", code(&written.value)))
+            .help(
+                SuggestedAction::Upgrade(&written.value)
+                    .in_help("use a version that is still supported"),
+            );
     }
 }
 

@@ -35,7 +35,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::reference;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-latest-absent",
@@ -49,7 +49,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// Reports an official image without a tag or with `latest`, if the table of programs says that it has no such tag.
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some((written, image)) = reference(service) else { return };
     if image.domain != "docker.io" {
         return;
@@ -73,5 +73,5 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         "nodes cannot pull {}, because this tag does not exist",
         code(&format!("{name}:latest"))
     );
-    found.report(at, message).help(format!("use a version of {}{data}", code(successor)));
+    context.report(at, message).help(format!("use a version of {}{data}", code(successor)));
 }

@@ -63,7 +63,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::{image, is_official, known, reference};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::built::is_built;
 
 pub(crate) const RULE: Rule = Rule {
@@ -82,7 +82,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// Reports an image that uses `latest`, whether that is written or implied, and that no digest pins.
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some((written, image)) = reference(service) else { return };
     if image.digest.is_some() {
         return;
@@ -90,7 +90,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
     // In `app:${TAG:-latest}`, the tag is only a fallback.
     let deploy_can_set_tag =
-        written.place.is_interpolated() && ends_with_default(found.text(written.span()), written);
+        written.place.is_interpolated() && ends_with_default(context.text(written.span()), written);
     if deploy_can_set_tag || is_built(service, stack) {
         return;
     }
@@ -99,11 +99,11 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let shown = code(&written.value);
     let with_tag = |tag: &str| code(&format!("{name}:{tag}"));
     let finding = match &image.tag {
-        None => found
+        None => context
             .report(written, format!("{shown} has no tag, so Docker uses {}", with_tag("latest")))
             .note("Each deploy might start a different version.")
             .help(format!("add the version that is currently running: {}", with_tag("VERSION"))),
-        Some(tag) if tag.text == "latest" => found
+        Some(tag) if tag.text == "latest" => context
             .report(
                 written.place.part(tag.range.start, tag.range.end),
                 format!("{shown} might be a different version after each deploy"),

@@ -43,7 +43,7 @@ use swarm_plan_core::stack::{Service, Stack, VariableUse};
 use crate::models::services::{may_be_job, named, reference};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-local-only",
@@ -58,10 +58,10 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports an image that is in no registry, such as `myapp:1`. Other nodes can't pull it, and rebuilding it under
 /// the same tag doesn't update the service.
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some((written, image)) = reference(service) else { return };
     if stays_on_old_build(service, written, stack) {
-        found
+        context
             .report(written, format!("the deploy rebuilds {}, but {} will keep the old image", code(written), named(service)))
             .note("An image that is not pushed has no digest, so with the same tag the service does not change.")
             .help("use a new tag for each build, such as the commit\nor push the image to a registry");
@@ -85,13 +85,13 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let name = repository(&written.value);
     let problem = if service.build.is_some() {
         "is built on this machine"
-    } else if !is_official(name) && has_literal_name(found.text(written.span())) {
+    } else if !is_official(name) && has_literal_name(context.text(written.span())) {
         "is not on Docker Hub"
     } else {
         return;
     };
 
-    found
+    context
         .given(can_move)
         .report(written, format!("{} {problem}, so other nodes cannot pull it", code(name)))
         .help(format!(

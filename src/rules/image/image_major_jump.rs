@@ -82,7 +82,7 @@ use crate::models::services;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::image::image_data_path_moved::refuses_target;
 use crate::rules::shared::data::{chosen_directory, data_writer, gets_same_data, major_jump};
 
@@ -97,16 +97,21 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     for change in diff.changes().filter(|it| it.object == Object::Service) {
-        check_change(change, diff, deployment, found);
+        check_change(change, diff, deployment, context);
     }
 }
 
 /// Reports a service whose new image cannot read the data that an old image wrote.
 ///
 /// An example is `postgres:17` on the volume of `postgres:16`.
-fn check_change(change: &Change, diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+fn check_change(
+    change: &Change,
+    diff: &Diff,
+    deployment: &StackOnCluster,
+    context: &mut RuleContext,
+) {
     let Some(service) = change.key.as_ref().and_then(|it| deployment.stack.service(it)) else {
         return;
     };
@@ -144,7 +149,7 @@ fn check_change(change: &Change, diff: &Diff, deployment: &Deployment, found: &m
         // Swarm may have forgotten the version before a failed upgrade, which this deploy would restore.
         let may_be_return =
             jump.to < jump.from && running.is_some_and(|it| it.versions().has_never_worked());
-        report(span, &known, &jump, may_be_return, found).service.clone_from(&change.key);
+        report(span, &known, &jump, may_be_return, context).service.clone_from(&change.key);
     }
 }
 
@@ -159,10 +164,10 @@ fn removed_services<'a>(diff: &'a Diff) -> Vec<&'a ServiceSpec> {
 
 fn report<'f>(
     span: Span,
-    known: &image::Known,
+    known: &image::RecognizedImage,
     jump: &VersionJump,
     may_be_return: bool,
-    found: &'f mut Findings,
+    context: &'f mut RuleContext,
 ) -> &'f mut Finding {
     let VersionJump { from: was, to: is, skipped } = jump;
     let product = known.title();
@@ -175,7 +180,7 @@ fn report<'f>(
     // The comment of an earlier upgrade to this version must not accept the way back to it.
     let version = if is < was { format!("{was}-to-{is}") } else { is.to_string() };
     // A copy in a private registry may migrate the data itself.
-    found
+    context
         .draft()
         .giving_up([version])
         .assuming_if(known.is_copy() || may_be_return, Assumption::Likely)

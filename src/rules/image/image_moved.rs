@@ -46,8 +46,8 @@ use crate::models::services::reference;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::Stops;
-use crate::rules::framework::rule::{Check, Findings, Group, Mark, Rule, RuleImpact};
+use crate::rules::framework::rule::FailureScope;
+use crate::rules::framework::rule::{Check, Group, Mark, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::built::is_built;
 
 pub(crate) const RULE: Rule = Rule {
@@ -72,18 +72,18 @@ const WITHDRAWN: [(&str, &str); 4] = [
     ("quay.io/minio/minio", "pgsty/silo"),
 ];
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    check_withdrawn(service, stack, found);
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+    check_withdrawn(service, stack, context);
 
     let Some((written, image)) = reference(service) else { return };
     if image.domain == "docker.io" {
-        check_renamed(written, image, found);
-        check_bitnami(written, image, found);
+        check_renamed(written, image, context);
+        check_bitnami(written, image, context);
     }
 }
 
 /// Reports an image of [`WITHDRAWN`], even if its tag is unknown. A mirror might still have a copy.
-fn check_withdrawn(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check_withdrawn(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(written) = &service.image else { return };
     let name = written.value.split([':', '@']).next().unwrap_or_default();
     let name = name.strip_prefix("docker.io/").unwrap_or(name);
@@ -95,7 +95,7 @@ fn check_withdrawn(service: &Named<Service>, stack: &Stack, found: &mut Findings
     }
 
     let message = format!("{} was withdrawn, so nodes can no longer pull it", code(name));
-    found
+    context
         .report_known_part(written, message)
         .note("Tasks only start on nodes that already have the image.")
         .help(format!(
@@ -105,7 +105,7 @@ fn check_withdrawn(service: &Named<Service>, stack: &Stack, found: &mut Findings
         ));
 }
 
-fn check_renamed(written: &Text, image: &Image, found: &mut Findings) {
+fn check_renamed(written: &Text, image: &Image, context: &mut RuleContext) {
     let name = repository(&written.value);
     let Some(successor) = program(name).and_then(|it| it.moved.get(name)) else { return };
 
@@ -117,23 +117,23 @@ fn check_renamed(written: &Text, image: &Image, found: &mut Findings) {
         None
     };
 
-    found
+    context
         .draft()
         .mild_unless_added()
-        .stopping(Stops::Nothing)
+        .stopping(FailureScope::Nothing)
         .report(written, format!("{} no longer receives updates", code(name)))
         .help(format!("use a version of {}", code(successor)))
         .fix(Patch::risky(patch, format!("use {}", code(successor))));
 }
 
-fn check_bitnami(written: &Text, image: &Image, found: &mut Findings) {
+fn check_bitnami(written: &Text, image: &Image, context: &mut RuleContext) {
     let Some(name) = image.path.strip_prefix("bitnami/") else { return };
     let Some(tag) = &image.tag else { return };
 
     if tag.text != "latest" && image.digest.is_none() {
         let legacy = format!("bitnamilegacy/{name}");
         let patch = Patch::part(written.place, &(0..image.path_range.end), &legacy);
-        found
+        context
             .report(written, format!("{} is no longer on Docker Hub", code(&written.value)))
             .help(format!(
                 "use {}, which gets no updates; a maintained image has other variables and data paths",

@@ -34,7 +34,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::reference;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 /// Base distributions. In a tag, `alpine3.20` is the version of the distribution, not of the
 /// program.
@@ -51,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some((written, image)) = reference(service) else { return };
     let Some(tag) = &image.tag else { return };
     // `image-latest-tag` already reports `latest`.
@@ -70,7 +70,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             "{} will point to a different image after the next release",
             code(&written.value)
         );
-        found
+        context
             .report(written.place.part(tag.range.start, tag.range.end), message)
             .help("use a tag with the minor version, or add a digest");
     }

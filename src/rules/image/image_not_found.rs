@@ -49,7 +49,7 @@ use crate::models::services::reference;
 use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-not-found",
@@ -63,7 +63,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// Reports an image that its registry doesn't have, unless the repository builds it and so may push it first.
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let is_missing = stack.images.facts(service).is_some_and(|it| it.access == Access::Missing);
     let Some((written, image)) = reference(service) else { return };
     if !is_missing || stack.images.is_built(service) {
@@ -80,7 +80,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
     // A variable in the name can have a different value in the real deploy.
     let may_exist = !is_certainly_missing(stack, service);
-    let finding = found
+    let finding = context
         .draft()
         .assuming_if(may_exist, Assumption::Likely)
         .report(written, format!("the registry has no image {name} {version}"));

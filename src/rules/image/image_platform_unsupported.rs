@@ -64,7 +64,7 @@ use crate::models::words::together;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::placement::placing::eligible;
 
 pub(crate) const RULE: Rule = Rule {
@@ -91,7 +91,7 @@ struct Mismatch<'a> {
 }
 
 /// Reports an image that can't run on nodes which the service may use, such as an `amd64` image on an ARM node.
-fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
+fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut RuleContext) {
     let Some(mismatch) = mismatch(service, deployment) else { return };
     // `is_total` means that no eligible node fits, and `is_avoided` that Swarm knows the image's platforms and
     // skips the unfit nodes. If it does, one node that fits is enough.
@@ -114,7 +114,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     // The next build can replace the image in the registry.
     let may_run = !is_avoided || deployment.stack.images.is_built(service);
     let finding =
-        found.draft().assuming_if(may_run, Assumption::Likely).report(head(service), message);
+        context.draft().assuming_if(may_run, Assumption::Likely).report(head(service), message);
     finding.help(if is_total {
         "build the image for the platform of the nodes, with `docker buildx build --platform`"
             .into()
@@ -140,13 +140,13 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
 /// Returns whether the scheduler rejects every eligible node because of the image's platforms.
 pub(in crate::rules) fn excludes_all_nodes(
     service: &Named<Service>,
-    deployment: &Deployment,
+    deployment: &StackOnCluster,
 ) -> bool {
     mismatch(service, deployment).is_some_and(|it| it.is_total && it.is_avoided)
 }
 
 /// Compares the platforms of the image with those of its nodes. Returns `None` if all fit.
-fn mismatch<'a>(service: &Named<Service>, deployment: &Deployment<'a>) -> Option<Mismatch<'a>> {
+fn mismatch<'a>(service: &Named<Service>, deployment: &StackOnCluster<'a>) -> Option<Mismatch<'a>> {
     let known = &deployment.stack.images;
     let facts = known.facts(service).filter(|it| !it.platforms.is_empty())?;
     let sent = images::platforms(facts);

@@ -35,7 +35,7 @@ use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::services::reference;
 use crate::models::words::{advice, code};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-without-digest",
@@ -48,7 +48,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some((written, image)) = reference(service) else { return };
     if image.tag.is_some() && image.digest.is_none() {
         let inspect =
@@ -57,7 +57,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             "the image behind {} can change, because it has no digest",
             code(&written.value)
         );
-        found.report(written, message).help(format!(
+        context.report(written, message).help(format!(
             "run {}, and add the digest that it prints",
             advice(&inspect.to_string())
         ));

@@ -49,7 +49,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "registry-login-expires",
@@ -62,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let deploy = &stack.images.deploy;
     if deploy.with_registry_auth != Some(true) {
         return;
@@ -77,7 +77,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         return;
     }
 
-    found
+    context
         .given(moves)
         .report_known_part(image, format!("the nodes pull this image with {}", password(expiry)))
         .note(

@@ -48,7 +48,7 @@ use crate::models::services::reference;
 use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::image::registry_login_needed::PUBLIC;
 
 pub(crate) const RULE: Rule = Rule {
@@ -66,7 +66,7 @@ pub(crate) const RULE: Rule = Rule {
 /// Reports an image that needs credentials, unless the deploy passes them to the nodes with `--with-registry-auth`.
 ///
 /// The registry's answer shows whether the image is private. Without one, a login in the deploy script suggests it.
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let deploy = &stack.images.deploy;
     if deploy.with_registry_auth == Some(true) {
         return;
@@ -104,7 +104,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     };
 
     let finding =
-        found.draft().assuming_if(!is_likely, Assumption::Possible).report(written, message);
+        context.draft().assuming_if(!is_likely, Assumption::Possible).report(written, message);
     if lacks_flag {
         finding.help("add `--with-registry-auth` to `docker stack deploy`");
     } else {

@@ -44,7 +44,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::image;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "untrusted-registry",
@@ -56,19 +56,19 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    if !found.has_allowed() {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
+    if !context.has_allowed() {
         return;
     }
 
     let Some(image) = image(service) else { return };
     let name = full_name(&image.value);
-    if found.allows(&name) || found.allows(repository(&image.value)) {
+    if context.allows(&name) || context.allows(repository(&image.value)) {
         return;
     }
 
     let registry = name.split('/').next().unwrap_or_default();
-    found
+    context
         .report(image, format!("the settings do not allow images from {}", code(registry)))
         .help("use an image from an allowed registry\nor add this registry to `allow`");
 }

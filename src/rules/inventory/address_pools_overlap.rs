@@ -42,7 +42,7 @@ use swarm_plan_core::cluster::subnet::{Subnet, overlaps};
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::shared::inventory_facts::node_in;
 
 pub(crate) const RULE: Rule = Rule {
@@ -60,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
 const DEFAULT_POOL: &str = "10.0.0.0/8";
 
 /// Reports address pools for overlay networks that overlap each other, or that contain the address of a node.
-fn check(deployment: &Deployment, found: &mut Findings) {
+fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     let pools = &deployment.cluster.settings.default_addr_pool;
     let parsed_pools: Vec<_> =
         pools.iter().filter_map(|it| Some((it, Subnet::read(&it.value)?))).collect();
@@ -72,12 +72,12 @@ fn check(deployment: &Deployment, found: &mut Findings) {
         let (earlier, _) = parsed_pools[one.min(other)];
         let message =
             format!("address pool {} overlaps {}", code(&later.value), code(&earlier.value));
-        found.report(later, message).related(earlier.place.span, "the other pool").help(help);
+        context.report(later, message).related(earlier.place.span, "the other pool").help(help);
     }
 
     // The default pool is so large that a node in it is only a problem in the subnets that Swarm will use.
     if pools.iter().all(|it| it.value == DEFAULT_POOL) {
-        check_default_pool(deployment, found);
+        check_default_pool(deployment, context);
     }
     for (pool, subnet) in parsed_pools.iter().filter(|(pool, _)| pool.value != DEFAULT_POOL) {
         let Some(node) = node_in(*subnet, deployment.cluster) else { continue };
@@ -86,7 +86,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
             code(&pool.value),
             code(&node.name.value)
         );
-        found
+        context
             .report(*pool, message)
             .related(node.address.place.span, "the address of the node")
             .help(help);
@@ -94,7 +94,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
 }
 
 /// Reports a node in one of the first subnets of the default pool, which Swarm assigns in order.
-fn check_default_pool(deployment: &Deployment, found: &mut Findings) {
+fn check_default_pool(deployment: &StackOnCluster, context: &mut RuleContext) {
     let cluster = deployment.cluster;
     if cluster.settings.subnet_size.as_ref().is_some_and(|it| it.value != 24) {
         return;
@@ -113,7 +113,7 @@ fn check_default_pool(deployment: &Deployment, found: &mut Findings) {
         let Some(node) = Subnet::read(&range).and_then(|it| node_in(it, cluster)) else { continue };
         let network = if index == 0 { "the ingress network" } else { "an overlay network" };
         let name = code(&node.name.value);
-        found
+        context
             .report(&node.address, format!("node {name} is in `{range}`, which Swarm gives to {network} by default"))
             .note("Containers on that network cannot connect to the node, and published ports time out.")
             .help(

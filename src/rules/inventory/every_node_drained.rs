@@ -30,7 +30,7 @@ use swarm_plan_core::cluster::{Availability, NodeStatus};
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
 pub(crate) const RULE: Rule = Rule {
     id: "every-node-drained",
@@ -43,7 +43,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// Reports a swarm in which no node accepts tasks, at the node that is easiest to bring back.
-fn check(deployment: &Deployment, found: &mut Findings) {
+fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     let nodes = &deployment.cluster.nodes;
     if nodes.iter().any(|it| it.is_ready()) {
         return;
@@ -59,7 +59,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     };
     let rest = if nodes.len() == 1 { "" } else { ", and no other node accepts new tasks" };
 
-    let activate = SuggestedCommand::docker(&found.swarm(), "node update --availability active")
+    let activate = SuggestedCommand::docker(&context.swarm(), "node update --availability active")
         .argument(&node.hostname.value);
     let help = if node_up.is_some() {
         format!("run `{activate}`")
@@ -69,5 +69,5 @@ fn check(deployment: &Deployment, found: &mut Findings) {
         format!("bring the node back up, and run `{activate}`")
     };
 
-    found.report(at, format!("node {} is {how}{rest}", code(&node.name.value))).help(help);
+    context.report(at, format!("node {} is {how}{rest}", code(&node.name.value))).help(help);
 }

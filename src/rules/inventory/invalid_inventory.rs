@@ -31,7 +31,7 @@ use swarm_plan_core::sentence::Sentence;
 
 use crate::models::words::{code, did_you_mean, listed};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "invalid-inventory",
@@ -52,9 +52,9 @@ pub(crate) const EXAMPLE: [&str; 4] = [
     "  node-3: {role: worker, address: 192.168.1.13}",
 ];
 
-fn check(problem: &Problem, found: &mut Findings) {
+fn check(problem: &Problem, context: &mut RuleContext) {
     let Some(help) = help(&problem.kind) else { return };
-    let finding = found.report(problem.span, problem.message());
+    let finding = context.report(problem.span, problem.message());
     finding.help(help);
     match &problem.kind {
         Kind::DuplicateKey { first, .. } | Kind::DuplicateNode { first, .. } => {

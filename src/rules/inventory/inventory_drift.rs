@@ -47,7 +47,7 @@ use swarm_plan_core::cluster::{Kind, Problem};
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "inventory-drift",
@@ -59,10 +59,10 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(problem: &Problem, found: &mut Findings) {
+fn check(problem: &Problem, context: &mut RuleContext) {
     let Kind::Drift(drift) = &problem.kind else { return };
-    let help = help(&found.swarm(), drift);
-    let finding = found
+    let help = help(&context.swarm(), drift);
+    let finding = context
         .draft()
         .milder_if(!affects_placement(drift), Severity::Warning)
         .report(problem.span, problem.message());

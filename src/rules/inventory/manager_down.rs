@@ -39,7 +39,7 @@ use swarm_plan_core::plan::Quorum;
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::shared::inventory_facts::managers;
 
 pub(crate) const RULE: Rule = Rule {
@@ -53,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(deployment: &Deployment, found: &mut Findings) {
+fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     let quorum = Quorum::of(deployment.cluster);
     if !quorum.is_kept() {
         return;
@@ -63,7 +63,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     let here = quorum.reachable.len();
     let managers = managers(deployment.cluster).into_iter();
     for manager in managers.filter(|it| !it.has_vote() || it.state.value == NodeStatus::Down) {
-        found
+        context
             .draft()
             .milder_if(deployment.cluster.running.is_none(), Severity::Info)
             .report(&manager.name, format!("the manager {} is down", code(&manager.name.value)))

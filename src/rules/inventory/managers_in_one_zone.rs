@@ -45,7 +45,7 @@ use swarm_plan_core::plan::Quorum;
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
 pub(crate) const RULE: Rule = Rule {
     id: "managers-in-one-zone",
@@ -60,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports a zone or a physical host with so many managers that its failure costs the quorum, such as 2 of 3. It is
 /// only info if the swarm has too few zones or hosts to do better.
-fn check(deployment: &Deployment, found: &mut Findings) {
+fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     let nodes = &deployment.cluster.nodes;
     let quorum = Quorum::of(deployment.cluster);
     let total = quorum.managers.len();
@@ -91,7 +91,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
             FailureDomain::Zone => "use managers in 3 zones, if you have 3",
             FailureDomain::Host => "use managers on 3 hosts, if you have 3",
         };
-        found
+        context
             .draft()
             .milder_if(places.len() < needed, Severity::Info)
             .report(written, message)

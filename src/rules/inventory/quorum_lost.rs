@@ -32,7 +32,7 @@
 use swarm_plan_core::plan::{Cause, Quorum};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::shared::inventory_facts::managers;
 
 pub(crate) const RULE: Rule = Rule {
@@ -45,7 +45,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(deployment: &Deployment, found: &mut Findings) {
+fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     let quorum = Quorum::of(deployment.cluster);
     if quorum.is_kept() {
         return;
@@ -56,7 +56,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     let all = quorum.managers.len();
     let here = quorum.reachable.len();
     let verb = if here == 1 { "is" } else { "are" };
-    found
+    context
         .report(away.state.place, format!("only {here} of {all} managers {verb} reachable"))
         .note(format!("The quorum is {}. Swarm will reject every deploy.", quorum.needed()))
         .help("start the managers that are down");

@@ -60,14 +60,14 @@ use rustc_hash::FxHashSet;
 use swarm_plan_core::cluster::firewall::{Ports, Transport};
 use swarm_plan_core::cluster::{Cluster, Node};
 use swarm_plan_core::ports::{self, Row, lets_clients_in};
-use swarm_plan_core::scheduler::Fate;
-use swarm_plan_core::source::{Named, Place, Span};
+use swarm_plan_core::scheduler::TaskDisposition;
+use swarm_plan_core::source::{Named, Span, ValueLocation};
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::spec::PortConfig;
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::shared::amounts::nodes_named;
 use crate::rules::shared::inventory_facts::published_places;
 
@@ -83,19 +83,19 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(deployment: &Deployment, found: &mut Findings) {
+fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     if deployment.cluster.nodes.iter().all(|it| it.firewall.is_none()) {
         return;
     }
 
-    check_between_nodes(deployment, found);
+    check_between_nodes(deployment, context);
     for service in &deployment.stack.services {
-        check_published(service, deployment, found);
+        check_published(service, deployment, context);
     }
 }
 
 /// Reports each node that blocks others, once for all ports that it closes to the same nodes.
-fn check_between_nodes(deployment: &Deployment, found: &mut Findings) {
+fn check_between_nodes(deployment: &StackOnCluster, context: &mut RuleContext) {
     let rows = ports::between_nodes(deployment.specs, deployment.cluster);
 
     let mut blocked: BTreeMap<(u32, &[u32]), Vec<&Row>> = BTreeMap::new();
@@ -106,7 +106,7 @@ fn check_between_nodes(deployment: &Deployment, found: &mut Findings) {
     }
 
     for ((node, from), rows) in blocked {
-        report_between_nodes(node, from, &rows, deployment.cluster, found);
+        report_between_nodes(node, from, &rows, deployment.cluster, context);
     }
 }
 
@@ -116,7 +116,7 @@ fn report_between_nodes(
     from: &[u32],
     rows: &[&Row],
     cluster: &Cluster,
-    found: &mut Findings,
+    context: &mut RuleContext,
 ) {
     let nodes = &cluster.nodes;
     let name = &nodes[node as usize].name;
@@ -129,7 +129,7 @@ fn report_between_nodes(
 
     let message =
         format!("the firewall of {} blocks {} from {others}", code(&name.value), ports.join(", "));
-    let finding = found.report(name, message);
+    let finding = context.report(name, message);
     for row in rows {
         finding.note(format!("{}: {}", row.ports, row.purpose.traffic()));
     }
@@ -147,7 +147,11 @@ struct ClosedPort<'a> {
 }
 
 /// Reports published ports of a service that a firewall blocks.
-fn check_published(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
+fn check_published(
+    service: &Named<Service>,
+    deployment: &StackOnCluster,
+    context: &mut RuleContext,
+) {
     let spec = deployment.spec(service);
     let endpoint = spec.and_then(|it| it.endpoint_spec.as_ref());
     let places = published_places(service);
@@ -160,7 +164,7 @@ fn check_published(service: &Named<Service>, deployment: &Deployment, found: &mu
         let key = (port.published_port, port.transport());
         let at = places.get(&key).copied().unwrap_or(service.name.place);
         if reported.insert(at.span) {
-            report_published(service, &closed, at, found);
+            report_published(service, &closed, at, context);
         }
     }
 }
@@ -169,7 +173,7 @@ fn check_published(service: &Named<Service>, deployment: &Deployment, found: &mu
 fn closed_port<'a>(
     service: &Named<Service>,
     port: &PortConfig,
-    deployment: &Deployment<'a>,
+    deployment: &StackOnCluster<'a>,
 ) -> Option<ClosedPort<'a>> {
     let Ok(number @ 1..) = u16::try_from(port.published_port) else { return None };
     let transport = match port.transport() {
@@ -197,8 +201,8 @@ fn closed_port<'a>(
 fn report_published(
     service: &Named<Service>,
     closed: &ClosedPort,
-    at: Place,
-    found: &mut Findings,
+    at: ValueLocation,
+    context: &mut RuleContext,
 ) {
     let ports = &closed.ports;
     let names = nodes_named(closed.nodes.iter().map(|node| node.name.as_str()));
@@ -206,7 +210,7 @@ fn report_published(
 
     // Clients may be configured to use only the nodes on which the port is open.
     let severity = if closed.is_ingress { Severity::Info } else { Severity::Warning };
-    let finding = found.draft().milder_if(!closed.is_everywhere, severity).report(at, message);
+    let finding = context.draft().milder_if(!closed.is_everywhere, severity).report(at, message);
     finding.service = Some(service.name.value.clone());
     finding.help("open the port to only the clients that need it\nor do not publish it");
 
@@ -223,7 +227,7 @@ fn report_published(
 fn listening_nodes<'a>(
     service: &Named<Service>,
     port: &PortConfig,
-    deployment: &Deployment<'a>,
+    deployment: &StackOnCluster<'a>,
 ) -> Vec<&'a Named<Node>> {
     let cluster: &'a Cluster = deployment.cluster;
     if port.is_ingress() {
@@ -231,7 +235,9 @@ fn listening_nodes<'a>(
     }
 
     let tasks = deployment.scheduled(service).map_or(&[][..], |it| &it.tasks);
-    let running = tasks.iter().filter(|it| matches!(it.fate, Fate::Kept | Fate::Placed));
+    let running = tasks
+        .iter()
+        .filter(|it| matches!(it.fate, TaskDisposition::Kept | TaskDisposition::Placed));
     let nodes: BTreeSet<u32> = running.filter_map(|it| it.node).collect();
     nodes.into_iter().filter_map(|it| cluster.nodes.get(it as usize)).collect()
 }

@@ -32,7 +32,7 @@
 //! swarm](https://docs.docker.com/engine/swarm/admin_guide/).
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::shared::inventory_facts::{managers, more_managers};
 
 pub(crate) const RULE: Rule = Rule {
@@ -45,11 +45,11 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(deployment: &Deployment, found: &mut Findings) {
+fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     let managers = managers(deployment.cluster);
     let [only] = managers.as_slice() else { return };
     if deployment.cluster.nodes.len() > 1 {
-        found
+        context
             .report(&only.role, "you cannot change the swarm while its only manager is down")
             .note("3 managers tolerate 1 failure.")
             .help(more_managers(2, deployment));

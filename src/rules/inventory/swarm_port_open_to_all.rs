@@ -50,7 +50,7 @@ use swarm_plan_core::value::constraint::{Address, Role};
 
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::framework::shared_cause::SharedCause;
 use crate::rules::shared::inventory_facts::data_path_port;
 
@@ -65,12 +65,12 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(deployment: &Deployment, found: &mut Findings) {
+fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     for node in &deployment.cluster.nodes {
         let Some(firewall) = &node.firewall else { continue };
         if firewall.default.value == Policy::Allow {
             let message = "the firewall allows everything, including the Swarm ports";
-            found
+            context
                 .draft()
                 .assuming(Assumption::Likely)
                 .report(&firewall.default, message)
@@ -80,14 +80,14 @@ fn check(deployment: &Deployment, found: &mut Findings) {
 
         let inner = inner(node, deployment.cluster);
         for rule in firewall.allow.iter().filter(|it| is_anyone(&it.from.value)) {
-            check_public_rule(rule, &inner, found);
+            check_public_rule(rule, &inner, context);
         }
     }
 }
 
 /// Reports the ports that a firewall `rule` opens to everyone, although they are among the `internal_ports`, which outsiders
 /// should not reach. If the rule names no source, that is only an assumption.
-fn check_public_rule(rule: &Allow, internal_ports: &[Ports], found: &mut Findings) {
+fn check_public_rule(rule: &Allow, internal_ports: &[Ports], context: &mut RuleContext) {
     let lacks_source = lacks_source(rule);
     for ports in &rule.ports {
         let open = internal_ports.iter().filter(|it| ports.value.covers(it));
@@ -109,7 +109,7 @@ fn check_public_rule(rule: &Allow, internal_ports: &[Ports], found: &mut Finding
         let doubt =
             if ports.value.covers(&docker_api) { Assumption::Likely } else { Assumption::Possible };
         let is_only_unknown = lacks_source && doubt == Assumption::Possible;
-        let mut draft = found.draft().assuming_if(lacks_source, doubt);
+        let mut draft = context.draft().assuming_if(lacks_source, doubt);
         if is_only_unknown {
             // An inventory that uses `open_ports` has this for every port of every node.
             draft = draft.caused_by(SharedCause {

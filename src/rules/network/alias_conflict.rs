@@ -72,7 +72,7 @@ use crate::models::words::{code, together};
 use crate::rules::advice::for_call;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Severity, Spot};
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "alias-conflict",
@@ -121,7 +121,7 @@ fn called_names(calls: &[ServiceCall]) -> BTreeSet<String> {
 }
 
 /// Reports each conflict at its first call.
-fn at_calls(stack: &Stack, found: &mut Findings) {
+fn at_calls(stack: &Stack, context: &mut RuleContext) {
     let has_alias = |service: &Named<Service>| {
         service.hostname.is_some()
             || service.networks.iter().flat_map(|it| &it.value).any(|it| !it.aliases.is_empty())
@@ -131,14 +131,14 @@ fn at_calls(stack: &Stack, found: &mut Findings) {
     }
 
     let mut conflicts: IndexMap<_, (&CallTarget, Vec<&ServiceCall>)> = IndexMap::new();
-    for (call, target) in found.calls().iter().filter_map(|it| Some((it, conflict(it)?))) {
+    for (call, target) in context.calls().iter().filter_map(|it| Some((it, conflict(it)?))) {
         let key = (name_of(call), target.owners().collect::<BTreeSet<_>>());
         let (_, calls) = conflicts.entry(key).or_insert((target, Vec::new()));
         calls.push(call);
     }
 
     for ((name, owners), (target, calls)) in conflicts {
-        report_calls(&name, &owners, target, &calls, stack, found);
+        report_calls(&name, &owners, target, &calls, stack, context);
     }
 }
 
@@ -153,7 +153,7 @@ fn report_calls(
     target: &CallTarget,
     calls: &[&ServiceCall],
     stack: &Stack,
-    found: &mut Findings,
+    context: &mut RuleContext,
 ) {
     let is_in_one_stack = owners.iter().all(|it| it.stack == stack.surroundings.stack_name);
     let shown = |it: &&ServiceId| if is_in_one_stack { it.service.clone() } else { it.full_name() };
@@ -168,7 +168,7 @@ fn report_calls(
     // The other stack reports this conflict too. The same subject lets the report combine the two.
     let is_shared_by_stacks = !is_in_one_stack && target.passed_over.is_none();
     let subject = is_shared_by_stacks.then(|| claim(name, target));
-    let finding = found.draft().about(subject).report_call(calls[0], message);
+    let finding = context.draft().about(subject).report_call(calls[0], message);
     if !is_in_one_stack && let Some(network) = &target.network {
         finding.note(format!(
             "Docker answers from {}, the first of the caller's networks that has the name. It \
@@ -203,7 +203,7 @@ fn point_at_other_calls(finding: &mut Finding, calls: &[&ServiceCall]) {
 }
 
 /// Reports the aliases that are also a name of another service of the stack, and that nothing calls.
-fn check_aliases_in_stack(stack: &Stack, found: &mut Findings) {
+fn check_aliases_in_stack(stack: &Stack, context: &mut RuleContext) {
     // The first service that has each name, by network and name.
     let mut names: FxHashMap<(&str, &str), (&Named<Service>, Span)> = FxHashMap::default();
     for service in &stack.services {
@@ -221,7 +221,7 @@ fn check_aliases_in_stack(stack: &Stack, found: &mut Findings) {
             let (other, span) = *names.entry(key).or_insert((service, alias.span()));
             if other.name.value == service.name.value
                 || called
-                    .get_or_insert_with(|| called_names(found.calls()))
+                    .get_or_insert_with(|| called_names(context.calls()))
                     .contains(&alias.to_ascii_lowercase())
             {
                 continue;
@@ -233,7 +233,7 @@ fn check_aliases_in_stack(stack: &Stack, found: &mut Findings) {
                 code(&service.name.value),
                 code(&alias.value)
             );
-            found
+            context
                 .report(alias, message)
                 .related(span, "the other name")
                 .help("use a different name for each service");
@@ -260,12 +260,12 @@ impl NeighborKey for Owned {
 }
 
 /// Reports the names that a service of another stack has on the same network, and that this stack does not call.
-fn check_names_across_stacks(stack: &Stack, found: &mut Findings) {
+fn check_names_across_stacks(stack: &Stack, context: &mut RuleContext) {
     if stack.neighborhood().is_alone() {
         return;
     }
 
-    let calls = found.calls();
+    let calls = context.calls();
     let called = LazyCell::new(|| called_names(calls));
     for service in &stack.services {
         for (network, name) in
@@ -282,7 +282,7 @@ fn check_names_across_stacks(stack: &Stack, found: &mut Findings) {
             stacks.push(&stack.surroundings.stack_name);
             stacks.sort_unstable();
             stacks.dedup();
-            report_shared_name(service, name, &network, stacks, stack, found);
+            report_shared_name(service, name, &network, stacks, stack, context);
         }
     }
 }
@@ -294,7 +294,7 @@ fn report_shared_name(
     network: &str,
     stacks: Vec<&str>,
     stack: &Stack,
-    found: &mut Findings,
+    context: &mut RuleContext,
 ) {
     // This stack doesn't call the name, but another one might. That makes the conflict a warning, which is best
     // shown at that call.
@@ -317,7 +317,7 @@ fn report_shared_name(
 
     let finding = if let Some((call, target)) = call.as_ref().zip(target) {
         let caller_name = code(&call.caller.full_name());
-        found
+        context
             .draft()
             .about(claim(name, target))
             .on_other_side()
@@ -326,7 +326,7 @@ fn report_shared_name(
             .at_least(Severity::Warning)
     } else {
         let subject = FindingSubject::shared(format!("{name} on {network}"), stacks);
-        found
+        context
             .draft()
             .about(subject)
             .report(written, message)

@@ -43,7 +43,7 @@ use crate::models::calls::config::{ProxyConfigFile, config_files};
 use crate::models::services::{published_at, variable};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "caddy-admin-published",
@@ -59,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports a published port that leads to Caddy's admin API, as with `admin :2019` and the port `2019:2019`. An API
 /// that only listens on `localhost` can't be reached through a published port.
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     if service.ports.is_empty() {
         return;
     }
@@ -80,8 +80,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let is_admin = |it: &u32| admin_port.parse() == Ok(*it);
     let mut ports = service.ports.iter().filter(|it| FieldValue::of(&it.target).is(is_admin));
     let Some(port) = ports.find(|it| it.transport() == "tcp") else { return };
-    let help = SuggestedAction::ClosePort(port, found).in_help("remove the port");
-    found
+    let help = SuggestedAction::ClosePort(port, context).in_help("remove the port");
+    context
         .report(published_at(port), "anyone who can reach a node can use Caddy's admin API")
         .related(place.span, "the API listens on all addresses")
         .note("The API has no authentication, and any request can replace the whole configuration.")

@@ -57,7 +57,7 @@ use crate::models::services::{named, networks, variable};
 use crate::models::words::listed;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::caddy::{is_label, proxies};
 
 pub(crate) const RULE: Rule = Rule {
@@ -71,7 +71,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let labels = || service.deploy.iter().flat_map(|it| &it.labels);
     let Some(label) =
         labels().find(|it| is_label(&it.name.value) && it.value.value.contains("upstreams"))
@@ -87,7 +87,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if let Some(proxy) = proxies.first()
         && !proxies.iter().any(|it| may_reach(*it, service, stack))
     {
-        report(service, &label.value, *proxy, stack, found);
+        report(service, &label.value, *proxy, stack, context);
     }
 }
 
@@ -106,7 +106,7 @@ fn report(
     label: &Text,
     proxy: PeerService,
     stack: &Stack,
-    found: &mut Findings,
+    context: &mut RuleContext,
 ) {
     let name = named(service);
     let ingress = ingress_networks(proxy);
@@ -122,7 +122,7 @@ fn report(
     };
 
     let message = format!("Caddy cannot connect to {name}, because they do not share a network");
-    found
+    context
         .report(label, message)
         .help(SuggestedAction::JoinNetwork { service, call: None, stack }.in_help(help));
 }

@@ -40,7 +40,7 @@ use crate::models::services::known;
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "client-address-hidden",
@@ -54,7 +54,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     if known(service).is_none_or(|it| it.product.kind != Kind::Proxy) {
         return;
     }
@@ -63,7 +63,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if let Some(port) = routed {
         let message =
             format!("{} will not see the IP addresses of its clients", code(&service.name.value));
-        found
+        context
             .report(port.place, message)
             .note("It sees an address of the routing mesh instead.")
             .help(SuggestedAction::UseHostPorts(service).in_help(

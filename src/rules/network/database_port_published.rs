@@ -42,8 +42,8 @@
 //! was closed.
 
 use swarm_plan_core::image::{self, Kind};
-use swarm_plan_core::source::{Named, Place, Span};
-use swarm_plan_core::stack::fact::Fact;
+use swarm_plan_core::source::{Named, Span, ValueLocation};
+use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Service, Stack};
@@ -51,7 +51,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::{command_line, host_port, known, published_at};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "database-port-published",
@@ -70,7 +70,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// Reports each published port on which a data store serves its data, such as `5432:5432` for `postgres`.
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for port in &service.ports {
         let Some(target) = &port.target else { continue };
         let product = match known(service) {
@@ -86,8 +86,11 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let mut place = published_at(port);
         if FieldValue::of(&port.published).is_unknown() {
             let number = target.value.to_string();
-            let Some(start) = found.text(target.span()).rfind(&number) else { continue };
-            place = Place { span: target.span().part(start, start + number.len()), ..target.place };
+            let Some(start) = context.text(target.span()).rfind(&number) else { continue };
+            place = ValueLocation {
+                span: target.span().part(start, start + number.len()),
+                ..target.place
+            };
         }
 
         // With an address such as `127.0.0.1`, another rule has the same remedy. It covers a finding at its location.
@@ -98,9 +101,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let node = if host_port(port).is_some() { "its node" } else { "a node" };
         // A server with its own certificate is meant for clients outside the swarm.
         let has_tls = command_line(service).any(|it| it.contains("--tls") || it.contains("ssl=on"));
-        let help = SuggestedAction::ClosePort(port, found).in_help("remove the port");
+        let help = SuggestedAction::ClosePort(port, context).in_help("remove the port");
         let message = format!("anyone who can reach {node} can connect to {}", product.speaks);
-        found
+        context
             .draft()
             .milder_if(has_tls, Severity::Info)
             .mild_unless_added_if(stack.unknown.is_undeployed)
@@ -112,7 +115,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
 /// Returns the location of the problem that Swarm ignores the address of a port.
 fn ignored_address(port: &Port, stack: &Stack) -> Option<Span> {
-    let ignored =
-        stack.problems.iter().filter(|it| matches!(it.fact, Fact::PortAddressIgnored { .. }));
+    let ignored = stack
+        .problems
+        .iter()
+        .filter(|it| matches!(it.fact, StackProblemDetails::PortAddressIgnored { .. }));
     ignored.map(|it| it.span).find(|it| port.place.span.contains(*it))
 }

@@ -44,7 +44,7 @@ use swarm_plan_core::stack::Stack;
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "default-network-used",
@@ -58,7 +58,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     let mut open =
         stack.services.iter().filter(|it| it.networks.is_empty() && it.network_mode.is_none());
     let (Some(first), Some(second)) = (open.next(), open.next()) else { return };
@@ -67,7 +67,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         code(&first.name.value),
         code(&second.name.value)
     );
-    found
+    context
         .report(first.name.place, message)
         .related(second.name.span(), "the other service")
         .help("set `networks` for each service");

@@ -57,7 +57,7 @@ use crate::models::services::{command_line, named, program};
 use crate::models::traefik::{TraefikProxy, proxy_of};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "docker-api-unreachable",
@@ -77,8 +77,8 @@ const CLUSTER_PORT: u16 = 2377;
 /// The ends of the names of settings for the Docker API, without their separators.
 const SETTINGS: &[&str] = &["dockerendpoint", "dockerhost", "dockerurl", "swarmendpoint"];
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    for call in found.calls_of(service).iter().filter(|it| is_for_docker(it)) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+    for call in context.calls_of(service).iter().filter(|it| is_for_docker(it)) {
         let is_own = call.is_loopback() && call.resolution == HostResolution::Itself;
         let message = if is_own && !may_serve_api(service) {
             format!(
@@ -92,7 +92,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             continue;
         };
 
-        let finding = found.report_call(call, message);
+        let finding = context.report_call(call, message);
         finding.help("use a socket proxy\nor mount `/var/run/docker.sock`");
         if proxy_of(service, stack).is_some_and(|it| is_endpoint(call, it)) {
             finding.note("Traefik will find no services, and their routes will return 404.");

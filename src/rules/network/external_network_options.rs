@@ -34,14 +34,14 @@
 //!
 //! Docker CLI 28.2.2, `cli/compose/convert/compose.go`: only the networks of the stack are created.
 
-use swarm_plan_core::source::Place;
+use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::model::{Flag, is_true};
 use swarm_plan_core::stack::{Network, Stack};
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::edit::{Patch, Site};
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::edit::{Patch, YamlCursor};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "external-network-options",
@@ -54,13 +54,13 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     for network in stack.networks.iter().filter(|it| is_true(&it.external)) {
         for (key, place) in options(network) {
-            let patch = entry(key, place, found).and_then(|it| it.remove());
+            let patch = entry(key, place, context).and_then(|it| it.remove());
             let message = format!("Docker ignores {} because the network is external", code(key));
             // Services can join a network whether or not it is attachable.
-            found
+            context
                 .draft()
                 .milder_if(key == "attachable", Severity::Info)
                 .report(place, message)
@@ -71,8 +71,8 @@ fn check(stack: &Stack, found: &mut Findings) {
 }
 
 /// Returns the nearest entry with this key that encloses `place`.
-fn entry<'a>(key: &str, place: Place, found: &Findings<'a>) -> Option<Site<'a>> {
-    let mut site = found.site(place.span)?;
+fn entry<'a>(key: &str, place: ValueLocation, context: &RuleContext<'a>) -> Option<YamlCursor<'a>> {
+    let mut site = context.site(place.span)?;
     while site.key().is_none_or(|it| it.text != key) {
         site = site.up()?;
     }
@@ -80,7 +80,7 @@ fn entry<'a>(key: &str, place: Place, found: &Findings<'a>) -> Option<Site<'a>> 
 }
 
 /// Returns the name and location of each option that is set.
-fn options(network: &Network) -> Vec<(&'static str, Place)> {
+fn options(network: &Network) -> Vec<(&'static str, ValueLocation)> {
     let flag = |key, value: &Flag| value.as_ref().filter(|it| it.value).map(|it| (key, it.place));
     let subnet = network.subnets.iter().flatten().next().map(|it| ("ipam", it.place));
     let option = network.driver_opts.first().map(|it| ("driver_opts", it.name.place));

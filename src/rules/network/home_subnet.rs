@@ -40,7 +40,7 @@ use swarm_plan_core::stack::field::FieldValue;
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "home-subnet",
@@ -56,7 +56,7 @@ pub(crate) const RULE: Rule = Rule {
 const HOME_SUBNETS: &[&str] =
     &["192.168.0.0/24", "192.168.1.0/24", "192.168.2.0/24", "192.168.100.0/24", "192.168.178.0/24"];
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     let networks = stack.networks.iter();
     for subnet in networks.flat_map(|it| it.subnets.iter().flatten()) {
         if FieldValue::of(subnet).is_unknown() {
@@ -68,7 +68,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         if usual.any(|it| it.overlaps(own)) {
             let message =
                 format!("many offices and homes use the addresses in {}", code(&subnet.value));
-            found
+            context
                 .report(subnet, message)
                 .note("Containers on this network cannot reach devices with the same addresses.")
                 .help(

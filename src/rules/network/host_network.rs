@@ -42,7 +42,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::network;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-network",
@@ -54,14 +54,14 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for attached in &service.networks {
         let Some(network) = network(stack, &attached.name.value) else { continue };
         let name = network.value.name.as_ref().unwrap_or(&network.name);
         if is_true(&network.external) && name.value == "host" {
             let message =
                 format!("every port that {} opens is open on its node", code(&service.name.value));
-            found.report(attached.name.place, message).help(
+            context.report(attached.name.place, message).help(
                 "replace the network with ports in `mode: host`, unless the application \
                      needs broadcasts, mDNS or the interfaces of the node",
             );

@@ -48,7 +48,7 @@ use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-port-replicas",
@@ -61,13 +61,13 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(count) = replicas(service).filter(|it| *it > 1) else { return };
     let Some(port) = service.ports.iter().find_map(host_port) else { return };
 
     let is_confined = has_one_node(service) || stack.surroundings.nodes.probably_confine(service);
     if is_confined && let FieldValue::Known(at) = service.replicas() {
-        found
+        context
             .draft()
             .assuming((!has_one_node(service)).then_some(Assumption::OneNode))
             .report(
@@ -81,6 +81,6 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 SuggestedAction::RunOne(service, stack)
                     .in_help("run 1 replica, or allow more nodes"),
             );
-        found.quote_docker("no suitable node (host-mode port already in use on 1 node)");
+        context.quote_docker("no suitable node (host-mode port already in use on 1 node)");
     }
 }

@@ -47,7 +47,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::{image, named};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-with-underscore",
@@ -59,9 +59,9 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let is_strict = image(service).is_some_and(|it| has_role(&it.value, Role::StrictClient));
-    for call in found.calls_of(service).iter().filter(|it| it.host.contains('_')) {
+    for call in context.calls_of(service).iter().filter(|it| it.host.contains('_')) {
         if call.is_guess && call.port.is_none() {
             continue;
         }
@@ -75,7 +75,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
         let name = named(refuser);
         let host = code(&call.host);
-        found
+        context
             .report(call, format!("{name} will reject the host {host}, because it has an underscore"))
             .help("use a network alias without `_`\nor use the short name of the service if no other stack on the network has it");
     }

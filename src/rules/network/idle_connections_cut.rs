@@ -40,7 +40,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::{head, known, may_skip_virtual_ip};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "idle-connections-cut",
@@ -53,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(known) = known(service) else { return };
     let keeps_connections = matches!(known.product.kind, Kind::Database | Kind::Queue)
         && !known.product.ports.is_empty();
@@ -67,7 +67,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             "connections to {} will break after 15m without traffic",
             code(&service.name.value)
         );
-        found
+        context
             .report(head(service), message)
             .help("set `net.ipv4.tcp_keepalive_time` to less than 900 under `sysctls`");
     }

@@ -47,7 +47,7 @@ use crate::models::calls::{HostResolution, ServiceCall};
 use crate::models::services::published_at;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::listening::kafka_setting;
 
 pub(crate) const RULE: Rule = Rule {
@@ -60,13 +60,13 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(advertised) = kafka_setting(service, "ADVERTISED_LISTENERS") else { return };
     let listeners = kafka_setting(service, "LISTENERS").unwrap_or(advertised);
     let FieldValue::Known(listeners) = FieldValue::of(&listeners.value) else {
         return;
     };
-    let calls = found.calls_of(service);
+    let calls = context.calls_of(service);
     let address_of = |port: &Port| advertised_address(port, listeners, advertised, calls);
 
     // An additional published port for the internal listener is harmless.
@@ -80,7 +80,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     }
 
     if let Some((port, address)) = service.ports.iter().find_map(|it| Some((it, address_of(it)?))) {
-        report(port, address, found);
+        report(port, address, context);
     }
 }
 
@@ -112,7 +112,7 @@ fn leads_to(address: &ServiceCall, port: &Port) -> bool {
     !is_inside(address) && address.port.map(u32::from) == published
 }
 
-fn report(port: &Port, address: &ServiceCall, found: &mut Findings) {
+fn report(port: &Port, address: &ServiceCall, context: &mut RuleContext) {
     let listener = code(&address.scheme);
     let target = code(&format!("{}:{}", address.host, address.port.unwrap_or_default()));
     let (reason, help) = if is_inside(address) {
@@ -121,7 +121,7 @@ fn report(port: &Port, address: &ServiceCall, found: &mut Findings) {
         ("is not the published port", "advertise the port that is published")
     };
     let message = format!("the listener {listener} sends clients to {target}, which {reason}");
-    found
+    context
         .report(published_at(port), message)
         .related(address.place.span, "the advertised listeners")
         .help(help);

@@ -41,7 +41,7 @@ use crate::models::calls::{AddressRole, DnsAnswer};
 use crate::models::services::{named, variable};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "listens-on-virtual-address",
@@ -53,8 +53,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    for call in found.calls_of(service) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
+    for call in context.calls_of(service) {
         let is_own_entry = || {
             own_zookeeper_entry(service)
                 .is_some_and(|(list, host)| list.place == call.place && host == call.host)
@@ -66,7 +66,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             let host = code(&call.host);
             let message =
                 format!("{name} cannot listen on {host}, which is its virtual IP address");
-            found
+            context
                 .report(call, message)
                 .help(format!("listen on `0.0.0.0`, or set `hostname` to {host}"));
         }

@@ -39,7 +39,7 @@ use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "network-attachable",
@@ -52,13 +52,13 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     for network in &stack.networks {
         if let Some(flag) = network.attachable.as_ref().filter(|it| it.value) {
-            let patch = found.site(flag.span()).and_then(|it| it.remove());
+            let patch = context.site(flag.span()).and_then(|it| it.remove());
             let message =
                 format!("containers outside the stack can join {}", code(&network.name.value));
-            found
+            context
                 .report(flag.place, message)
                 .help(SuggestedAction::EditNetwork.in_help(
                     "remove `attachable`, unless containers outside the swarm need the network",

@@ -50,7 +50,7 @@ use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
 
 use crate::models::words::{code, together};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
 pub(crate) const RULE: Rule = Rule {
     id: "network-change-ignored",
@@ -62,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
+fn check(diff: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
     for change in
         diff.changes().filter(|it| it.object == Object::Network && it.outcome == Outcome::Ignored)
     {
@@ -72,7 +72,7 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
             change.fields.iter().filter_map(|it| it.name.split(' ').next()).collect();
         let names = together(keys);
         let message = format!("Docker ignores changes to network {}: {names}", code(&change.name));
-        found.report(span, message).help(
+        context.report(span, message).help(
             "use a new name for the network in each stack that joins it; its services will restart",
         );
     }

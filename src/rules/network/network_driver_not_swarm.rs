@@ -42,7 +42,7 @@ use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 /// The Engine's built-in drivers that work only within one node.
 const LOCAL: &[&str] = &["bridge", "host", "ipvlan", "macvlan", "none", "null"];
@@ -57,27 +57,27 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     let used = users(stack);
     for network in stack.networks.iter().filter(|it| !is_true(&it.external)) {
         let Some(driver) = &network.value.driver else { continue };
         if LOCAL.contains(&driver.value.as_str()) && used.contains_key(network.name.value.as_str())
         {
-            report(driver, found);
+            report(driver, context);
         }
     }
 }
 
-fn report(driver: &Text, found: &mut Findings) {
+fn report(driver: &Text, context: &mut RuleContext) {
     // Only a bridge does what an overlay does.
     let patch = if driver.value == "bridge" {
-        found.site(driver.span()).and_then(|it| it.remove())
+        context.site(driver.span()).and_then(|it| it.remove())
     } else {
         None
     };
 
     let message = format!("services cannot use a network with the driver {}", code(&driver.value));
-    found
+    context
         .report(driver, message)
         .help(
             SuggestedAction::EditNetwork
@@ -85,5 +85,5 @@ fn report(driver: &Text, found: &mut Findings) {
         )
         .note("Docker will reject the service.")
         .fix(Patch::risky(patch, "remove `driver`"));
-    found.quote_docker("only networks scoped to the swarm can be used");
+    context.quote_docker("only networks scoped to the swarm can be used");
 }

@@ -43,7 +43,7 @@ use crate::models::services::users;
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "network-not-encrypted",
@@ -57,7 +57,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     if stack.surroundings.nodes.are_several() != HoldsOnNodes::Yes {
         return;
     }
@@ -69,7 +69,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         if is_overlay && is_open && used.contains_key(network.name.value.as_str()) {
             let message =
                 format!("traffic on {} is not encrypted between nodes", code(&network.name.value));
-            found.report(network.name.place, message).help(SuggestedAction::EditNetwork.in_help(
+            context.report(network.name.place, message).help(SuggestedAction::EditNetwork.in_help(
                 "add `driver_opts: {encrypted: \"\"}`, and allow the ESP protocol between the \
                      nodes",
             ));

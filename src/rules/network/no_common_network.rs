@@ -55,7 +55,7 @@ use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::references::{called_service_removed, nginx_upstream_unresolved};
 
 pub(crate) const RULE: Rule = Rule {
@@ -72,10 +72,10 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    for call in found.calls_of(service).iter().filter(|it| it.is_connection()) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+    for call in context.calls_of(service).iter().filter(|it| it.is_connection()) {
         if let Some(target) = call.target().filter(|it| it.shares_network == Some(false)) {
-            report(service, call, target, stack, found);
+            report(service, call, target, stack, context);
         }
     }
 }
@@ -86,7 +86,7 @@ fn report(
     call: &ServiceCall,
     target: &CallTarget,
     stack: &Stack,
-    found: &mut Findings,
+    context: &mut RuleContext,
 ) {
     let name = code(&service.name.value);
     let host = code(&call.host);
@@ -95,7 +95,7 @@ fn report(
     } else {
         "they do not share a network"
     };
-    let finding = found
+    let finding = context
         .draft()
         .assuming_if(stack.tool.adds_networks, Assumption::Possible)
         .report_call(call, format!("{name} cannot connect to {host}, because {reason}"));

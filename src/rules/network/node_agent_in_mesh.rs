@@ -48,7 +48,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::{named, published_at};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::network::mesh::mesh_ports;
 use crate::rules::shared::fixes::version_for;
 use crate::rules::shared::node_agent::speaks_for_node;
@@ -64,7 +64,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let is_mixed = |(port, target)| Some((port, speaks_for_node(service, Some(target))?));
     let Some((port, mount)) = mesh_ports(service).find_map(is_mixed) else { return };
     let moves = stack.surroundings.nodes.let_move(service);
@@ -77,8 +77,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let message =
         format!("the routing mesh sends requests for one node to {} on any node", named(service));
 
-    let help = format!("publish the port with `mode: host`{}", version_for(2, found));
-    found
+    let help = format!("publish the port with `mode: host`{}", version_for(2, context));
+    context
         .given(moves)
         .report(published_at(port), message)
         .related(mount.span(), "each task sees only its own node")

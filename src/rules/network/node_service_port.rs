@@ -44,7 +44,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::release::Version;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 const SSH_PORT: u32 = 22;
 const DNS_PORT: u32 = 53;
@@ -68,7 +68,7 @@ pub(crate) const RULE: Rule = Rule {
 const BINDS_HOST_PORT: Version = Version(29, 8, 0);
 
 /// Reports a published port that a program on the node usually has, such as 22 for SSH.
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     // Older versions of Docker let the routing mesh take the port from that program, and newer ones don't. This is
     // `None` if the version is unknown.
     let node_keeps_port = stack.surroundings.engine.map(|it| it >= BINDS_HOST_PORT);
@@ -92,7 +92,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         };
         let example = if *number == SSH_PORT { ", such as 2222" } else { "" };
 
-        found
+        context
             .draft()
             .milder_if(!is_harmful, Severity::Info)
             .report(published.place, message)

@@ -52,7 +52,7 @@ use crate::models::calls::{CallSource, HostResolution, ServiceCall};
 use crate::models::services::{command_line, has_unknown_network, host_port, named, published_at};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "only-internal-networks",
@@ -93,7 +93,7 @@ const CALLED: &[&str] = &[
 /// The last labels of names that a container outside the stacks may have.
 const PRIVATE_DOMAINS: &[&str] = &["internal", "invalid", "local", "localhost", "test"];
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let is_cut_off = networks(service).iter().all(|it| is_internal(it, stack))
         && service.ports.iter().all(|port| FieldValue::of(&port.mode).is(|it| it == "host"))
         && !has_unknown_network(service)
@@ -106,14 +106,15 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if let Some((port, number)) = service.ports.iter().find_map(|it| Some((it, host_port(it)?))) {
         let message =
             format!("port {number} will stay closed, because {name} has only internal networks");
-        found.report(published_at(port), message).help(HELP);
-    } else if let Some(call) = found.calls_of(service).iter().find(|it| needs_gateway(it, service))
+        context.report(published_at(port), message).help(HELP);
+    } else if let Some(call) =
+        context.calls_of(service).iter().find(|it| needs_gateway(it, service))
     {
         let message = format!(
             "{name} cannot reach {}, because it has only internal networks",
             code(&call.host)
         );
-        found.report_call(call, message).help(HELP);
+        context.report_call(call, message).help(HELP);
     }
 }
 

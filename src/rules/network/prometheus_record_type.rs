@@ -47,7 +47,7 @@ use crate::models::calls::{CallSource, ConfiguredProgram, HostResolution, TASKS}
 use crate::models::words::code;
 use crate::rules::advice::for_call;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "prometheus-record-type",
@@ -61,9 +61,9 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports a name such as `tasks.exporter` in `dns_sd_configs` for which Prometheus asks for SRV records. Docker's
 /// DNS has none.
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     let mut types_by_file = BTreeMap::new();
-    for call in found
+    for call in context
         .calls()
         .iter()
         .filter(|it| it.source == CallSource::Config(ConfiguredProgram::Prometheus))
@@ -89,7 +89,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         if record_type.as_ref().is_none_or(|it| it.eq_ignore_ascii_case("SRV")) {
             let caller = code(&call.caller.service);
             let host = code(&call.host);
-            found
+            context
                 .report_call(call, format!("{caller} will find no targets under {host}"))
                 .note("It asks for SRV records, and Docker has none.")
                 .help(for_call(

@@ -34,7 +34,7 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "random-published-port",
@@ -47,11 +47,11 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for port in &service.ports {
         let is_open = !FieldValue::of(&port.published).may_be(|it| *it != 0);
         // An invalid `published` also loads as `None`, but another rule reports it.
-        let is_wrong = !port.short && found.text(port.place.span).contains("published");
+        let is_wrong = !port.short && context.text(port.place.span).contains("published");
         if !is_open
             || is_wrong
             || port.place.is_unset()
@@ -62,7 +62,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 
         let target = port.target.as_ref().map_or(0, |it| it.value);
         let message = format!("Swarm will choose a published port for port {target} (30000-32767)");
-        found.report(port.place, message).help(format!(
+        context.report(port.place, message).help(format!(
             "write `PORT:{target}` with a free port, or with the one that its clients use now"
         ));
     }

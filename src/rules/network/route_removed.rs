@@ -62,7 +62,7 @@ use crate::models::subject::FindingSubject;
 use crate::models::traefik::route_change::{RouteChange, RouteEvent};
 use crate::models::words::together;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::shared::traefik::outage::{subject, unexplained};
 
 pub(crate) const RULE: Rule = Rule {
@@ -77,8 +77,8 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// Reports the routes of Traefik that a change removes, unless another finding already explains their loss.
-fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
-    let change = found.change();
+fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
+    let change = context.change();
     let stack = deployment.stack;
     for routes in unexplained(&change.routes, |it| it == RouteEvent::Goes) {
         let first = routes[0];
@@ -96,7 +96,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             subject(routes.iter().map(|it| it.name.as_str()))
         );
 
-        let draft = found
+        let draft = context
             .draft()
             .about(FindingSubject::named(&first.name))
             .giving_up(routes.iter().map(|it| it.loss()))

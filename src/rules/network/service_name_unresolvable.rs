@@ -49,7 +49,7 @@ use crate::models::calls::first_host;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "service-name-unresolvable",
@@ -61,7 +61,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     for service in &stack.services {
         let options = service.logging.iter().filter_map(|it| it.options.as_ref()).flatten();
         for option in options.filter(|it| is_address(&it.name.value)) {
@@ -69,7 +69,7 @@ fn check(stack: &Stack, found: &mut Findings) {
             else {
                 continue;
             };
-            let finding = report(name, "send logs", &option.value, found);
+            let finding = report(name, "send logs", &option.value, context);
             finding.service = Some(service.name.value.clone());
             finding.help("publish the port, and write `127.0.0.1` or the address of a node");
         }
@@ -80,14 +80,19 @@ fn check(stack: &Stack, found: &mut Findings) {
         if let Some((name, written)) = server(options)
             && is_service(name, stack)
         {
-            report(name, "mount the volume", written, found)
+            report(name, "mount the volume", written, context)
                 .help("write the address of the file server as the nodes know it");
         }
     }
 }
 
-fn report<'a>(name: &str, what: &str, written: &Text, found: &'a mut Findings) -> &'a mut Finding {
-    found
+fn report<'a>(
+    name: &str,
+    what: &str,
+    written: &Text,
+    context: &'a mut RuleContext,
+) -> &'a mut Finding {
+    context
         .report(written, format!("the node cannot resolve the service {} to {what}", code(name)))
         .note("Only containers on the same network know the names of services.")
 }

@@ -43,7 +43,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "static-address-ignored",
@@ -55,12 +55,12 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for network in &service.networks {
         let Some(attachment) = &network.value else { continue };
         let addresses = [&attachment.ipv4_address, &attachment.ipv6_address];
         for address in addresses.into_iter().flatten().filter(|it| !it.value.is_empty()) {
-            found
+            context
                 .report(address, format!("Docker ignores the address {}", code(&address.value)))
                 .note("Swarm gives each task the next free address of the network.")
                 .help("remove the address, and use the name of the service or an alias");

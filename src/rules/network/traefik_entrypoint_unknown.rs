@@ -65,7 +65,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::Breaks,
     check: Check::Several(&[
-        Check::Stack(|stack, found| report(FaultTopic::EntryPoint, stack, found)),
+        Check::Stack(|stack, context| report(FaultTopic::EntryPoint, stack, context)),
         Check::Change(report_further_routers),
     ]),
     is_of_repository: true,

@@ -63,7 +63,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
-    check: Check::Stack(|stack, found| report(FaultTopic::File, stack, found)),
+    check: Check::Stack(|stack, context| report(FaultTopic::File, stack, context)),
     suggests_spelling: true,
     ..Rule::DEFAULT
 };

@@ -54,7 +54,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Error,
     impact: RuleImpact::Breaks,
-    check: Check::Stack(|stack, found| report(FaultTopic::Label, stack, found)),
+    check: Check::Stack(|stack, context| report(FaultTopic::Label, stack, context)),
     suggests_spelling: true,
     ..Rule::DEFAULT
 };

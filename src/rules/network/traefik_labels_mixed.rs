@@ -56,6 +56,6 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Error,
     impact: RuleImpact::Breaks,
-    check: Check::Stack(|stack, found| report(FaultTopic::MixedLabels, stack, found)),
+    check: Check::Stack(|stack, context| report(FaultTopic::MixedLabels, stack, context)),
     ..Rule::DEFAULT
 };

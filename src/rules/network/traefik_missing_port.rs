@@ -47,7 +47,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Error,
     impact: RuleImpact::Breaks,
-    check: Check::Stack(|stack, found| report(FaultTopic::NoPort, stack, found)),
+    check: Check::Stack(|stack, context| report(FaultTopic::NoPort, stack, context)),
     has_one_remedy: true,
     needs_all_files: true,
     ..Rule::DEFAULT

@@ -68,7 +68,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
-    check: Check::Change(|diff, deployment, found| report(diff, deployment.stack, found)),
+    check: Check::Change(|diff, deployment, context| report(diff, deployment.stack, context)),
     suggests_spelling: true,
     ..Rule::DEFAULT
 };

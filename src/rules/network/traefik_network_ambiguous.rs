@@ -63,7 +63,7 @@ use crate::models::traefik::{TraefikProxy, labels_of, table};
 use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-network-ambiguous",
@@ -79,7 +79,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports a routed service on several networks, if neither its labels nor the provider's options say which one
 /// Traefik should use. Labels or options that are partly unknown (`is_open`) might say so.
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     let may_have_default = |proxy: &TraefikProxy| {
         let providers = proxy.options.below("providers");
         let may_have_more_options = proxy.is_open && !providers.is_empty();
@@ -104,7 +104,7 @@ fn check(stack: &Stack, found: &mut Findings) {
 
         let message =
             format!("Traefik does not know which network of {} to use", code(&service.name.value));
-        let finding = found
+        let finding = context
             .draft()
             .assuming_if(!knows_provider, Assumption::Possible)
             .report(first_router.name_at.place, message);

@@ -59,7 +59,7 @@ use crate::models::services::{network, networks};
 use crate::models::traefik::{is_traefik, labels_of, proxy_of};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-network-unknown",
@@ -73,7 +73,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let of_label = labels_of(service, stack).and_then(|it| it.setting("network"));
     // Traefik must itself be attached to the default network that its options name.
     let providers =
@@ -81,7 +81,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
     for node in of_label.into_iter().chain(providers.filter_map(|it| it.filled("network"))) {
         let Some(wanted) = node.text() else { continue };
-        let place = node.value_at.narrowed(found);
+        let place = node.value_at.narrowed(context);
         let keys = networks(service);
         if keys.iter().any(|key| is_called(key, wanted, stack)) {
             continue;
@@ -93,7 +93,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             code(&service.name.value),
             code(wanted)
         );
-        let finding = found.draft().milder_if(is_harmless, Severity::Info).report(place, message);
+        let finding = context.draft().milder_if(is_harmless, Severity::Info).report(place, message);
         node.value_at.explain(finding);
         finding.help(node.value_at.advise(help(service, wanted, &keys, stack), stack));
     }

@@ -60,7 +60,7 @@
 //! Docker's manual, "Manage swarm service networks"; Traefik's manual, "Docker Swarm" provider, option
 //! `network`.
 
-use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::neighbors::is_certain;
 use swarm_plan_core::stack::{Service, Stack};
@@ -73,7 +73,7 @@ use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-network-unshared",
@@ -86,10 +86,10 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     for (service, Fault { place, message, help, is_certain }) in faults(stack) {
         let finding =
-            found.draft().assuming_if(!is_certain, Assumption::Likely).report(place, message);
+            context.draft().assuming_if(!is_certain, Assumption::Likely).report(place, message);
         finding.service = Some(service.name.value.clone());
         finding.note("Requests will fail with `504 Gateway Timeout`.").help(help);
     }
@@ -152,7 +152,7 @@ fn peer_of<'a>(view: &ProxyView, peers: &[PeerService<'a>]) -> Option<PeerServic
 
 /// Why a proxy cannot connect to a service.
 struct Fault {
-    place: Place,
+    place: ValueLocation,
     message: String,
     help: Help,
     /// Whether no other way can lead to the tasks.

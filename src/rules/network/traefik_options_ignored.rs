@@ -53,6 +53,6 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Warning,
     impact: RuleImpact::Minor,
-    check: Check::Stack(|stack, found| report(FaultTopic::IgnoredOptions, stack, found)),
+    check: Check::Stack(|stack, context| report(FaultTopic::IgnoredOptions, stack, context)),
     ..Rule::DEFAULT
 };

@@ -47,7 +47,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::named;
 use crate::models::traefik::{self, TraefikSection, labels_of};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::built::known_or_base;
 use crate::rules::shared::listening::{may_name_port, may_use_tls};
 
@@ -63,7 +63,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports an HTTP router whose backend port speaks another protocol, such as `loadbalancer.server.port=5432` for
 /// `postgres`, or plain HTTP to a port that needs TLS.
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(labels) = labels_of(service, stack) else { return };
     let objects = |section| labels.of_protocol(traefik::TraefikProtocol::Http, section);
     if objects(TraefikSection::Routers).next().is_none() {
@@ -103,7 +103,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             ),
             _ => continue,
         };
-        found.report(port.value_at.place, message).help(help);
+        context.report(port.value_at.place, message).help(help);
     }
 }
 

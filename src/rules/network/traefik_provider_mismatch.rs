@@ -51,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
-    check: Check::Stack(|stack, found| report(FaultTopic::Option, stack, found)),
+    check: Check::Stack(|stack, context| report(FaultTopic::Option, stack, context)),
     suggests_spelling: true,
     ..Rule::DEFAULT
 };

@@ -61,7 +61,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
-    check: Check::Stack(|stack, found| report(FaultTopic::Reference, stack, found)),
+    check: Check::Stack(|stack, context| report(FaultTopic::Reference, stack, context)),
     suggests_spelling: true,
     needs_all_files: true,
     can_rise_to: Some(Severity::Error),

@@ -51,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
-    check: Check::Stack(|stack, found| report(FaultTopic::NoRule, stack, found)),
+    check: Check::Stack(|stack, context| report(FaultTopic::NoRule, stack, context)),
     needs_all_files: true,
     ..Rule::DEFAULT
 };

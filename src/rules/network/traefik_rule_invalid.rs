@@ -87,7 +87,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Error,
     impact: RuleImpact::Breaks,
-    check: Check::Stack(|stack, found| report(FaultTopic::Rule, stack, found)),
+    check: Check::Stack(|stack, context| report(FaultTopic::Rule, stack, context)),
     suggests_spelling: true,
     ..Rule::DEFAULT
 };

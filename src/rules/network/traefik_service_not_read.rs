@@ -60,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
-    check: Check::Stack(|stack, found| report(FaultTopic::NotRead, stack, found)),
+    check: Check::Stack(|stack, context| report(FaultTopic::NotRead, stack, context)),
     is_of_absence: true,
     ..Rule::DEFAULT
 };

@@ -65,6 +65,6 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
-    check: Check::Stack(|stack, found| report(FaultTopic::Value, stack, found)),
+    check: Check::Stack(|stack, context| report(FaultTopic::Value, stack, context)),
     ..Rule::DEFAULT
 };

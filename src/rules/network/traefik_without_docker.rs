@@ -63,7 +63,7 @@ use crate::models::traefik::{TraefikNode, TraefikProxy, labels_of, proxy_of};
 use crate::models::words::listed;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact, Stops};
+use crate::rules::framework::rule::{Check, FailureScope, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-without-docker",
@@ -79,26 +79,26 @@ pub(crate) const RULE: Rule = Rule {
 
 const SOCKET: &str = "/var/run/docker.sock";
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(proxy) = proxy_of(service, stack) else { return };
     let Some(provider) = proxy.provider().or_else(|| proxy.container_provider()) else { return };
     let Some(endpoint) = provider.filled("endpoint") else {
-        return check_socket(SOCKET, proxy, provider, service, found);
+        return check_socket(SOCKET, proxy, provider, service, context);
     };
 
     match endpoint.written().split_once("://") {
         Some(("unix", path)) if !endpoint.is_unknown() => {
-            check_socket(path, proxy, provider, service, found);
+            check_socket(path, proxy, provider, service, context);
         }
-        None if !endpoint.is_unknown() => report_no_scheme(proxy, endpoint, found),
-        _ => check_socket_proxy(proxy, endpoint, stack, found),
+        None if !endpoint.is_unknown() => report_no_scheme(proxy, endpoint, context),
+        _ => check_socket_proxy(proxy, endpoint, stack, context),
     }
 }
 
-fn report_no_scheme(proxy: &TraefikProxy, endpoint: &TraefikNode, found: &mut Findings) {
+fn report_no_scheme(proxy: &TraefikProxy, endpoint: &TraefikNode, context: &mut RuleContext) {
     let message = "Traefik will find no services, because its `endpoint` has no scheme";
-    let place = endpoint.value_at.narrowed(found);
-    let draft = found.draft().stopping(Stops::Nothing);
+    let place = endpoint.value_at.narrowed(context);
+    let draft = context.draft().stopping(FailureScope::Nothing);
     let finding = draft.assuming_if(!proxy.is_known(), Assumption::Likely).report(place, message);
     endpoint.value_at.explain(finding).help("start it with `unix://` or `tcp://`");
 }
@@ -109,7 +109,7 @@ fn check_socket(
     proxy: &TraefikProxy,
     provider: &TraefikNode,
     service: &Named<Service>,
-    found: &mut Findings,
+    context: &mut RuleContext,
 ) {
     // `/var/run` is a link to `/run`.
     let path = proxy.absolute(socket);
@@ -124,8 +124,8 @@ fn check_socket(
     }
 
     let written = provider.filled("endpoint").map_or(&provider.name_at, |it| &it.value_at);
-    let place = written.narrowed(found);
-    let finding = found
+    let place = written.narrowed(context);
+    let finding = context
         .draft()
         .assuming_if(proxy.is_doubtful, Assumption::Likely)
         .report(place, "Traefik will find no services, because it cannot connect to Docker");
@@ -169,11 +169,11 @@ fn socket_proxy_at<'a>(
     endpoint: &TraefikNode,
     proxy: &TraefikProxy,
     stack: &'a Stack,
-    found: &Findings,
+    context: &RuleContext,
 ) -> Option<&'a Named<Service>> {
     let (_, address) = endpoint.written().split_once("://")?;
     let host = address.split([':', '/']).next()?;
-    let call = found.calls_of(&proxy.service).iter().find(|it| it.host == host)?;
+    let call = context.calls_of(&proxy.service).iter().find(|it| it.host == host)?;
     let target = call.target().filter(|it| it.others.is_empty())?;
     target.service.find(stack).filter(|it| is_plain_socket_proxy(it))
 }
@@ -186,9 +186,9 @@ fn check_socket_proxy(
     proxy: &TraefikProxy,
     endpoint: &TraefikNode,
     stack: &Stack,
-    found: &mut Findings,
+    context: &mut RuleContext,
 ) {
-    let Some(socket_proxy) = socket_proxy_at(endpoint, proxy, stack, found) else { return };
+    let Some(socket_proxy) = socket_proxy_at(endpoint, proxy, stack, context) else { return };
     let denied: Vec<_> =
         needs(proxy).iter().copied().filter(|it| denies(socket_proxy, it)).collect();
     if denied.is_empty() {
@@ -206,12 +206,12 @@ fn check_socket_proxy(
         || known(socket_proxy).is_some_and(|it| it.is_copy())
         || denied.iter().all(|it| deploy_may_change(socket_proxy, it, stack));
 
-    let place = endpoint.value_at.narrowed(found);
+    let place = endpoint.value_at.narrowed(context);
     let name = named(socket_proxy);
     let denied = listed(denied);
-    let finding = found
+    let finding = context
         .draft()
-        .stopping(Stops::Nothing)
+        .stopping(FailureScope::Nothing)
         .assuming_if(is_doubtful, Assumption::Likely)
         .report(place, format!("Traefik will find no services, because {name} denies {denied}"));
     endpoint

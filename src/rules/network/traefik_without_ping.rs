@@ -39,7 +39,7 @@ use crate::models::services::has_unknown_variable;
 use crate::models::traefik::{OptionsSyntax, proxy_of};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::health::{HealthCommand, health_calls};
 
 pub(crate) const RULE: Rule = Rule {
@@ -57,7 +57,7 @@ pub(crate) const RULE: Rule = Rule {
 const OWN_PORT: u16 = 8080;
 
 /// Reports a health check of Traefik that needs `/ping`, if the server or the check itself lacks that option.
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(proxy) = proxy_of(service, stack).filter(|it| !it.is_open && it.starts()) else {
         return;
     };
@@ -67,7 +67,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
 
     let is_built_in = command.program() == Some("traefik") && command.runs("healthcheck");
-    let call = health_calls(service, found).find(|it| it.is_loopback());
+    let call = health_calls(service, context).find(|it| it.is_loopback());
     let requests_ping = call.is_some() && command.words().any(|it| it.ends_with("/ping"));
     let needs_ping = is_built_in || requests_ping;
     // `traefik healthcheck` is a process of its own, which doesn't see the flags in the service's `command`.
@@ -94,7 +94,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         command.program() == Some("wget") && call.is_some_and(|it| it.port == Some(OWN_PORT));
     let is_certain = is_built_in || fails_with_404;
     let place = command.place_of(if is_built_in { "healthcheck" } else { "/ping" });
-    found
+    context
         .draft()
         .assuming_if(!is_certain || !proxy.is_known(), Assumption::Likely)
         .report(place, format!("the Traefik health check will always fail, because {reason}"))

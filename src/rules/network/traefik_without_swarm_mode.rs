@@ -47,7 +47,7 @@
 //!
 //! Traefik's manual, "Docker" and "Docker Swarm" providers.
 
-use swarm_plan_core::stack::neighbors::Tie;
+use swarm_plan_core::stack::neighbors::SameSwarmEvidence;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::route::RouteFault;
@@ -56,7 +56,7 @@ use crate::models::traefik::{
 };
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-without-swarm-mode",
@@ -69,25 +69,25 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     // Another Traefik may read the labels of services.
     if table(stack).views.iter().filter_map(|it| it.proxy()).any(TraefikProxy::may_read_services) {
         return;
     }
     for proxy in stack.services.iter().filter_map(|it| proxy_of(it, stack)) {
-        check_proxy(proxy, stack, found);
+        check_proxy(proxy, stack, context);
     }
 }
 
 /// Reports a Traefik that ignores `deploy.labels`, although services have routes there.
-fn check_proxy(proxy: &TraefikProxy, stack: &Stack, found: &mut Findings) {
+fn check_proxy(proxy: &TraefikProxy, stack: &Stack, context: &mut RuleContext) {
     let mut services = stack.services.iter().filter(|it| !has_container_labels(it));
     let label = services.find_map(|it| labels_of(it, stack)?.place());
     let tie = closest_routed_stack(stack);
 
-    // `Tie::Named` only suggests that two stacks share a swarm. The closer ties are a common deploy or the same
-    // nodes.
-    let serves_other_stack = tie > Some(Tie::Named);
+    // `SameSwarmEvidence::Named` only suggests that two stacks share a swarm. The closer ties are a common deploy or
+    // the same nodes.
+    let serves_other_stack = tie > Some(SameSwarmEvidence::Named);
     let has_routed_service = serves_other_stack
         || stack.services.iter().any(|it| is_routed(it) && labels_of(it, stack).is_some());
     // The routes might still work through a key-value store, or through another proxy that reads services.
@@ -110,8 +110,8 @@ fn check_proxy(proxy: &TraefikProxy, stack: &Stack, found: &mut Findings) {
         _ => return,
     };
 
-    let place = node.name_at.narrowed(found);
-    let finding = found
+    let place = node.name_at.narrowed(context);
+    let finding = context
         .draft()
         .of_route_faults([RouteFault::NoProvider])
         .assuming_if(!is_certain, Assumption::Likely)
@@ -134,7 +134,7 @@ fn is_routed(service: &Service) -> bool {
 }
 
 /// Returns the closest tie to another stack that has a routed service.
-fn closest_routed_stack(stack: &Stack) -> Option<Tie> {
+fn closest_routed_stack(stack: &Stack) -> Option<SameSwarmEvidence> {
     let neighbors = stack.neighborhood().all();
     let users = neighbors
         .0

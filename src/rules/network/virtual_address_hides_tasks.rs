@@ -71,7 +71,7 @@ use crate::models::traefik::{TraefikNode, labels_of};
 use crate::models::words::code;
 use crate::rules::advice::for_call;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::node_agent::speaks_for_node;
 
 pub(crate) const RULE: Rule = Rule {
@@ -86,8 +86,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
-    for call in found.calls() {
+fn check(stack: &Stack, context: &mut RuleContext) {
+    for call in context.calls() {
         let Some(target) = call.target().filter(|it| it.shares_network == Some(true)) else {
             continue;
         };
@@ -97,7 +97,7 @@ fn check(stack: &Stack, found: &mut Findings) {
 
         let name = call.host.strip_prefix(TASKS).unwrap_or(&call.host);
         if let Some(message) = impact(call, name, service) {
-            found.report_call(call, message).note(why).help(for_call(
+            context.report_call(call, message).note(why).help(for_call(
                 call,
                 stack,
                 help(call, name),
@@ -175,7 +175,7 @@ fn follows_tasks(call: &ServiceCall) -> bool {
 }
 
 /// Reports sticky sessions of a service that tells Traefik to use its virtual address.
-fn check_labels(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check_labels(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     if !has_several_tasks(service, stack) || may_skip_virtual_ip(service) {
         return;
     }
@@ -187,7 +187,7 @@ fn check_labels(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(sticky) = sections.find(|it| it.all().into_iter().any(is_on)) else { return };
 
     let message = format!("Traefik cannot keep a client on one task of {}", named(service));
-    found
+    context
         .report(switch.name_at.place, message)
         .related(sticky.name_at.place.span, "the sticky sessions")
         .help("remove this label, so that Traefik connects to the tasks");

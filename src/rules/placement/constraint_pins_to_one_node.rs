@@ -39,7 +39,7 @@ use swarm_plan_core::value::constraint::{Key, Operator};
 use crate::models::constraints::parsed_constraints;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "constraint-pins-to-one-node",
@@ -52,7 +52,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     if stack.surroundings.nodes.are_several() == HoldsOnNodes::No {
         return;
     }
@@ -63,7 +63,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 "{} will stay down if its node fails, because no other node can run it",
                 code(&service.name.value)
             );
-            found
+            context
                 .report(parsed.text, message)
                 .help("use a label that several nodes have, unless the data is on this node");
         }

@@ -49,7 +49,7 @@ use crate::models::words::code;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::placement::placing::{eligible, first_obstacle};
 use crate::rules::shared::amounts::nodes_named;
 
@@ -73,19 +73,19 @@ struct SmallNodes<'a> {
     has_others: bool,
 }
 
-fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
+fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut RuleContext) {
     let FieldValue::Known(written) = service.cpu_limit() else { return };
     let Some(small) = small_nodes(service, deployment) else { return };
 
     let may_avoid = has_unknown_constraint(service) || service.cpu_reservation().is_unknown();
     if !(may_avoid && small.has_others) {
-        report(service, written, &small, deployment, found);
+        report(service, written, &small, deployment, context);
     }
 }
 
 fn small_nodes<'a>(
     service: &Named<Service>,
-    deployment: &Deployment<'a>,
+    deployment: &StackOnCluster<'a>,
 ) -> Option<SmallNodes<'a>> {
     let resources = deployment.spec(service)?.task_template.resources.as_ref()?;
     let limit = resources.limits.as_ref()?.nano_cpus;
@@ -111,8 +111,8 @@ fn report(
     service: &Named<Service>,
     written_limit: &Text,
     small: &SmallNodes,
-    deployment: &Deployment,
-    found: &mut Findings,
+    deployment: &StackOnCluster,
+    context: &mut RuleContext,
 ) {
     let names = nodes_named(small.names.iter().copied());
     let have = if small.names.len() == 1 { "has" } else { "have" };
@@ -123,7 +123,7 @@ fn report(
         cpus_named(small.limit)
     );
 
-    let finding = found
+    let finding = context
         .draft()
         .assuming_if(small.has_others, Assumption::Likely)
         .report(written_limit, message);

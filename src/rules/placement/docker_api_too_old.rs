@@ -49,8 +49,8 @@
 //!
 //! Reported in traefik/traefik#12253, portainer/portainer#12925 and containrrr/watchtower#2124.
 
-use swarm_plan_core::image::Known;
-use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::image::RecognizedImage;
+use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::nodes::SwarmNodes;
@@ -62,7 +62,7 @@ use crate::models::services::{has_unknown_variable, head, known, named};
 use crate::models::traefik::options;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::placement::placing::eligible;
 use crate::rules::shared::engines::{self, described};
 use crate::rules::shared::inventory_facts::managers;
@@ -92,7 +92,7 @@ const VARIABLE: &str = "DOCKER_API_VERSION";
 struct Request {
     version: Version,
     /// The image or the variable that decides it.
-    place: Place,
+    place: ValueLocation,
     help: String,
 }
 
@@ -133,14 +133,14 @@ impl Request {
         service: &Named<Service>,
         refuser: &str,
         doubt: Option<Assumption>,
-        found: &mut Findings,
+        context: &mut RuleContext,
     ) {
         let version = self.version;
         let message = format!(
             "{} requests version {version} of the API, which {refuser} rejects",
             named(service)
         );
-        found
+        context
             .draft()
             .assuming(doubt)
             .report(self.place, message)
@@ -149,18 +149,18 @@ impl Request {
     }
 
     /// Reports the request as info if some release of Docker refuses it.
-    fn report_for_any(self, service: &Named<Service>, found: &mut Findings) {
+    fn report_for_any(self, service: &Named<Service>, context: &mut RuleContext) {
         let [(docker_29_3, _), (docker_29_0, _), _] = OLDEST_API;
         if self.is_refused_by(docker_29_3) {
-            self.report(service, "Docker 29", Some(Assumption::Possible), found);
+            self.report(service, "Docker 29", Some(Assumption::Possible), context);
         } else if self.is_refused_by(docker_29_0) {
-            self.report(service, "Docker 29 before 29.3", Some(Assumption::Possible), found);
+            self.report(service, "Docker 29 before 29.3", Some(Assumption::Possible), context);
         }
     }
 }
 
 /// Says to update a program to `release`, and what a new major version costs.
-fn update_help(known: &Known, release: &str) -> String {
+fn update_help(known: &RecognizedImage, release: &str) -> String {
     let title = known.title();
     let major = release.split('.').next().unwrap_or_default();
     let is_jump = known.major().is_some_and(|it| major.parse() != Ok(it));
@@ -169,21 +169,21 @@ fn update_help(known: &Known, release: &str) -> String {
     format!("update {title} to {release} or a newer {major}.x{cost}")
 }
 
-fn check_without_nodes(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check_without_nodes(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     if matches!(stack.surroundings.nodes, SwarmNodes::Known { .. }) {
         return;
     }
     let Some(request) = Request::of(service, stack) else { return };
     match stack.surroundings.engine {
         Some(engine) if request.is_refused_by(engine) => {
-            request.report(service, &format!("Docker {engine}"), None, found);
+            request.report(service, &format!("Docker {engine}"), None, context);
         }
         Some(_) => {}
-        None => request.report_for_any(service, found),
+        None => request.report_for_any(service, context),
     }
 }
 
-fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
+fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut RuleContext) {
     let cluster = deployment.cluster;
     if cluster.nodes.is_empty() {
         return;
@@ -195,9 +195,9 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
         .iter()
         .find(|node| engines::version(node).is_some_and(|version| request.is_refused_by(version)));
     if let Some(node) = refusing {
-        request.report(service, &described(node), None, found);
+        request.report(service, &described(node), None, context);
     } else if nodes.iter().all(|it| it.engine.is_none()) {
-        request.report_for_any(service, found);
+        request.report_for_any(service, context);
     }
 }
 

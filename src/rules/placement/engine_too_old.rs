@@ -61,7 +61,7 @@ use crate::models::services::head;
 use crate::models::words::{code, listed};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::placement::placing::eligible;
 
 pub(crate) const RULE: Rule = Rule {
@@ -77,17 +77,21 @@ pub(crate) const RULE: Rule = Rule {
 /// The first version whose scheduler does not hang if nested preferences leave no node.
 const PLACES_NESTED: Version = Version(28, 3, 0);
 
-fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
-    check_preferences(service, deployment, found);
-    check_fields(service, deployment, found);
+fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut RuleContext) {
+    check_preferences(service, deployment, context);
+    check_fields(service, deployment, context);
 }
 
-fn managers<'a>(deployment: &Deployment<'a>) -> impl Iterator<Item = &'a Named<Node>> {
+fn managers<'a>(deployment: &StackOnCluster<'a>) -> impl Iterator<Item = &'a Named<Node>> {
     deployment.cluster.nodes.iter().filter(|it| it.role.value == Role::Manager)
 }
 
 /// Reports a second preference, on which the scheduler of an old manager can hang.
-fn check_preferences(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
+fn check_preferences(
+    service: &Named<Service>,
+    deployment: &StackOnCluster,
+    context: &mut RuleContext,
+) {
     if let Some(second) = service.deploy.iter().flat_map(|it| &it.placement.preferences).nth(1)
         && let Some((node, version)) = older(managers(deployment), PLACES_NESTED).first()
     {
@@ -98,7 +102,7 @@ fn check_preferences(service: &Named<Service>, deployment: &Deployment, found: &
             "manager {node} has Docker {version}, which might hang when it chooses a node for {}",
             code(&service.name.value)
         );
-        found
+        context
             .report(place, message)
             .note(
                 "Before Docker 28.3, the search never ends if a service has several preferences \
@@ -111,7 +115,7 @@ fn check_preferences(service: &Named<Service>, deployment: &Deployment, found: &
 }
 
 /// Reports the fields of the spec that an old node ignores.
-fn check_fields(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
+fn check_fields(service: &Named<Service>, deployment: &StackOnCluster, context: &mut RuleContext) {
     let Some(spec) = deployment.spec(service) else { return };
     for field in newer::used(spec) {
         let mut nodes = eligible(service, deployment.cluster);
@@ -134,7 +138,7 @@ fn check_fields(service: &Named<Service>, deployment: &Deployment, found: &mut F
             code(version),
             code(field.name)
         );
-        let finding = found.report(head(service), message);
+        let finding = context.report(head(service), message);
         finding.help(
             SuggestedAction::UpdateDocker
                 .in_help(format!("update Docker on the node to {} or newer", field.docker)),

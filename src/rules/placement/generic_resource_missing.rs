@@ -49,7 +49,7 @@ use swarm_plan_core::stack::Service;
 
 use crate::models::words::{code, guess, nearest};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::placement::placing::{
     Obstacle, eligible, is_blocked_by, missing_generic_resources,
 };
@@ -65,7 +65,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
+fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut RuleContext) {
     if !is_blocked_by(service, deployment, Obstacle::MissingGenericResource) {
         return;
     }
@@ -79,7 +79,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
             code(&service.name.value),
             code(&kind.value)
         );
-        let finding = found.report(kind, message);
+        let finding = context.report(kind, message);
         match nearest(&kind.value, known()) {
             Some(meant) => finding.help(guess(meant)),
             None => finding.help(format!(

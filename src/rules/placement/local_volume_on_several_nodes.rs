@@ -55,7 +55,7 @@ use crate::models::words::code;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::placement::placing::eligible;
 use crate::rules::shared::amounts::nodes_named;
 
@@ -74,7 +74,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports a single replica with a local volume whose constraints still allow several nodes, as
 /// `node.role == worker` does with two workers.
-fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
+fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut RuleContext) {
     // `local-volume-unpinned` reports services without a constraint.
     if replicas(service) != Some(1) || service.constraints().is_empty() {
         return;
@@ -96,7 +96,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     let message =
         format!("{} is a separate volume on each of {} nodes", code(&volume.value), nodes.len());
     // Only the data directory of a known program is certain to hold something worth keeping.
-    let finding = found
+    let finding = context
         .draft()
         .assuming_if(known_data_mount.is_none(), Assumption::Possible)
         .report(volume, message);

@@ -52,7 +52,7 @@ use crate::models::services::{named, replicas, start_first};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::placement::updating::report_blocked;
 
 pub(crate) const RULE: Rule = Rule {
@@ -66,7 +66,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(deployment: &Deployment, found: &mut Findings) {
+fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     let is_meant = |service: &Named<Service>| {
         service
             .deploy
@@ -76,11 +76,11 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     let why = "no node can run 1 more replica";
     let help = "increase `max_replicas_per_node`\nor use `order: stop-first`";
     let causes = [(DeadEndKind::StartFirstMaxReplicas, why)];
-    report_blocked(is_meant, deployment, &causes, help, found);
+    report_blocked(is_meant, deployment, &causes, help, context);
 }
 
 /// Reports a `start-first` update that probably has no node for its extra task, judging by the assumed nodes.
-fn check_on_assumed_nodes(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check_on_assumed_nodes(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(order) = start_first(service) else { return };
     let FieldValue::Known(max_per_node) = service.max_replicas_per_node() else { return };
 
@@ -101,7 +101,7 @@ fn check_on_assumed_nodes(service: &Named<Service>, stack: &Stack, found: &mut F
         named(service)
     );
     let help = SuggestedAction::StopFirst(order.place, service).in_help("use `order: stop-first`");
-    found
+    context
         .draft()
         .assuming(assumption)
         .report(order, message)

@@ -56,7 +56,7 @@ use crate::models::services::{
 };
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, StackOnCluster};
 use crate::rules::framework::rule::{RuleImpact, SimulationView};
 use crate::rules::placement::unknown::has_unknown_count;
 use crate::rules::shared::amounts::count;
@@ -73,16 +73,16 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(deployment: &Deployment, found: &mut Findings) {
+fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     if !deployment.policy.min_available.is_empty()
-        && let Some(plan) = found.simulation.and_then(SimulationView::plan)
+        && let Some(plan) = context.simulation.and_then(SimulationView::plan)
     {
-        report(&plan, deployment, found);
+        report(&plan, deployment, context);
     }
 }
 
 /// Reports the services that fall below `min-available` in the plan.
-fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
+fn report(plan: &Plan, deployment: &StackOnCluster, context: &mut RuleContext) {
     for breach in &plan.breaches {
         let (Breach::Available { service: index, wanted, least, .. }
         | Breach::Update { service: index, wanted, least, .. }) = breach
@@ -106,7 +106,7 @@ fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
             "{name} will have only {}{when}, but `min-available` is {wanted}",
             count(*least, "running task")
         );
-        found.report(replicas.unwrap_or(service.name.place), message).help(help(service, breach));
+        context.report(replicas.unwrap_or(service.name.place), message).help(help(service, breach));
     }
 }
 

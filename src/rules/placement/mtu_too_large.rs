@@ -54,7 +54,7 @@ use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::shared::inventory_facts::real_name;
 
 pub(crate) const RULE: Rule = Rule {
@@ -73,7 +73,7 @@ const MTU_OPTION: &str = "com.docker.network.driver.mtu";
 const DEFAULT_MTU: u32 = 1500;
 
 /// Reports each overlay network that the deploy creates with an MTU above the smallest one in the inventory.
-fn check(deployment: &Deployment, found: &mut Findings) {
+fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     let cluster = deployment.cluster;
     let nodes_with_mtu = cluster.nodes.iter().filter_map(|it| Some((it, it.mtu.as_ref()?)));
     let Some((node, smallest_mtu)) = nodes_with_mtu.min_by_key(|(_, mtu)| mtu.value) else {
@@ -91,8 +91,8 @@ fn check(deployment: &Deployment, found: &mut Findings) {
         };
         if network_mtu > smallest_mtu.value {
             let place = option.map_or(network.name.place, |it| it.value.place);
-            let finding =
-                found.report(place, message(&network.name, network_mtu, &node, smallest_mtu.value));
+            let finding = context
+                .report(place, message(&network.name, network_mtu, &node, smallest_mtu.value));
             add_advice(finding, smallest_mtu);
         }
     }
@@ -103,7 +103,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
         && deployment.specs.networks.contains_key(&name);
     if is_implicit && !exists(&name) && smallest_mtu.value < DEFAULT_MTU {
         add_advice(
-            found.report(smallest_mtu, message(&name, DEFAULT_MTU, &node, smallest_mtu.value)),
+            context.report(smallest_mtu, message(&name, DEFAULT_MTU, &node, smallest_mtu.value)),
             smallest_mtu,
         );
     }

@@ -56,8 +56,8 @@ use crate::models::services::named;
 use crate::models::words::code;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::Deployment;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::StackOnCluster;
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::placement::placing::eligible;
 
 pub(crate) const RULE: Rule = Rule {
@@ -72,7 +72,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports a service with `VIRTUAL_HOST` that might have no task on a node where nginx-proxy runs. That proxy only
 /// sees the containers of its own node.
-fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
+fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut RuleContext) {
     let Some(host) = service.environment.iter().find(|it| it.name.value == "VIRTUAL_HOST") else {
         return;
     };
@@ -101,7 +101,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
         let node = code(&node.name.value);
         let name = named(service);
         let message = format!("nginx-proxy on node {node} does not see {name} on other nodes");
-        found.report(&host.name, message).help(
+        context.report(&host.name, message).help(
             SuggestedAction::Move(Workload::of(service, deployment.stack)).in_help(
                 "use a proxy that reads services, such as Traefik, or run both on the same node",
             ),

@@ -50,7 +50,9 @@ use crate::models::services::{has_one_node, head};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::SimulationView;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{
+    Check, Group, Preset, Rule, RuleContext, RuleImpact, StackOnCluster,
+};
 use crate::rules::placement::unknown::has_unknown_placement;
 use rustc_hash::FxHashSet;
 
@@ -65,14 +67,14 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(deployment: &Deployment, found: &mut Findings) {
-    if let Some(plan) = found.simulation.and_then(SimulationView::plan) {
-        report(&plan, deployment, found);
+fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
+    if let Some(plan) = context.simulation.and_then(SimulationView::plan) {
+        report(&plan, deployment, context);
     }
 }
 
 /// Reports the services with a task that no other node can take when its node fails.
-fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
+fn report(plan: &Plan, deployment: &StackOnCluster, context: &mut RuleContext) {
     // Report each service once, for the first failure that affects it.
     let mut reported: FxHashSet<usize> = FxHashSet::default();
     for failure in &plan.failures {
@@ -92,7 +94,7 @@ fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
             let Some(service) = service else { continue };
 
             let node = code(plan.node(node));
-            found
+            context
                 .report(
                     head(service),
                     format!(
@@ -101,7 +103,7 @@ fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
                     ),
                 )
                 .help("reserve less, or add a node");
-            found.quote_docker(message);
+            context.quote_docker(message);
         }
     }
 }

@@ -42,7 +42,7 @@ use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::node_agent::node_mounts;
 
 pub(crate) const RULE: Rule = Rule {
@@ -60,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
 const LOGS: &[&str] = &["/var/lib/docker", "/var/log", "/run/log/journal"];
 
 /// Reports an agent that only observes its own node, such as an exporter of node metrics, but is not global.
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(image) = image(service) else { return };
     let mut sources = service.volumes.iter().filter_map(bind_source);
     // A collector also uses the socket to find services.
@@ -83,7 +83,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
 
     let name = code(&service.name.value);
-    found
+    context
         .given(can_move)
         .report(image, format!("{name} only sees its own node, and does not run on every node"))
         .help(help(service));

@@ -71,7 +71,7 @@ use swarm_plan_core::plan::Shortage;
 
 use crate::models::words::{code, together};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::placement::tried_help::tried_help;
 use crate::rules::shared::amounts::count;
 
@@ -90,8 +90,8 @@ pub(crate) const RULE: Rule = Rule {
 ///
 /// For example, small tasks that are placed first can spread over all nodes, and leave none with room for a large
 /// one.
-fn check(deployment: &Deployment, found: &mut Findings) {
-    let Some(simulation) = found.simulation else { return };
+fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
+    let Some(simulation) = context.simulation else { return };
     // The indexes of the search refer to this schedule.
     let Some(schedule) = simulation.certain_schedule().or(deployment.schedule) else { return };
     if simulation.search().services_at_risk().is_empty() {
@@ -118,8 +118,8 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     } else {
         "the order in which Docker deploys the services"
     };
-    let help = tried_help(Shortage::InSomeOrders, service, deployment, found);
-    let finding = found.report(
+    let help = tried_help(Shortage::InSomeOrders, service, deployment, context);
+    let finding = context.report(
         service.name.place,
         format!("tasks of {name} might stay pending, depending on {reason}"),
     );

@@ -6,8 +6,8 @@
 
 use swarm_plan_core::amount::{cpus_named, memory_next_to};
 use swarm_plan_core::cluster::{Amount, Cluster, Node};
-use swarm_plan_core::scheduler::{Fate, Scheduled};
-use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::scheduler::{Scheduled, TaskDisposition};
+use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::{FieldValue, known_start};
 use swarm_plan_core::stack::model::{GenericResource, Resource};
@@ -16,7 +16,7 @@ use swarm_plan_core::value::constraint::{Key, Operator};
 
 use crate::models::constraints::{ParsedConstraint, parsed_constraints};
 use crate::models::words::code;
-use crate::rules::framework::rule::Deployment;
+use crate::rules::framework::rule::StackOnCluster;
 use crate::rules::image::image_platform_unsupported::excludes_all_nodes;
 use crate::rules::placement::constraint_unsatisfiable::has_static_error;
 use crate::rules::placement::unknown::has_unknown_count;
@@ -55,7 +55,7 @@ pub(super) enum Obstacle {
 /// `None` does not mean that the tasks fit: `unplaceable-task` checks that.
 pub(super) fn first_obstacle(
     service: &Named<Service>,
-    deployment: &Deployment,
+    deployment: &StackOnCluster,
 ) -> Option<Obstacle> {
     let cluster = deployment.cluster;
     if ready_nodes(cluster).next().is_none() {
@@ -97,7 +97,7 @@ pub(super) fn first_obstacle(
 /// prove nothing, because they did not pass the scheduler's filters in this deploy.
 pub(super) fn is_blocked_by(
     service: &Named<Service>,
-    deployment: &Deployment,
+    deployment: &StackOnCluster,
     obstacle: Obstacle,
 ) -> bool {
     !deployment.scheduled(service).is_some_and(is_fully_placed)
@@ -107,7 +107,7 @@ pub(super) fn is_blocked_by(
 fn is_fully_placed(scheduled: &Scheduled) -> bool {
     scheduled.beyond == 0
         && !scheduled.tasks.is_empty()
-        && scheduled.tasks.iter().all(|task| task.fate == Fate::Placed)
+        && scheduled.tasks.iter().all(|task| task.fate == TaskDisposition::Placed)
 }
 
 /// Returns the nodes that accept new tasks.
@@ -221,7 +221,7 @@ fn generic_capacity(node: &Node, kind: &str) -> i64 {
 /// A reservation that does not fit on the largest node, even if that node is empty.
 pub(super) struct OversizedReservation<'a> {
     /// The location of the reservation in the stack file.
-    pub place: Option<Place>,
+    pub place: Option<ValueLocation>,
     /// The reserved amount, formatted with its unit.
     pub reserved: String,
     /// The capacity of the largest node, formatted with its unit.
@@ -234,7 +234,7 @@ pub(super) struct OversizedReservation<'a> {
 /// checked first, then memory, then generic resources.
 pub(super) fn oversized_reservation<'a>(
     service: &Named<Service>,
-    deployment: &Deployment,
+    deployment: &StackOnCluster,
     nodes: &[&'a Named<Node>],
 ) -> Option<OversizedReservation<'a>> {
     let task = &deployment.spec(service)?.task_template;
@@ -312,7 +312,7 @@ pub(super) struct ReplicaLimit {
 /// `max_replicas_per_node`.
 pub(super) fn replica_limit(
     service: &Named<Service>,
-    deployment: &Deployment,
+    deployment: &StackOnCluster,
     nodes: &[&Named<Node>],
 ) -> Option<ReplicaLimit> {
     let spec = deployment.spec(service)?;

@@ -44,7 +44,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Mark, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Mark, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "preference-ignored",
@@ -58,14 +58,14 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let preferences = service.deploy.iter().flat_map(|it| &it.placement.preferences).flatten();
     for spread in known_items(preferences).filter(|it| !it.is_empty()) {
         let key = spread.value.to_lowercase();
         if let Some((label, _)) = spread.value.split_once(['=', '!']) {
-            report_comparison(spread, label.trim(), found);
+            report_comparison(spread, label.trim(), context);
         } else if !is_label(&key) {
-            report_other_key(spread, &key, found);
+            report_other_key(spread, &key, context);
         }
     }
 }
@@ -76,21 +76,21 @@ fn is_label(key: &str) -> bool {
         .any(|prefix| key.len() > prefix.len() && key.starts_with(prefix))
 }
 
-fn report_comparison(spread: &Text, label: &str, found: &mut Findings) {
-    let patch = found.site(spread.span()).and_then(|it| it.replace(label));
-    found
+fn report_comparison(spread: &Text, label: &str, context: &mut RuleContext) {
+    let patch = context.site(spread.span()).and_then(|it| it.replace(label));
+    context
         .report(spread, "`spread` takes the name of a label, not a comparison")
         .note("Swarm looks for a label with this whole text as its name, so nothing is spread.")
         .help(format!("write {}, or move the comparison to `constraints`", code(label)))
         .fix(Patch::risky(patch, "spread over the label"));
 }
 
-fn report_other_key(spread: &Text, key: &str, found: &mut Findings) {
-    let patch = found.site(spread.span()).and_then(|it| it.up()?.remove());
+fn report_other_key(spread: &Text, key: &str, context: &mut RuleContext) {
+    let patch = context.site(spread.span()).and_then(|it| it.up()?.remove());
     // Swarm spreads tasks over nodes anyway, so this preference is harmless.
     let is_harmless = matches!(key, "node.id" | "node.hostname");
 
-    let finding = found
+    let finding = context
         .draft()
         .milder_if(is_harmless, Severity::Info)
         .report(spread, format!("Swarm ignores {}", code(&format!("spread: {}", spread.value))));

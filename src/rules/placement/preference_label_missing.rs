@@ -49,7 +49,7 @@ use swarm_plan_core::stack::field::known_items;
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::words::{code, did_you_mean};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::placement::placing::label_in_other_case;
 
 pub(crate) const RULE: Rule = Rule {
@@ -64,7 +64,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
+fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut RuleContext) {
     let nodes = &deployment.cluster.nodes;
     let preferences = service.deploy.iter().flat_map(|it| &it.placement.preferences).flatten();
     for text in known_items(preferences) {
@@ -74,8 +74,8 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
         }
 
         let (Preference::NodeLabel(name) | Preference::EngineLabel(name)) = preference;
-        let help = help(&text.value, preference, deployment, found);
-        found
+        let help = help(&text.value, preference, deployment, context);
+        context
             .report(text, format!("no node has the label {}", code(name)))
             .note("Without this label the preference has no effect.")
             .help(help);
@@ -86,8 +86,8 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
 fn help(
     written: &str,
     preference: Preference,
-    deployment: &Deployment,
-    found: &Findings,
+    deployment: &StackOnCluster,
+    context: &RuleContext,
 ) -> Sentence {
     let (Preference::NodeLabel(name) | Preference::EngineLabel(name)) = preference;
     let is_engine = matches!(preference, Preference::EngineLabel(_));
@@ -104,7 +104,7 @@ fn help(
         return guess;
     }
 
-    let update = SuggestedCommand::docker(&found.swarm(), "node update")
+    let update = SuggestedCommand::docker(&context.swarm(), "node update")
         .option("--label-add", &format!("{name}=VALUE"));
     format!("run `{update} NODE` for each node").into()
 }

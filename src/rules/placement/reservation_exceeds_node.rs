@@ -44,7 +44,7 @@ use swarm_plan_core::stack::Service;
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::placement::placing::{Obstacle, eligible, is_blocked_by, oversized_reservation};
 use crate::rules::placement::tried_help::tried_help;
 
@@ -58,7 +58,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
+fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut RuleContext) {
     if !is_blocked_by(service, deployment, Obstacle::OversizedReservation) {
         return;
     }
@@ -72,9 +72,9 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
         code(oversized.node),
         oversized.capacity
     );
-    let help = tried_help(Shortage::Now, service, deployment, found);
+    let help = tried_help(Shortage::Now, service, deployment, context);
     let help = help.unwrap_or_else(|| {
         format!("reserve at most {}\nor let the service run on a larger node", oversized.capacity)
     });
-    found.report(oversized.place.unwrap_or(service.name.place), message).help(help);
+    context.report(oversized.place.unwrap_or(service.name.place), message).help(help);
 }

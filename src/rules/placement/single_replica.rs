@@ -39,7 +39,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::{head, host_port, known, replicas};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "single-replica",
@@ -53,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let routed = service.ports.iter().any(|it| host_port(it).is_none());
     let stateful = known(service).is_some_and(|it| it.product.single_writer || it.is_stateful())
         || !service.volumes.iter().all(|it| is_true(&it.read_only));
@@ -63,7 +63,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             "if its node fails, {} will be down until Swarm starts a new task",
             code(&service.name.value)
         );
-        found
+        context
             .report(replicas.map_or_else(|| head(service), |it| it.place), message)
             .help("run 2 replicas, if the application supports it");
     }

@@ -54,16 +54,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::cluster::subnet::{Subnet, overlaps};
-use swarm_plan_core::source::{Place, Span};
+use swarm_plan_core::source::{Span, ValueLocation};
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::neighborhood::NeighborKey;
 use swarm_plan_core::stack::neighbors::NeighborStack;
-use swarm_plan_core::stack::neighbors::Tie;
+use swarm_plan_core::stack::neighbors::SameSwarmEvidence;
 
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::shared::inventory_facts::{node_in, real_name};
 
 pub(crate) const RULE: Rule = Rule {
@@ -81,7 +81,7 @@ const HELP: &str = "use a different subnet, or remove it and let Swarm choose on
 /// A subnet, its location in a file, and the network that it belongs to.
 struct DeclaredSubnet {
     subnet: Subnet,
-    place: Place,
+    place: ValueLocation,
     network: String,
     is_new: bool,
 }
@@ -89,14 +89,14 @@ struct DeclaredSubnet {
 /// The networks that each subnet overlaps, by its index. Each has a span if it is in one of the sources.
 type Conflicts = BTreeMap<usize, Vec<(String, Option<Span>)>>;
 
-fn check(deployment: &Deployment, found: &mut Findings) {
+fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     let all = subnets(deployment);
-    report_conflicts(&all, conflicts(deployment, &all), found);
-    check_node_addresses(deployment, &all, found);
+    report_conflicts(&all, conflicts(deployment, &all), context);
+    check_node_addresses(deployment, &all, context);
 }
 
 /// Returns the overlaps of the new subnets. Of two new ones, the later one has the conflict.
-fn conflicts(deployment: &Deployment, all: &[DeclaredSubnet]) -> Conflicts {
+fn conflicts(deployment: &StackOnCluster, all: &[DeclaredSubnet]) -> Conflicts {
     let subnets: Vec<Subnet> = all.iter().map(|it| it.subnet).collect();
     let mut conflicts = with_other_stacks(deployment, all);
     for (one, other) in overlaps(&subnets) {
@@ -111,7 +111,7 @@ fn conflicts(deployment: &Deployment, all: &[DeclaredSubnet]) -> Conflicts {
     conflicts
 }
 
-fn report_conflicts(all: &[DeclaredSubnet], conflicts: Conflicts, found: &mut Findings) {
+fn report_conflicts(all: &[DeclaredSubnet], conflicts: Conflicts, context: &mut RuleContext) {
     for (at, others) in conflicts {
         let Some((first, span)) = others.first() else { continue };
         let which = match others.len() {
@@ -120,7 +120,7 @@ fn report_conflicts(all: &[DeclaredSubnet], conflicts: Conflicts, found: &mut Fi
         };
         let message = format!("the subnet of {} overlaps {which}", code(&all[at].network));
         let finding =
-            found.report(all[at].place, message).help(SuggestedAction::EditNetwork.in_help(HELP));
+            context.report(all[at].place, message).help(SuggestedAction::EditNetwork.in_help(HELP));
         if let Some(span) = span {
             finding.related(*span, "the other subnet");
         }
@@ -128,7 +128,11 @@ fn report_conflicts(all: &[DeclaredSubnet], conflicts: Conflicts, found: &mut Fi
 }
 
 /// Reports each subnet that contains the address of a node.
-fn check_node_addresses(deployment: &Deployment, all: &[DeclaredSubnet], found: &mut Findings) {
+fn check_node_addresses(
+    deployment: &StackOnCluster,
+    all: &[DeclaredSubnet],
+    context: &mut RuleContext,
+) {
     for declared in all {
         let Some(node) = node_in(declared.subnet, deployment.cluster) else { continue };
         let message = format!(
@@ -136,7 +140,7 @@ fn check_node_addresses(deployment: &Deployment, all: &[DeclaredSubnet], found: 
             code(&declared.network),
             code(&node.name.value)
         );
-        found
+        context
             .draft()
             .milder(Severity::Warning)
             .report(declared.place, message)
@@ -161,7 +165,7 @@ impl NeighborKey for Created {
 }
 
 /// Returns the overlaps with the subnets of other stacks on the same nodes.
-fn with_other_stacks(deployment: &Deployment, declared: &[DeclaredSubnet]) -> Conflicts {
+fn with_other_stacks(deployment: &StackOnCluster, declared: &[DeclaredSubnet]) -> Conflicts {
     let mut conflicts = Conflicts::new();
     for (index, new) in declared.iter().enumerate().filter(|(_, subnet)| subnet.is_new) {
         for name in overlapping_networks(new.subnet, declared, deployment) {
@@ -175,7 +179,7 @@ fn with_other_stacks(deployment: &Deployment, declared: &[DeclaredSubnet]) -> Co
 fn overlapping_networks(
     subnet: Subnet,
     declared: &[DeclaredSubnet],
-    deployment: &Deployment,
+    deployment: &StackOnCluster,
 ) -> Vec<String> {
     // Two subnets overlap only if one encloses the other.
     let keys = subnet.enclosing().map(Created::Exactly).chain([Created::Within(subnet)]);
@@ -184,7 +188,7 @@ fn overlapping_networks(
     let mut seen = BTreeSet::new();
     let mut names = Vec::new();
     for (stack, tie) in stacks {
-        if tie != Tie::Nodes || !seen.insert(&raw const *stack) {
+        if tie != SameSwarmEvidence::Nodes || !seen.insert(&raw const *stack) {
             continue;
         }
         for (network, other) in &stack.subnets {
@@ -198,7 +202,7 @@ fn overlapping_networks(
 }
 
 /// Returns the subnets of existing overlay networks, followed by those that the deploy creates.
-fn subnets(deployment: &Deployment) -> Vec<DeclaredSubnet> {
+fn subnets(deployment: &StackOnCluster) -> Vec<DeclaredSubnet> {
     let mut all = Vec::new();
     let existing = || deployment.cluster.networks.iter().flatten();
     for network in existing().filter(|it| it.scope.value == "swarm") {

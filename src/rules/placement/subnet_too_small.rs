@@ -57,7 +57,7 @@
 //! SwarmKit, `manager/allocator/network.go`; moby/moby#37338.
 
 use swarm_plan_core::plan::{Addresses, Cause, subnet_size};
-use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::model::{is_true, text};
 use swarm_plan_core::stack::nodes::SwarmNodes;
 use swarm_plan_core::stack::{Service, Stack};
@@ -68,7 +68,7 @@ use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::SimulationView;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::shared::amounts::count;
 use crate::rules::shared::inventory_facts::real_name;
 
@@ -83,7 +83,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// Reports the subnets that are too small for the fewest addresses that their services can need.
-fn check_on_any_swarm(stack: &Stack, found: &mut Findings) {
+fn check_on_any_swarm(stack: &Stack, context: &mut RuleContext) {
     if matches!(stack.surroundings.nodes, SwarmNodes::Known { .. }) {
         return;
     }
@@ -102,7 +102,7 @@ fn check_on_any_swarm(stack: &Stack, found: &mut Findings) {
                 addresses(size),
                 needs.used()
             );
-            explain(found.report(first.place, message), &needs);
+            explain(context.report(first.place, message), &needs);
         }
     }
 }
@@ -125,9 +125,9 @@ fn fewest_addresses(network: &str, stack: &Stack) -> Addresses {
 }
 
 /// Reports the networks that run out of addresses. It is milder if only the extra tasks of an update don't fit.
-fn check(deployment: &Deployment, found: &mut Findings) {
-    let Some(usage) = found.simulation.map(SimulationView::addresses) else { return };
-    let Deployment { specs, cluster, .. } = *deployment;
+fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
+    let Some(usage) = context.simulation.map(SimulationView::addresses) else { return };
+    let StackOnCluster { specs, cluster, .. } = *deployment;
     let networks = usage.around(specs.services.values(), specs, cluster);
 
     for network in networks.iter().filter(|it| it.is_short_in_update()) {
@@ -144,7 +144,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
             code(&network.name),
             addresses(size)
         );
-        let finding = found
+        let finding = context
             .draft()
             .milder_if(!network.is_exhausted(), Severity::of(Cause::AddressesInUpdate))
             .report(place, message);
@@ -169,7 +169,7 @@ fn explain(finding: &mut Finding, needs: &Addresses) {
 
 /// Returns the location of the network's subnet or declaration, or else of the first service that
 /// uses it.
-fn place(name: &str, deployment: &Deployment) -> Option<Place> {
+fn place(name: &str, deployment: &StackOnCluster) -> Option<ValueLocation> {
     let stack = deployment.stack;
     let network = stack.networks.iter().find(|it| real_name(it, deployment) == name);
     let subnet = network.and_then(|it| it.subnets.iter().flatten().next().map(|it| it.place));

@@ -53,13 +53,13 @@
 //! SwarmKit, `manager/orchestrator/replicated` and `manager/scheduler`.
 
 use swarm_plan_core::plan::{Breach, Cause, Failure, Lost, Outcome, Plan};
-use swarm_plan_core::plan::{Move, reserves};
+use swarm_plan_core::plan::{DisplacedTask, reserves};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, StackOnCluster};
 use crate::rules::framework::rule::{RuleImpact, SimulationView};
 use crate::rules::placement::unknown::has_unknown_count;
 use rustc_hash::FxHashSet;
@@ -76,16 +76,16 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(deployment: &Deployment, found: &mut Findings) {
+fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     if !deployment.policy.survive.is_empty()
-        && let Some(plan) = found.simulation.and_then(SimulationView::plan)
+        && let Some(plan) = context.simulation.and_then(SimulationView::plan)
     {
-        report(&plan, deployment, found);
+        report(&plan, deployment, context);
     }
 }
 
 /// Reports the services that are harmed by a failure which `survive` names.
-fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
+fn report(plan: &Plan, deployment: &StackOnCluster, context: &mut RuleContext) {
     // Report each service once, for the first failure that affects it.
     let mut reported: FxHashSet<usize> = FxHashSet::default();
     for breach in &plan.breaches {
@@ -104,7 +104,7 @@ fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
                 lost(plan, failure),
                 code(planned.short_name())
             );
-            let finding = found.report(service.name.place, message);
+            let finding = context.report(service.name.place, message);
             finding.service = Some(service.name.value.clone());
             finding.note(format!("The setting `survive` contains {}.", code(policy)));
             finding.help(format!(
@@ -112,14 +112,14 @@ fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
                 code(policy)
             ));
             if let Some(message) = moved.outcome.message() {
-                found.quote_docker(message);
+                context.quote_docker(message);
             }
         }
     }
 }
 
 /// Says what happens to a task of a failed node, or returns `None` if that does no harm.
-fn impact(moved: &Move) -> Option<&'static str> {
+fn impact(moved: &DisplacedTask) -> Option<&'static str> {
     Some(match &moved.outcome {
         Outcome::To(_) if moved.left_behind.is_empty() => return None,
         Outcome::To(_) => "will start without its data",
@@ -132,9 +132,9 @@ fn impact(moved: &Move) -> Option<&'static str> {
 
 /// Returns the service of this stack at which to report a task.
 fn responsible_service<'a>(
-    moved: &Move,
+    moved: &DisplacedTask,
     plan: &Plan,
-    deployment: &Deployment<'a>,
+    deployment: &StackOnCluster<'a>,
 ) -> Option<&'a Named<Service>> {
     let planned = &plan.services[moved.service];
     if let Some(key) = planned.key {

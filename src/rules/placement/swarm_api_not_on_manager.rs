@@ -44,8 +44,8 @@ use crate::models::services::{has_unknown_option, head, image};
 use crate::models::words::code;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::edit::{New, Patch};
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::edit::{Patch, YamlFragment};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "swarm-api-not-on-manager",
@@ -80,7 +80,7 @@ pub(crate) fn needs_manager(service: &Named<Service>) -> bool {
 }
 
 /// Reports a program that needs the Swarm API, which only managers serve, but that must or might run on a worker.
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(name) = image(service).map(|it| repository(&it.value)) else { return };
     if !needs_manager(service) {
         return;
@@ -90,7 +90,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let constraints = parsed_constraints(service);
     if let Some(constraint) = constraints.iter().find(|it| excludes_managers(it.constraint)) {
         let message = format!("{} works only on a manager, but must run on a worker", code(name));
-        found
+        context
             .report(constraint.text, message)
             .help(to_manager.in_help("use the constraint `node.role == manager`"));
         return;
@@ -102,12 +102,12 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         return;
     }
 
-    let site = found.site(service.name.span());
-    let constraint = New::List(vec![New::text("node.role == manager")]);
+    let site = context.site(service.name.span());
+    let constraint = YamlFragment::List(vec![YamlFragment::text("node.role == manager")]);
     let patch = site.and_then(|it| it.insert(&["deploy", "placement", "constraints"], constraint));
     let message =
         format!("{} works only on a manager, but Swarm might start it on a worker", code(name));
-    found
+    context
         .given(has_worker)
         .report(head(service), message)
         .help(to_manager.in_help("add the constraint `node.role == manager`"))

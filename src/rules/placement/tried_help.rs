@@ -6,16 +6,16 @@ use swarm_plan_core::stack::Service;
 
 use crate::models::constraints::has_unknown_constraint;
 use crate::rules::advice::RemedyWriter;
-use crate::rules::framework::rule::{Deployment, Findings};
+use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 
 /// Returns up to three changes that each end the `shortage` of a service, or `None` if the simulation has found none.
 pub(super) fn tried_help(
     shortage: Shortage,
     service: &Named<Service>,
-    deployment: &Deployment,
-    found: &Findings,
+    deployment: &StackOnCluster,
+    context: &RuleContext,
 ) -> Option<String> {
-    let plan = &found.simulation?.remedies(shortage)?;
+    let plan = &context.simulation?.remedies(shortage)?;
     let index = plan.place_of(&deployment.spec(service)?.name)?;
     let remedies = match shortage {
         Shortage::Now => &plan.pending_of(index)?.remedies,
@@ -28,5 +28,5 @@ pub(super) fn tried_help(
     if has_unknown_constraint(service) {
         remedies.retain(|it| !matches!(it.fix, Fix::Label { .. }));
     }
-    RemedyWriter { plan, swarm: &found.swarm(), service: &plan.services[index] }.help(&remedies)
+    RemedyWriter { plan, swarm: &context.swarm(), service: &plan.services[index] }.help(&remedies)
 }

@@ -47,8 +47,10 @@
 use swarm_plan_core::amount::{cpus_named, memory_next_to};
 use swarm_plan_core::plan::Shortage;
 use swarm_plan_core::plan::{Cause, Reason, grouped};
-use swarm_plan_core::scheduler::{Fate, Lack, Refusal, Schedule, Scheduled};
-use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::scheduler::{
+    Refusal, Schedule, Scheduled, TaskDisposition, UnmetNodeRequirement,
+};
+use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::model::{Port, Resource};
@@ -57,7 +59,7 @@ use crate::models::words::{code, listed, tried_orders};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::SimulationView;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::placement::placing::first_obstacle;
 use crate::rules::placement::tried_help::tried_help;
 use crate::rules::placement::unknown::{
@@ -85,7 +87,7 @@ pub(crate) const RULE: Rule = Rule {
 const MOST_REASONS: usize = 8;
 
 /// Reports a service whose tasks stay pending in the simulation, unless that could be due to an unknown value.
-fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
+fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut RuleContext) {
     let Some(schedule) = deployment.schedule else { return };
     let Some(scheduled) = deployment.scheduled(service) else { return };
 
@@ -104,17 +106,17 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     let mut others =
         deployment.stack.services.iter().filter(|it| it.name.value != service.name.value);
     if !others.any(|it| disturbs_others(it)) {
-        return report(service, schedule, scheduled, deployment, found);
+        return report(service, schedule, scheduled, deployment, context);
     }
 
     // Some services have an unknown size or place. Report only what stays pending without them.
-    let Some(schedule) = found.simulation.and_then(SimulationView::certain_schedule) else {
+    let Some(schedule) = context.simulation.and_then(SimulationView::certain_schedule) else {
         return;
     };
     if let Some(scheduled) =
         schedule.service(scheduled.name).filter(|it| it.is_deployed && it.pending() > 0)
     {
-        report(service, schedule, scheduled, deployment, found);
+        report(service, schedule, scheduled, deployment, context);
     }
 }
 
@@ -124,8 +126,8 @@ fn report(
     service: &Named<Service>,
     schedule: &Schedule,
     scheduled: &Scheduled,
-    deployment: &Deployment,
-    found: &mut Findings,
+    deployment: &StackOnCluster,
+    context: &mut RuleContext,
 ) {
     let verdicts = verdicts(schedule, scheduled);
     let blame = blame(service, &verdicts);
@@ -133,17 +135,19 @@ fn report(
     let common_reason = shared(&verdicts).map_or(String::new(), |it| format!(": {it}"));
 
     // The tasks of a job end and free their room, so if one has a node, the others get their turn.
-    let has_placed_task =
-        scheduled.tasks.iter().any(|it| matches!(it.fate, Fate::Placed | Fate::Kept));
+    let has_placed_task = scheduled
+        .tasks
+        .iter()
+        .any(|it| matches!(it.fate, TaskDisposition::Placed | TaskDisposition::Kept));
     let only_waits = scheduled.spec.mode.is_job() && has_placed_task;
-    let coverage = found.simulation.and_then(|it| it.search().coverage());
+    let coverage = context.simulation.and_then(|it| it.search().coverage());
     // If the earlier files did not fit either, it is unknown which of their services was left waiting. The shortage is
     // not new then, even if the simulation of the earlier files has blamed another service.
     let is_compared_with_files = deployment.cluster.running.as_ref().is_some_and(|it| !it.is_whole);
-    let is_old_shortage =
-        is_compared_with_files && found.simulation.is_some_and(SimulationView::keeps_pending_count);
-    let help = tried_help(Shortage::Now, service, deployment, found);
-    let finding = found
+    let is_old_shortage = is_compared_with_files
+        && context.simulation.is_some_and(SimulationView::keeps_pending_count);
+    let help = tried_help(Shortage::Now, service, deployment, context);
+    let finding = context
         .draft()
         .of_every_restart_if(is_old_shortage)
         .milder_if(only_waits, Severity::Info)
@@ -157,13 +161,15 @@ fn report(
     let docker_error = scheduled.tasks.iter().find_map(|it| scheduled.sentence_of(it));
     let docker_error = docker_error.unwrap_or_else(|| "no suitable node".into());
     finding.help(help.unwrap_or_else(|| blame.help.to_owned()));
-    found.quote_docker(docker_error);
+    context.quote_docker(docker_error);
 }
 
 /// Says how many tasks of a service are pending.
 fn pending_tasks(service: &Named<Service>, scheduled: &Scheduled) -> String {
     let pending = scheduled.pending();
-    let is_wanted = |it: &Fate| matches!(it, Fate::Kept | Fate::Placed | Fate::Pending(..));
+    let is_wanted = |it: &TaskDisposition| {
+        matches!(it, TaskDisposition::Kept | TaskDisposition::Placed | TaskDisposition::Pending(..))
+    };
     let all = scheduled.tasks.iter().filter(|it| is_wanted(&it.fate)).count();
 
     let name = code(&service.name.value);
@@ -175,7 +181,7 @@ fn pending_tasks(service: &Named<Service>, scheduled: &Scheduled) -> String {
 }
 
 /// Adds a note for each group of nodes that reject the tasks for the same reasons.
-fn note_reasons(finding: &mut Finding, verdicts: &[Reason], deployment: &Deployment) {
+fn note_reasons(finding: &mut Finding, verdicts: &[Reason], deployment: &StackOnCluster) {
     let mut reasons: BTreeMap<String, Vec<u32>> = BTreeMap::new();
     for verdict in verdicts {
         let words: Vec<_> =
@@ -199,7 +205,7 @@ fn note_reasons(finding: &mut Finding, verdicts: &[Reason], deployment: &Deploym
 /// Returns why the candidate nodes reject the pending tasks, grouping nodes that have the same
 /// reasons.
 fn verdicts(schedule: &Schedule, scheduled: &Scheduled) -> Vec<Reason> {
-    let bound = scheduled.tasks.iter().filter(|it| matches!(it.fate, Fate::Pending(..)));
+    let bound = scheduled.tasks.iter().filter(|it| matches!(it.fate, TaskDisposition::Pending(..)));
     let bound: BTreeSet<u32> = bound.filter_map(|it| it.node).collect();
     if bound.is_empty() {
         return grouped(schedule.verdicts(scheduled));
@@ -211,7 +217,7 @@ fn verdicts(schedule: &Schedule, scheduled: &Scheduled) -> Vec<Reason> {
 const FIXED: [&str; 4] = ["ready", "plugins", "constraints", "platform"];
 
 struct Blame {
-    place: Place,
+    place: ValueLocation,
     help: &'static str,
 }
 
@@ -227,8 +233,10 @@ fn blame(service: &Named<Service>, verdicts: &[Reason]) -> Blame {
         }
     }
 
-    let at =
-        |place: Option<Place>, help| Blame { place: place.unwrap_or(service.name.place), help };
+    let at = |place: Option<ValueLocation>, help| Blame {
+        place: place.unwrap_or(service.name.place),
+        help,
+    };
     let only_filter = if filters.len() == 1 { filters.first().copied() } else { None };
     let deploy = service.deploy.as_ref();
     match only_filter {
@@ -254,7 +262,7 @@ fn blame(service: &Named<Service>, verdicts: &[Reason]) -> Blame {
     }
 }
 
-fn first_reservation(reserved: &Resource) -> Place {
+fn first_reservation(reserved: &Resource) -> ValueLocation {
     let memory = known_items(&reserved.memory).map(|it| it.place);
     known_items(&reserved.cpus).map(|it| it.place).chain(memory).next().unwrap_or(reserved.place)
 }
@@ -273,49 +281,55 @@ fn shared(verdicts: &[Reason]) -> Option<String> {
 fn only_lack(verdict: &Reason, node: &str) -> Option<String> {
     let lacks: Vec<_> = verdict.refusals.iter().flat_map(|it| &it.lacks).collect();
     match lacks[..] {
-        [Lack::Cpus { wanted, .. }] => Some(format!("{node} has {} free", cpus_named(*wanted))),
-        [Lack::Memory { wanted, free }] => {
+        [UnmetNodeRequirement::Cpus { wanted, .. }] => {
+            Some(format!("{node} has {} free", cpus_named(*wanted)))
+        }
+        [UnmetNodeRequirement::Memory { wanted, free }] => {
             Some(format!("{node} has {} of free memory", memory_next_to(*wanted, *free)))
         }
-        [Lack::HostPort(it)] => Some(format!("port {} is in use on every node", it.port)),
+        [UnmetNodeRequirement::HostPort(it)] => {
+            Some(format!("port {} is in use on every node", it.port))
+        }
         _ => None,
     }
 }
 
 /// Returns a short description of why a node rejects a task.
-fn describe_lack(lack: &Lack) -> String {
+fn describe_lack(lack: &UnmetNodeRequirement) -> String {
     match lack {
-        Lack::Ready { state } => (*state).to_owned(),
-        Lack::Active { availability: "drain" } => "drained".to_owned(),
-        Lack::Active { .. } => "paused".to_owned(),
-        Lack::Cpus { wanted, free } => {
+        UnmetNodeRequirement::Ready { state } => (*state).to_owned(),
+        UnmetNodeRequirement::Active { availability: "drain" } => "drained".to_owned(),
+        UnmetNodeRequirement::Active { .. } => "paused".to_owned(),
+        UnmetNodeRequirement::Cpus { wanted, free } => {
             format!("{} free, {} needed", cpus_named(*free), cpus_named(*wanted))
         }
-        Lack::Memory { wanted, free } => {
+        UnmetNodeRequirement::Memory { wanted, free } => {
             format!(
                 "{} free, {} needed",
                 memory_next_to(*free, *wanted),
                 memory_next_to(*wanted, *free)
             )
         }
-        Lack::Generic { kind, wanted: Some(wanted), free } => {
+        UnmetNodeRequirement::Generic { kind, wanted: Some(wanted), free } => {
             format!("{free} {} free, {wanted} needed", code(kind))
         }
-        Lack::Generic { kind, wanted: None, .. } => {
+        UnmetNodeRequirement::Generic { kind, wanted: None, .. } => {
             format!("{} cannot be reserved by name", code(kind))
         }
-        Lack::Plugin { kind, name } => {
+        UnmetNodeRequirement::Plugin { kind, name } => {
             format!("no {} plugin {}", kind.to_lowercase(), code(name))
         }
-        Lack::Constraint { text } => format!("does not match {}", code(text)),
-        Lack::Platform { os, arch } => {
+        UnmetNodeRequirement::Constraint { text } => format!("does not match {}", code(text)),
+        UnmetNodeRequirement::Platform { os, arch } => {
             format!("the image does not support {}", code(&format!("{os}/{arch}")))
         }
-        Lack::HostPort(it) => format!("port {}/{} is in use", it.port, it.transport),
-        Lack::MaxReplicas { limit } => {
+        UnmetNodeRequirement::HostPort(it) => {
+            format!("port {}/{} is in use", it.port, it.transport)
+        }
+        UnmetNodeRequirement::MaxReplicas { limit } => {
             format!("already runs the maximum of {}", count(*limit, "replica"))
         }
-        Lack::Volumes { sources } => {
+        UnmetNodeRequirement::Volumes { sources } => {
             format!("cannot use the volume {}", listed(sources.iter().map(String::as_str)))
         }
     }
@@ -323,7 +337,7 @@ fn describe_lack(lack: &Lack) -> String {
 
 /// Whether the amount of a generic resource has an unknown variable. Docker does not convert it to a
 /// number, so the model lacks it.
-fn has_unknown_amount(service: &Named<Service>, deployment: &Deployment) -> bool {
+fn has_unknown_amount(service: &Named<Service>, deployment: &StackOnCluster) -> bool {
     deployment.stack.unknown_uses().any(|variable| {
         variable.path.get(1) == Some(&service.name.value)
             && variable.path.iter().any(|it| it == "generic_resources")

@@ -48,7 +48,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::placement::updating::report_blocked;
 use crate::rules::rollout::host_port_start_first;
 
@@ -63,7 +63,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(deployment: &Deployment, found: &mut Findings) {
+fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     // `host-port-start-first` already reports the cases that need no inventory.
     let is_meant = |it: &Named<Service>| host_port_start_first::blocked(it).is_none();
     let causes = [
@@ -72,5 +72,5 @@ fn check(deployment: &Deployment, found: &mut Findings) {
         (DeadEndKind::Pending, "no node can run the new task"),
     ];
     let help = "use `order: stop-first`\nor keep resources free for 1 more task";
-    report_blocked(is_meant, deployment, &causes, help, found);
+    report_blocked(is_meant, deployment, &causes, help, context);
 }

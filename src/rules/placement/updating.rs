@@ -4,7 +4,7 @@ use std::cell::OnceCell;
 
 use swarm_plan_core::plan::Shortage;
 use swarm_plan_core::rollout::{Containers, DeadEnd, DeadEndKind, Settled, dead_ends};
-use swarm_plan_core::scheduler::{Choice, Fate, Schedule, Scheduled};
+use swarm_plan_core::scheduler::{Schedule, Scheduled, TaskDisposition, TieBreaker};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::FieldValue;
@@ -16,7 +16,7 @@ use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Deployment, Findings};
+use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::placement::placing::first_obstacle;
 use crate::rules::placement::tried_help::tried_help;
 use crate::rules::placement::unknown::{disturbs_others, has_unknown_placement};
@@ -30,10 +30,10 @@ const MOST_TASKS: usize = 20_000;
 /// Each cause comes with the words for the message. `help` is used if the simulation finds no remedy.
 pub(super) fn report_blocked(
     should_check: fn(&Named<Service>) -> bool,
-    deployment: &Deployment,
+    deployment: &StackOnCluster,
     causes: &[(DeadEndKind, &str)],
     help: &str,
-    found: &mut Findings,
+    context: &mut RuleContext,
 ) {
     let settled = OnceCell::new();
     for service in deployment.stack.services.iter().filter(|it| should_check(it)) {
@@ -44,11 +44,11 @@ pub(super) fn report_blocked(
 
         // Try a future update of the deployed service first, and then the update that this deploy starts.
         let dead_end = find_dead_end(service, deployment, &settled)
-            .or_else(|| dead_end_of_deploy(service, deployment, found));
+            .or_else(|| dead_end_of_deploy(service, deployment, context));
         if let Some(end) = dead_end
             && let Some((_, why)) = causes.iter().find(|(kind, _)| *kind == end.kind)
         {
-            let tried = tried_help(Shortage::InUpdate, service, deployment, found);
+            let tried = tried_help(Shortage::InUpdate, service, deployment, context);
             // Free resources do not free a port.
             let fallback_help = if end.kind == DeadEndKind::StartFirstHostPort {
                 "use `order: stop-first`"
@@ -60,7 +60,7 @@ pub(super) fn report_blocked(
                 || SuggestedAction::StopFirst(order.place, service).in_help(fallback_help),
                 Help::from,
             );
-            report(service, order, &end, why, help, found);
+            report(service, order, &end, why, help, context);
         }
     }
 }
@@ -69,10 +69,10 @@ pub(super) fn report_blocked(
 /// reserve more than the new ones.
 fn dead_end_of_deploy(
     service: &Named<Service>,
-    deployment: &Deployment,
-    found: &Findings,
+    deployment: &StackOnCluster,
+    context: &RuleContext,
 ) -> Option<DeadEnd> {
-    let end = found.simulation?.stuck_update(&deployment.spec(service)?.name)?;
+    let end = context.simulation?.stuck_update(&deployment.spec(service)?.name)?;
     first_obstacle(service, deployment).is_none().then_some(end)
 }
 
@@ -80,7 +80,7 @@ fn dead_end_of_deploy(
 /// the swarm after the deploy, and holds `None` if the swarm is too large to simulate.
 fn find_dead_end<'a>(
     service: &Named<Service>,
-    deployment: &Deployment<'a>,
+    deployment: &StackOnCluster<'a>,
     settled: &OnceCell<Option<Settled<'a>>>,
 ) -> Option<DeadEnd> {
     let schedule = deployment.schedule?;
@@ -113,11 +113,12 @@ fn report(
     end: &DeadEnd,
     why: &str,
     help: Help,
-    found: &mut Findings,
+    context: &mut RuleContext,
 ) {
-    let patch = found.site(order.span()).and_then(|it| it.replace(UpdateOrder::StopFirst.as_str()));
+    let patch =
+        context.site(order.span()).and_then(|it| it.replace(UpdateOrder::StopFirst.as_str()));
     let fix = Patch::risky(patch, "use `stop-first`");
-    let finding = found.report(
+    let finding = context.report(
         order,
         format!("the next update of {} cannot finish: {why}", code(&service.name.value)),
     );
@@ -127,14 +128,19 @@ fn report(
          and will not roll back.",
     );
     if !end.sentence().is_empty() {
-        found.quote_docker(end.sentence());
+        context.quote_docker(end.sentence());
     }
 }
 
 /// Returns whether there is no room for the additional task that `start-first` needs. A global
 /// service needs room on each of its nodes, and a replicated service on any node.
 fn is_blocked(schedule: &Schedule, scheduled: &Scheduled) -> bool {
-    let own = || scheduled.tasks.iter().filter(|it| matches!(it.fate, Fate::Kept | Fate::Placed));
+    let own = || {
+        scheduled
+            .tasks
+            .iter()
+            .filter(|it| matches!(it.fate, TaskDisposition::Kept | TaskDisposition::Placed))
+    };
     let refuses = |node: u32| !schedule.verdict(scheduled, node).refusals.is_empty();
     match scheduled.spec.mode {
         Mode::Global(_) => own().filter_map(|it| it.node).any(refuses),
@@ -146,7 +152,7 @@ fn is_blocked(schedule: &Schedule, scheduled: &Scheduled) -> bool {
 fn dead_end(settled: &Settled, scheduled: &Scheduled) -> Option<DeadEnd> {
     let mut after = scheduled.spec.clone();
     after.task_template.force_update = after.task_template.force_update.wrapping_add(1);
-    let timeline = settled.update(&after, Containers::default(), Choice::ByName);
+    let timeline = settled.update(&after, Containers::default(), TieBreaker::ByName);
     let ends = dead_ends(&after, timeline.course(scheduled.name)?);
     ends.into_iter().next()
 }

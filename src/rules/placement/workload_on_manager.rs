@@ -39,7 +39,7 @@ use crate::models::constraints::parsed_constraints;
 use crate::models::words::code;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "workload-on-manager",
@@ -52,7 +52,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let mut sources = service.volumes.iter().filter_map(|it| it.source.as_ref());
     // Proxies and tools of the swarm ask the manager, perhaps over a network.
     if sources.any(|it| it.value.contains("docker")) {
@@ -66,7 +66,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 "{} runs only on managers, although it does not use the Docker socket",
                 code(&service.name.value)
             );
-            found
+            context
                 .report(parsed.text, message)
                 .note("If it uses all memory of a manager, the whole swarm is affected.")
                 .help(

@@ -71,7 +71,7 @@ use crate::models::services::{networks, services_key};
 use crate::models::subject::FindingSubject;
 use crate::models::words::{code, together};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
 pub(crate) const RULE: Rule = Rule {
     id: "called-port-closed",
@@ -85,7 +85,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let stack = deployment.stack;
     for (name, old) in diff.running.services_of(diff.name) {
         let service = name.get(diff.name.len() + 1..).and_then(|it| stack.service(it));
@@ -101,7 +101,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             let stays_open =
                 service.into_iter().chain(&stack.services).any(|it| may_publish(it, port));
             if !stays_open {
-                check_closed_port(name, service, port, deployment, found);
+                check_closed_port(name, service, port, deployment, context);
             }
         }
     }
@@ -112,14 +112,14 @@ fn check_closed_port(
     name: &str,
     service: Option<&Named<Service>>,
     port: &PortConfig,
-    deployment: &Deployment,
-    found: &mut Findings,
+    deployment: &StackOnCluster,
+    context: &mut RuleContext,
 ) {
     let stack = deployment.stack;
     let published = port.published_port;
     let nodes = &deployment.cluster.nodes;
     let users =
-        PublishedPort { published, target: port.target_port, nodes }.users(stack, found.calls());
+        PublishedPort { published, target: port.target_port, nodes }.users(stack, context.calls());
     let Some(purpose) = users.first().map(|it| it.purpose) else { return };
 
     // The port stays open if another service of the swarm publishes it now.
@@ -136,7 +136,7 @@ fn check_closed_port(
     let usage = usage(purpose, &names);
 
     let draft =
-        found.draft().giving_up([published]).about(FindingSubject::named(&published.to_string()));
+        context.draft().giving_up([published]).about(FindingSubject::named(&published.to_string()));
     let finding = draft
         .of_removed(service.is_none().then_some(name))
         .report(span, format!("port {published} of {} will close, but {usage}", code(name)));

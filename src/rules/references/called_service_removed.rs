@@ -75,7 +75,7 @@ use crate::models::calls::{AddressRole, ServiceCall, incoming};
 use crate::models::services::services_key;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
 pub(crate) const RULE: Rule = Rule {
     id: "called-service-removed",
@@ -89,15 +89,15 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
-    check_stopped(diff, deployment.stack, found);
-    check_lost_names(diff, deployment.stack, found);
+fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
+    check_stopped(diff, deployment.stack, context);
+    check_lost_names(diff, deployment.stack, context);
 }
 
 /// Reports the calls, from this stack and from others, to a name that a service loses.
 ///
 /// For example, `db` is renamed to `postgres`, while `web` still has `DB_HOST=db`.
-fn check_lost_names(diff: &Diff, stack: &Stack, found: &mut Findings) {
+fn check_lost_names(diff: &Diff, stack: &Stack, context: &mut RuleContext) {
     let names = lost_names(diff);
     if names.is_empty() {
         return;
@@ -106,7 +106,7 @@ fn check_lost_names(diff: &Diff, stack: &Stack, found: &mut Findings) {
     let hosts: BTreeSet<&str> = names.iter().map(|it| it.name).collect();
     let calls_from_other_stacks: Vec<_> =
         hosts.into_iter().flat_map(|it| incoming::anywhere(stack, it)).collect();
-    let own_calls = found.calls();
+    let own_calls = context.calls();
     let mut reported = FxHashSet::default();
     for (index, call) in own_calls.iter().chain(&calls_from_other_stacks).enumerate() {
         let is_own_call = index < own_calls.len();
@@ -120,7 +120,7 @@ fn check_lost_names(diff: &Diff, stack: &Stack, found: &mut Findings) {
         let message = format!("{caller} still calls {host}{}, but {}", origin(call), loss.clause);
         let is_kept = diff.specs.services.values().any(|it| it.name == name.service);
         let draft =
-            found.draft().giving_up([&call.host]).of_removed((!is_kept).then_some(name.service));
+            context.draft().giving_up([&call.host]).of_removed((!is_kept).then_some(name.service));
 
         // A call from another stack has no place in these files, so point at the service, once for each caller.
         let finding = if is_own_call {
@@ -143,7 +143,7 @@ fn check_lost_names(diff: &Diff, stack: &Stack, found: &mut Findings) {
 }
 
 /// Reports each service whose replicas go to 0 while one that keeps its tasks calls it.
-fn check_stopped(diff: &Diff, stack: &Stack, found: &mut Findings) {
+fn check_stopped(diff: &Diff, stack: &Stack, context: &mut RuleContext) {
     for (key, spec) in diff.specs.services.iter().filter(|(_, spec)| is_stopped(spec)) {
         let has_run = diff
             .running
@@ -157,7 +157,7 @@ fn check_stopped(diff: &Diff, stack: &Stack, found: &mut Findings) {
 
         let outside: Vec<_> = incoming::to_service(stack, service).collect();
         let Some(call) =
-            found.calls().iter().chain(&outside).find(|call| still_needs(call, &spec.name, diff))
+            context.calls().iter().chain(&outside).find(|call| still_needs(call, &spec.name, diff))
         else {
             continue;
         };
@@ -165,7 +165,7 @@ fn check_stopped(diff: &Diff, stack: &Stack, found: &mut Findings) {
         let name = code(key);
         let caller = code(&call.caller.full_name());
         let message = format!("{name} will stop, but {caller} still calls it{}", origin(call));
-        let finding = found
+        let finding = context
             .draft()
             .giving_up([&spec.name])
             .report(service.key("deploy").unwrap_or(service.name.place), message);

@@ -47,7 +47,7 @@ use crate::models::files::{config_path, secret_path};
 use crate::models::services::image;
 use crate::models::words::path;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::built::unchanged_copy;
 
 pub(crate) const RULE: Rule = Rule {
@@ -62,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports a config or a secret that is passed to a program which writes to its configuration file, as in
 /// `redis-sentinel /etc/redis/sentinel.conf`. Docker mounts both read-only.
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(image) = image(service) else { return };
     let line = commands(service);
     let writes = |command: &&ProgramInvocation| {
@@ -79,7 +79,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         if command.words.iter().any(|it| it.text == target) {
             let message =
                 format!("the application cannot write {}, so it will not start", path(&target));
-            found
+            context
                 .draft()
                 .assuming(unchanged_copy(service))
                 .report(reference.place, message)

@@ -40,7 +40,7 @@
 //! The pages of the images on Docker Hub, and their Dockerfiles.
 
 use swarm_plan_core::image::{Unread, config_location, unread};
-use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{FileReference, Text, text};
 use swarm_plan_core::stack::{Service, Stack};
@@ -50,9 +50,9 @@ use crate::models::mounts::{data_mount, ending, has_unknown_target, holds};
 use crate::models::services::{command_line, image, known};
 use crate::models::words::path;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::edit::{New, Patch, quoted};
+use crate::rules::framework::edit::{Patch, YamlFragment, quoted};
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "config-path-not-read",
@@ -64,7 +64,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(image) = image(service) else { return };
     let configs = service.configs.iter().map(|it| (it, config_path(it)));
     let secrets = service.secrets.iter().map(|it| (it, secret_path(it)));
@@ -79,17 +79,17 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         }
 
         let patch = match reason {
-            Unread::Path(usual) => moved(reference, usual, found),
+            Unread::Path(usual) => moved(reference, usual, context),
             Unread::Command | Unread::End(_) => None,
         };
-        let finding = report(at, &target, reason, found);
+        let finding = report(at, &target, reason, context);
         finding.fix(Patch::risky(patch, "use the path that the image reads"));
     }
 }
 
 /// Reports configs without a `target`, for an image that is known to look elsewhere. `configs: [site]` is mounted
 /// at `/site`, which the program only reads if a setting or another file names it.
-fn check_default_target(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check_default_target(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     if service.configs.is_empty() {
         return;
     }
@@ -115,7 +115,7 @@ fn check_default_target(service: &Named<Service>, stack: &Stack, found: &mut Fin
             "" => format!("add the path to the command: {}", path(&target)),
             _ => format!("add `target`; the image reads `{usual_location}`"),
         };
-        found
+        context
             .report(source, format!("the image does not read {}", path(&target)))
             .note("A config without `target` is mounted in `/`.")
             .help(help);
@@ -218,18 +218,23 @@ fn may_load(other: &str, directory: &str, name: &str) -> bool {
 }
 
 /// Returns a patch that sets the `target` of a config or secret.
-fn moved(reference: &FileReference, target: &str, found: &Findings) -> Option<Patch> {
+fn moved(reference: &FileReference, target: &str, context: &RuleContext) -> Option<Patch> {
     if let Some(written) = &reference.target {
-        return found.site(written.span())?.replace(target);
+        return context.site(written.span())?.replace(target);
     }
-    let site = found.site(reference.place.span)?;
+    let site = context.site(reference.place.span)?;
     match site.node().as_text() {
         Some(name) => site.write(&format!("{{source: {}, target: {target}}}", quoted(name))),
-        None => site.insert(&["target"], New::text(target)),
+        None => site.insert(&["target"], YamlFragment::text(target)),
     }
 }
 
-fn report<'f>(at: Place, target: &str, reason: Unread, found: &'f mut Findings) -> &'f mut Finding {
+fn report<'f>(
+    at: ValueLocation,
+    target: &str,
+    reason: Unread,
+    context: &'f mut RuleContext,
+) -> &'f mut Finding {
     let help = match reason {
         Unread::Path(usual) => format!("use the path `{usual}`"),
         Unread::Command => format!("add the path to the command: {}", path(target)),
@@ -239,5 +244,5 @@ fn report<'f>(at: Place, target: &str, reason: Unread, found: &'f mut Findings) 
         }
         Unread::End(end) => format!("use a name that ends in `{end}`"),
     };
-    found.report(at, format!("the image does not read {}", path(target))).help(help)
+    context.report(at, format!("the image does not read {}", path(target))).help(help)
 }

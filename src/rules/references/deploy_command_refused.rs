@@ -45,7 +45,7 @@ use swarm_plan_core::stack::Stack;
 
 use crate::models::words::{code, nearest};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "deploy-command-refused",
@@ -57,10 +57,10 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     for (span, refusal) in &stack.surroundings.refused_commands {
         let (reason, help) = describe(refusal, stack);
-        found
+        context
             .draft()
             .milder_if(stack.surroundings.has_working_command, Severity::Warning)
             .report_known_part(*span, format!("Docker will reject this command, because {reason}"))

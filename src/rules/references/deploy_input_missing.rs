@@ -60,7 +60,9 @@ use crate::models::words::{code, path, together};
 use crate::rules::framework::change::LostInput;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact, Stops};
+use crate::rules::framework::rule::{
+    Check, FailureScope, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "deploy-input-missing",
@@ -76,8 +78,8 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports what a change takes away from the deploy: a file that it needs, its command, or variables that it used
 /// to set. The variables share one finding.
-fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
-    let change = found.change();
+fn check(_: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
+    let change = context.change();
     let stack = deployment.stack;
     let mut lost_variables = Vec::new();
 
@@ -105,10 +107,10 @@ fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
         };
         let Some(span) = mention(file, stack).or_else(|| services_key(stack)) else { continue };
 
-        let draft = found.draft().about(FindingSubject::named(file));
+        let draft = context.draft().about(FindingSubject::named(file));
         if matches!(input, LostInput::RequiredFile(_)) {
             draft
-                .stopping(Stops::Deploy)
+                .stopping(FailureScope::Deploy)
                 .report_known_part(span, message)
                 .help(help)
                 .at_least(Severity::Error);
@@ -121,7 +123,7 @@ fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
         stack.variables.iter().find(|it| lost_variables.contains(&it.name.as_str()))
     {
         let message = format!("the deploy no longer sets {}", together(lost_variables));
-        found
+        context
             .report_known_part(first.place, message)
             .help("set it again\nor list it under `given` in the settings");
     }

@@ -36,7 +36,7 @@
 //! [Networking overview](https://docs.docker.com/engine/network/).
 
 use swarm_plan_core::image::program::Role::Telemetry;
-use swarm_plan_core::image::{Kind, Known};
+use swarm_plan_core::image::{Kind, RecognizedImage};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -45,7 +45,7 @@ use crate::models::services::{known, named, networks, program};
 use crate::models::words::code;
 use crate::rules::advice::for_call;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "localhost-for-service",
@@ -61,8 +61,8 @@ pub(crate) const RULE: Rule = Rule {
 const SCHEMES: &[(&str, u16)] =
     &[("amqp", 5672), ("mongodb", 27017), ("mysql", 3306), ("postgres", 5432), ("redis", 6379)];
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    for call in found.calls_of(service) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+    for call in context.calls_of(service) {
         if !connects_to_itself(call) {
             continue;
         }
@@ -79,7 +79,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         if !networks(service).iter().any(|it| networks(server).contains(it)) {
             help.push_str(", and give both a common network");
         }
-        found
+        context
             .report_call(call, format!("{host} is the container of {}, not {name}", named(service)))
             .related(server.name.span(), "the other service")
             .help(for_call(call, stack, help));
@@ -101,7 +101,7 @@ fn connects_to_itself(call: &ServiceCall) -> bool {
 }
 
 /// Whether the port, the scheme or the name of the setting points to the server that a service runs.
-fn serves(known: &Known, service: &Service, call: &ServiceCall) -> bool {
+fn serves(known: &RecognizedImage, service: &Service, call: &ServiceCall) -> bool {
     let product = known.product;
     let of_scheme = SCHEMES.iter().find(|(scheme, _)| call.scheme.contains(scheme));
     if let Some(port) = call.port.or(of_scheme.map(|(_, port)| *port)) {

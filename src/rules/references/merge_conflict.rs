@@ -42,7 +42,7 @@ use swarm_plan_core::stack::Stack;
 
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "merge-conflict",
@@ -54,7 +54,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     let help = "keep one version, and remove the lines with `<<<<<<<`, `=======` and `>>>>>>>`";
     let help = if stack.configs.is_empty() {
         help.into()
@@ -63,7 +63,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     };
 
     for marker in &stack.surroundings.conflicts {
-        found
+        context
             .report_known_part(*marker, "the file has an unresolved merge conflict")
             .help(help.clone());
     }

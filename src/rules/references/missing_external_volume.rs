@@ -46,12 +46,12 @@
 //! Docker CLI 28.2.2, `cli/compose/convert/volume.go`: Docker does not check the volume. A node
 //! creates it when a task starts.
 
-use swarm_plan_core::stack::fact::Fact;
+use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::problem::{Object, Problem};
 
 use crate::models::words::{code, did_you_mean};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "missing-external-volume",
@@ -64,12 +64,13 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(problem: &Problem, found: &mut Findings) {
-    let Fact::ExternalMissing { object: Object::Volume, name, known, scope: _ } = &problem.fact
+fn check(problem: &Problem, context: &mut RuleContext) {
+    let StackProblemDetails::ExternalMissing { object: Object::Volume, name, known, scope: _ } =
+        &problem.fact
     else {
         return;
     };
-    let finding = found
+    let finding = context
         .report(problem, format!("the external volume {} is not in the inventory", code(name)));
     finding.note("Docker does not check this. A node without the volume creates an empty one.");
     finding

@@ -47,7 +47,7 @@ use crate::models::words::{code, guess, typos};
 use crate::rules::advice::for_call;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "misspelt-host",
@@ -80,8 +80,8 @@ fn lacks_service(call: &ServiceCall) -> bool {
     is_unresolved && is_internal && is_address
 }
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    for call in found.calls_of(service).iter().filter(|it| lacks_service(it)) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+    for call in context.calls_of(service).iter().filter(|it| lacks_service(it)) {
         let host = call.host.as_str();
         let others = || stack.services.iter().filter(|it| it.name.value != service.name.value);
         let same = others().find(|it| is_other_spelling(host, it, stack));
@@ -92,10 +92,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let is_meant = |other: &ServiceCall| {
             other.target().is_some_and(|it| it.service.service == meant.name.value)
         };
-        let is_image = runs(call, meant) && !found.calls_of(service).iter().any(is_meant);
+        let is_image = runs(call, meant) && !context.calls_of(service).iter().any(is_meant);
         let may_exist = same.is_none() && !is_image && call.resolution == HostResolution::Unseen;
 
-        found
+        context
             .draft()
             .assuming_if(may_exist, Assumption::Possible)
             .report_call(call, format!("there is no service {} in this stack", code(host)))

@@ -66,7 +66,7 @@ use crate::models::services::{command_line, may_skip_virtual_ip, named};
 use crate::models::words::code;
 use crate::rules::advice::for_call;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "nginx-upstream-stale",
@@ -82,9 +82,9 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports an upstream that nginx only resolves at its start, and that leads to the addresses of tasks, as
 /// `tasks.api` does. Unlike the virtual address of a service, those change when the tasks are replaced.
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let mut reported = Vec::new();
-    for call in found.calls_of(service).iter().filter(|it| it.stops_nginx()) {
+    for call in context.calls_of(service).iter().filter(|it| it.stops_nginx()) {
         let Some(target) = call.target().filter(|it| it.service != call.caller) else { continue };
         let resolves_to_tasks =
             target.answer == DnsAnswer::Tasks && target.shares_network == Some(true);
@@ -100,7 +100,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         );
 
         let reloads = command_line(service).any(|it| it.contains("reload"));
-        found
+        context
             .draft()
             .milder_if(reloads, Severity::Info)
             .report_call(call, message)

@@ -76,7 +76,7 @@ use crate::models::services::{command_line, image, named, replicas};
 use crate::models::words::code;
 use crate::rules::advice::{SuggestedAction, for_call};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "nginx-upstream-unresolved",
@@ -107,15 +107,16 @@ const HAPROXY: Wording = Wording {
     later: "use `resolvers` and `init-addr libc,none`",
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let runs = |role| image(service).is_some_and(|it| has_role(it, role));
     if runs(Role::Nginx) {
-        for call in found.calls_of(service).iter().filter(|it| it.stops_nginx()) {
-            check_upstream(call, &NGINX, service, stack, found);
+        for call in context.calls_of(service).iter().filter(|it| it.stops_nginx()) {
+            check_upstream(call, &NGINX, service, stack, context);
         }
     } else if runs(Role::Haproxy) {
-        for call in found.calls_of(service).iter().filter(|it| stops_haproxy(it, service, stack)) {
-            check_upstream(call, &HAPROXY, service, stack, found);
+        for call in context.calls_of(service).iter().filter(|it| stops_haproxy(it, service, stack))
+        {
+            check_upstream(call, &HAPROXY, service, stack, context);
         }
     }
 }
@@ -126,7 +127,7 @@ fn check_upstream(
     wording: &Wording,
     service: &Named<Service>,
     stack: &Stack,
-    found: &mut Findings,
+    context: &mut RuleContext,
 ) {
     let only_target = call.target().filter(|it| !it.is_in_other_stack && it.others.is_empty());
     let upstream = only_target.and_then(|it| stack.service(&it.service.service));
@@ -156,7 +157,7 @@ fn check_upstream(
         _ => return,
     };
 
-    found.report_call(call, message).note(exit).help(help);
+    context.report_call(call, message).note(exit).help(help);
 }
 
 /// Whether `haproxy` exits if the host of a call does not resolve.

@@ -48,7 +48,7 @@ use crate::models::mounts::{bind_source, ending, holds};
 use crate::models::services::{command_line, named};
 use crate::models::words::path;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "path-misses-mount",
@@ -86,7 +86,7 @@ const MOST: usize = 100;
 
 /// Reports a path in a variable or a command that narrowly misses a mount. It either names the node's side, such as
 /// `/srv/app` with the mount `/srv/app:/data`, or resembles the path of a mounted file.
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let mounts = service.volumes.len() + service.configs.len();
     if mounts == 0 || mounts > MOST {
         return;
@@ -106,13 +106,13 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         if let Some((source, target)) = of_node(service, wanted) {
             let message =
                 format!("{} is a path on the node, which {name} does not see", path(wanted));
-            found
+            context
                 .report(written, message)
                 .related(source.span(), "the mount")
                 .help(format!("use a path in {}", path(target)));
         } else if let Some(meant) = near_file(service, wanted) {
             let message = format!("{name} uses {}, but its file is {}", path(wanted), path(&meant));
-            found.report(written, message).help("use the same path in both places");
+            context.report(written, message).help("use the same path in both places");
         }
     }
 }

@@ -48,8 +48,8 @@ use crate::models::services::image;
 use crate::models::words::path;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::edit::{New, Patch};
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::edit::{Patch, YamlFragment};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "script-not-executable",
@@ -66,7 +66,7 @@ const EXECUTE: u32 = 0o111;
 
 /// Reports a config or a secret that has to be executable, because the service runs it or the image expects that at
 /// its path. The default mode, `0444`, is not.
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let started = started(service);
     let configs = service.configs.iter().map(|it| (it, config_path(it)));
     let secrets = service.secrets.iter().map(|it| (it, secret_path(it)));
@@ -86,13 +86,15 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         };
 
         let place = reference.mode.as_ref().map_or(reference.place, |it| it.place);
-        let site = found.site(reference.place.span);
+        let site = context.site(reference.place.span);
         let patch = match &reference.mode {
-            Some(mode) => found.site(mode.span()).and_then(|it| it.write("0555")),
-            None => site.and_then(|it| it.insert(&["mode"], New::Inline("0555".to_owned()))),
+            Some(mode) => context.site(mode.span()).and_then(|it| it.write("0555")),
+            None => {
+                site.and_then(|it| it.insert(&["mode"], YamlFragment::Inline("0555".to_owned())))
+            }
         };
 
-        found
+        context
             .draft()
             .assuming_if(program.is_some_and(|it| !it.is_certain), Assumption::Likely)
             .report(place, message)

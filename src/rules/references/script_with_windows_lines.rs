@@ -61,7 +61,7 @@ use crate::models::words::path;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "script-with-windows-lines",
@@ -73,7 +73,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for reference in &service.configs {
         let source = reference.source.as_ref().map_or("", |it| &it.value);
         let config = stack.configs.iter().find(|it| it.name.value == source);
@@ -84,22 +84,23 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         }
 
         let message = format!("the container cannot run {} with CRLF line endings", path(&target));
-        found.report(file, message).note("The file has Windows line endings. Linux uses LF.").help(
-            SuggestedAction::EditConfig.in_help(
+        context
+            .report(file, message)
+            .note("The file has Windows line endings. Linux uses LF.")
+            .help(SuggestedAction::EditConfig.in_help(
                 "save the file with LF line endings, and add `*.sh text eol=lf` to \
                  `.gitattributes`",
-            ),
-        );
+            ));
     }
 }
 
-fn check_mark(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check_mark(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     if !image(service).is_some_and(|it| has_role(it, Role::Nginx)) {
         return;
     }
     for place in marked_for_nginx(service, stack) {
         // Not every file in its directory is included.
-        found
+        context
             .draft()
             .assuming(Assumption::Likely)
             .report(place, "nginx cannot read a file that starts with a byte order mark")

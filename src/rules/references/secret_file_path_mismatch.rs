@@ -58,7 +58,7 @@ use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-file-path-mismatch",
@@ -72,7 +72,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for variable in service.environment.iter().filter(|it| !it.from_shell) {
         let FieldValue::Known(value) = FieldValue::of(&variable.value) else {
             continue;
@@ -82,9 +82,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         }
 
         if stack.exposures.iter().any(|it| variable.place.span.contains(it.span)) {
-            report_without_value(service, variable, value, found);
+            report_without_value(service, variable, value, context);
         } else {
-            report(service, variable, value, stack, found);
+            report(service, variable, value, stack, context);
         }
     }
 }
@@ -137,11 +137,11 @@ fn report_without_value(
     service: &Named<Service>,
     variable: &Variable,
     value: &Text,
-    found: &mut Findings,
+    context: &mut RuleContext,
 ) {
     let message =
         format!("{} finds no file under the name in {}", named(service), code(&variable.name));
-    found
+    context
         .draft()
         .assuming(Assumption::Likely)
         .report(value, message)
@@ -153,7 +153,7 @@ fn report(
     variable: &Variable,
     value: &Text,
     stack: &Stack,
-    found: &mut Findings,
+    context: &mut RuleContext,
 ) {
     let path = value.value.as_str();
     let is_declared = stack.secrets.iter().any(|it| it.name.value == file_name(path));
@@ -163,7 +163,7 @@ fn report(
 
     let may_be_unread =
         !is_secret_path(path) || !variable.name.value.to_lowercase().ends_with("file");
-    let finding = found
+    let finding = context
         .draft()
         .assuming_if(may_be_unread, Assumption::Likely)
         .report(value, format!("{} does not have the secret file {}", named(service), code(path)));
@@ -199,7 +199,7 @@ const MAX_PATHS: usize = 100;
 
 /// Reports a path such as `/run/secrets/db_password` in the entrypoint, the command or the health check, if the
 /// service has no such file.
-fn check_commands(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check_commands(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let test = service.healthcheck.iter().flat_map(|it| &it.test);
     let words = || command_line(service).chain(test.clone());
     if service.secrets.is_empty() && !words().any(|it| it.contains(SECRETS)) {
@@ -229,7 +229,7 @@ fn check_commands(service: &Named<Service>, stack: &Stack, found: &mut Findings)
         });
 
         let message = format!("{} does not have the secret file {}", named(service), code(path));
-        found
+        context
             .draft()
             .assuming(Assumption::Likely)
             .report(word, message)

@@ -45,7 +45,7 @@ use crate::models::calls::{AddressRole, HostResolution, TASKS};
 use crate::models::words::{code, guess, nearest};
 use crate::rules::advice::for_call;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "tasks-of-no-service",
@@ -67,8 +67,8 @@ const HELP: &str = "deploy that service with this stack\n\
      or use the name of another service\n\
      or remove the hostname if it is not needed";
 
-fn check(stack: &Stack, found: &mut Findings) {
-    for call in found.calls().iter().filter(|it| it.resolution == HostResolution::Missing) {
+fn check(stack: &Stack, context: &mut RuleContext) {
+    for call in context.calls().iter().filter(|it| it.resolution == HostResolution::Missing) {
         // Python modules have such names too.
         let is_address =
             (!call.is_guess || call.port.is_some()) && call.role != AddressRole::Public;
@@ -88,6 +88,6 @@ fn check(stack: &Stack, found: &mut Findings) {
             Some(key) => guess(&format!("{TASKS}{key}")),
             None => HELP.into(),
         };
-        found.report_call(call, message).help(for_call(call, stack, help));
+        context.report_call(call, message).help(for_call(call, stack, help));
     }
 }

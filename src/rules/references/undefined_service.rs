@@ -39,7 +39,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::words::{code, did_you_mean};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "undefined-service",
@@ -54,7 +54,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for entry in known_items(service.depends_on.iter().chain(&service.links)) {
         let name = entry.value.split(':').next().unwrap_or_default();
         if name.is_empty() || stack.service(name).is_some() {
@@ -62,7 +62,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         }
 
         let names = stack.services.iter().map(|it| it.name.value.as_str());
-        found.report(entry, format!("there is no service {} in this stack", code(name))).help(
+        context.report(entry, format!("there is no service {} in this stack", code(name))).help(
             did_you_mean(name, names).unwrap_or_else(|| format!("remove {}", code(name)).into()),
         );
     }

@@ -48,7 +48,7 @@ use crate::models::words::code;
 use crate::rules::advice::for_call;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "unknown-host",
@@ -70,17 +70,17 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// Reports a call to a host without a dot, such as `db`, that no known service answers to.
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     // The service might be in the part of the stack that we don't have.
     if stack.unknown.partial.is_some() {
         return;
     }
 
-    for call in found.calls().iter().filter(|it| it.is_connection()) {
+    for call in context.calls().iter().filter(|it| it.is_connection()) {
         let is_unresolved =
             matches!(call.resolution, HostResolution::Missing | HostResolution::Unseen);
         let lacks_service =
-            is_unresolved && !call.host.contains('.') && is_certainly_host(call, found);
+            is_unresolved && !call.host.contains('.') && is_certainly_host(call, context);
         if !lacks_service {
             continue;
         }
@@ -90,7 +90,7 @@ fn check(stack: &Stack, found: &mut Findings) {
             code(&call.caller.service),
             code(&call.host)
         );
-        found
+        context
             .draft()
             .about(FindingSubject::named(&call.host))
             .mild_unless_added()
@@ -106,7 +106,7 @@ fn check(stack: &Stack, found: &mut Findings) {
 }
 
 /// Whether a word that names no service is still a host, unlike that of `--character-set-server=utf8mb4`.
-fn is_certainly_host(call: &ServiceCall, found: &Findings) -> bool {
+fn is_certainly_host(call: &ServiceCall, context: &RuleContext) -> bool {
     if call.port.is_some() || call.file.is_some() {
         return true;
     }
@@ -115,5 +115,5 @@ fn is_certainly_host(call: &ServiceCall, found: &Findings) -> bool {
         return setting.ends_with("_HOST") || setting == "PGHOST";
     }
     // A password with special characters can make the user of a URL look like its host.
-    !found.text(call.place.span).contains(&format!("//{}:", call.host))
+    !context.text(call.place.span).contains(&format!("//{}:", call.host))
 }

@@ -6,14 +6,14 @@ use swarm_plan_core::stack::field::has_unknown;
 use swarm_plan_core::stack::keys::ROOT;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::problem::Object;
-use swarm_plan_core::stack::{Fact, Stack};
+use swarm_plan_core::stack::{Stack, StackProblemDetails};
 use swarm_plan_core::value::name::is_in;
 use swarm_plan_core::yaml::Node;
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 
 /// The name of a declared object, and whether it is external.
 pub(super) type Declared<'a> = (&'a Text, bool);
@@ -26,32 +26,32 @@ pub(super) fn report<'a>(
     declared: impl Iterator<Item = Declared<'a>>,
     used: &[&Spanned<String>],
     stack: &Stack,
-    found: &mut Findings,
+    context: &mut RuleContext,
 ) {
     if stack.services.is_empty() || has_unknown(used.iter().copied()) || has_unread_part(stack) {
         return;
     }
 
-    let mentions = possible_uses(object, stack, found);
+    let mentions = possible_uses(object, stack, context);
     for (name, is_external) in declared {
         let is_used = used.iter().any(|it| it.value == name.value);
         if !is_used && !mentions.iter().any(|it| is_in(it, &name.value)) {
-            report_one(object, name, is_external, stack, found);
+            report_one(object, name, is_external, stack, context);
         }
     }
 }
 
 /// Returns the values that Docker refuses, and the defaults of variables that can name such an object.
-fn possible_uses<'a>(object: Object, stack: &Stack, found: &Findings<'a>) -> Vec<&'a str> {
+fn possible_uses<'a>(object: Object, stack: &Stack, context: &RuleContext<'a>) -> Vec<&'a str> {
     let refused = stack.problems.iter().chain(&stack.incomplete).filter(|it| it.refusal.is_some());
-    let mut mentions: Vec<&str> = refused.clone().map(|it| found.text(it.span)).collect();
+    let mut mentions: Vec<&str> = refused.clone().map(|it| context.text(it.span)).collect();
 
     // Docker does not read the value of an unknown key, which can be a service that is indented too far. The key above
     // it can be a section that Docker takes for an object.
     let unknown_keys = refused.filter(|problem| {
-        matches!(&problem.fact, Fact::Shape(it) if matches!(it.kind, ViolationKind::UnknownKey { .. }))
+        matches!(&problem.fact, StackProblemDetails::Shape(it) if matches!(it.kind, ViolationKind::UnknownKey { .. }))
     });
-    for site in unknown_keys.filter_map(|it| found.seen(it.span)) {
+    for site in unknown_keys.filter_map(|it| context.seen(it.span)) {
         mentions.push(site.as_written());
         let parent = site.up().and_then(|it| it.key()).map(|it| it.text.as_str());
         mentions.extend(parent.filter(|it| ROOT.key(it).is_some()));
@@ -61,13 +61,19 @@ fn possible_uses<'a>(object: Object, stack: &Stack, found: &Findings<'a>) -> Vec
     let defaults =
         stack.variables.iter().filter(|it| it.has_default && it.path.get(2) == Some(&section));
     mentions.extend(
-        defaults.filter_map(|it| found.text(it.span).split_once('-')).map(|(_, default)| default),
+        defaults.filter_map(|it| context.text(it.span).split_once('-')).map(|(_, default)| default),
     );
     mentions
 }
 
 /// Reports an unused object, with a fix that removes it.
-fn report_one(object: Object, name: &Text, is_external: bool, stack: &Stack, found: &mut Findings) {
+fn report_one(
+    object: Object,
+    name: &Text,
+    is_external: bool,
+    stack: &Stack,
+    context: &mut RuleContext,
+) {
     let word = object.word();
     let shown = code(&name.value);
     let note = match object {
@@ -76,7 +82,7 @@ fn report_one(object: Object, name: &Text, is_external: bool, stack: &Stack, fou
         Object::Secret | Object::Config => "Docker creates it anyway.",
     };
 
-    let site = found.site(name.span());
+    let site = context.site(name.span());
     // Docker refuses an empty section.
     let siblings = site.as_ref().and_then(|it| it.container()?.as_map());
     let is_alone = siblings.is_some_and(|it| it.entries.len() == 1);
@@ -86,7 +92,7 @@ fn report_one(object: Object, name: &Text, is_external: bool, stack: &Stack, fou
     let patch = site.and_then(|it| it.remove());
 
     // Nobody has asked about this stack, and it works as it is.
-    let finding = found
+    let finding = context
         .draft()
         .milder_if(stack.unknown.variables, Severity::Info)
         .report(name.place, format!("no service uses the {word} {shown}"));

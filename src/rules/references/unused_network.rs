@@ -38,7 +38,7 @@ use swarm_plan_core::stack::problem::Object;
 
 use crate::models::services::DEFAULT_NETWORK;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Mark, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Mark, Rule, RuleContext, RuleImpact};
 use crate::rules::references::unused;
 
 pub(crate) const RULE: Rule = Rule {
@@ -54,7 +54,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     let mut used: Vec<&Text> =
         stack.services.iter().flat_map(|it| &it.networks).map(|it| &it.name).collect();
     // Services without `networks` use the default network.
@@ -64,5 +64,5 @@ fn check(stack: &Stack, found: &mut Findings) {
     }
 
     let declared = stack.networks.iter().map(|it| (&it.name, is_true(&it.external)));
-    unused::report(Object::Network, declared, &used, stack, found);
+    unused::report(Object::Network, declared, &used, stack, context);
 }

@@ -36,7 +36,7 @@ use swarm_plan_core::stack::model::{Text, is_true};
 use swarm_plan_core::stack::problem::Object;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Mark, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Mark, Rule, RuleContext, RuleImpact};
 use crate::rules::references::unused;
 
 pub(crate) const RULE: Rule = Rule {
@@ -52,9 +52,9 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     let references = stack.services.iter().flat_map(|it| &it.secrets);
     let used: Vec<&Text> = references.filter_map(|it| it.source.as_ref()).collect();
     let declared = stack.secrets.iter().map(|it| (&it.name, is_true(&it.external)));
-    unused::report(Object::Secret, declared, &used, stack, found);
+    unused::report(Object::Secret, declared, &used, stack, context);
 }

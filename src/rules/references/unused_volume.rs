@@ -46,7 +46,7 @@ use swarm_plan_core::stack::problem::Object;
 
 use crate::models::mounts::drive;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Mark, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Mark, Rule, RuleContext, RuleImpact};
 use crate::rules::references::unused;
 
 pub(crate) const RULE: Rule = Rule {
@@ -62,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     let mounts = stack.services.iter().flat_map(|it| &it.volumes);
     // An unknown item has only a target, but may name any volume. A path names none.
     let names = mounts.filter_map(|mount| match &mount.source {
@@ -77,5 +77,5 @@ fn check(stack: &Stack, found: &mut Findings) {
         stack.services.iter().flat_map(|it| &it.volumes).filter_map(drive).collect();
     let declared = stack.volumes.iter().filter(|it| !drives.contains(&it.name.value.as_str()));
     let declared = declared.map(|it| (&it.name, is_true(&it.external)));
-    unused::report(Object::Volume, declared, &used, stack, found);
+    unused::report(Object::Volume, declared, &used, stack, context);
 }

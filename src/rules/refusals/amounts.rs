@@ -5,23 +5,24 @@ use swarm_plan_core::source::Span;
 use crate::models::words::change_to;
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 
 /// Returns the fix that replaces the value `written` with `meant`.
 pub(super) fn fix(
     span: Span,
     written: &str,
     meant: Option<String>,
-    found: &Findings,
+    context: &RuleContext,
 ) -> Option<Fix> {
     let meant = meant?;
     // The span may be only a part of the value.
-    let text = found.whole_text(span);
+    let text = context.whole_text(span);
     let start = (span.start().saturating_sub(written.len())..=span.start() + 1)
         .find(|it| text.get(*it..).is_some_and(|it| it.starts_with(written)))?;
 
     let quote = usize::from(text[..start].ends_with(['"', '\'']));
-    let site = found.site(Span::new(span.source, start - quote, start + written.len() + quote))?;
+    let site =
+        context.site(Span::new(span.source, start - quote, start + written.len() + quote))?;
     Patch::risky(site.replace(&meant), change_to(Some(&meant)))
 }
 

@@ -3,7 +3,7 @@
 use swarm_plan_core::stack::check::{Segment, ViolationKind};
 use swarm_plan_core::stack::keys::SERVICE;
 use swarm_plan_core::stack::model::{is_true, text};
-use swarm_plan_core::stack::{Fact, Problem, Stack};
+use swarm_plan_core::stack::{Problem, Stack, StackProblemDetails};
 
 use crate::models::words::{nearest, nearest_object};
 use crate::rules::refusals::{is_compose_only, meant_key, specification};
@@ -11,14 +11,16 @@ use crate::rules::refusals::{is_compose_only, meant_key, specification};
 /// Whether a problem is the misspelling of a known key or of a declared name.
 pub(crate) fn is_typo(problem: &Problem) -> bool {
     match &problem.fact {
-        Fact::Shape(violation) => match &violation.kind {
+        StackProblemDetails::Shape(violation) => match &violation.kind {
             ViolationKind::UnknownKey { key, record, needs: None } => {
                 !is_compose_only(problem) && meant_key::nearest(key, record).is_some()
             }
             _ => false,
         },
-        Fact::Undefined { name, known, .. } => nearest_object(name, known).is_some(),
-        Fact::UnknownMode { mode } => nearest(mode, ["global", "replicated"]).is_some(),
+        StackProblemDetails::Undefined { name, known, .. } => nearest_object(name, known).is_some(),
+        StackProblemDetails::UnknownMode { mode } => {
+            nearest(mode, ["global", "replicated"]).is_some()
+        }
         _ => false,
     }
 }
@@ -56,7 +58,8 @@ fn has_key_of_compose(line: &str) -> bool {
 pub(crate) fn needs_compose(stack: &Stack) -> bool {
     let refusals = stack.problems.iter().filter(|it| it.refusal.is_some());
     let of_text = refusals.filter(|problem| {
-        !problem.lacks_variable && !matches!(problem.fact, Fact::EnvFileMissing { .. })
+        !problem.lacks_variable
+            && !matches!(problem.fact, StackProblemDetails::EnvFileMissing { .. })
     });
     let (accepted, others): (Vec<_>, Vec<_>) = of_text.partition(|it| compose_accepts(it, stack));
 
@@ -74,12 +77,12 @@ pub(crate) fn needs_compose(stack: &Stack) -> bool {
 
 fn compose_accepts(problem: &Problem, stack: &Stack) -> bool {
     match &problem.fact {
-        Fact::ForbiddenKey { .. } => true,
-        Fact::ImageMissing => stack.files.iter().any(|file| {
+        StackProblemDetails::ForbiddenKey { .. } => true,
+        StackProblemDetails::ImageMissing => stack.files.iter().any(|file| {
             let service = || file.document.root.get("services")?.get(problem.service.as_ref()?);
             service().is_some_and(|it| it.get("build").or_else(|| it.get("extends")).is_some())
         }),
-        Fact::Shape(violation) => match violation.kind {
+        StackProblemDetails::Shape(violation) => match violation.kind {
             ViolationKind::UnknownKey { needs, .. } => needs.is_some() || is_compose_only(problem),
             // The path starts with `services` and the name of the service.
             ViolationKind::WrongType { .. } => violation.path.iter().skip(2).any(has_further_types),

@@ -4,7 +4,7 @@ use std::fmt::Display;
 
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::stack::fact::Fact;
+use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::fault::{Misread, MountFault};
 use swarm_plan_core::stack::keys::ROOT;
 use swarm_plan_core::stack::problem::Object;
@@ -18,7 +18,7 @@ use crate::models::words::{advice, change_to, code, did_you_mean, nearest};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::{Edit, Fix};
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::schema::choice;
 use crate::rules::refusals::table;
 use crate::rules::refusals::{
@@ -38,7 +38,7 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
     let span = problem.span;
 
     match &problem.fact {
-        Fact::Syntax { message, help, related, repair, .. } => {
+        StackProblemDetails::Syntax { message, help, related, repair, .. } => {
             reporter.emit_with(&table::YAML_SYNTAX, |_| {
                 let help = help.as_deref().unwrap_or("correct this line, or the line above");
                 let words = words(message, help).fix(repair.as_ref().and_then(repaired));
@@ -48,45 +48,50 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                 }
             });
         }
-        Fact::DuplicateKey { key, first, .. } if key == "<<" => {
-            reporter.emit_with(&table::DUPLICATE_MERGE_KEY, |found| {
-                second_merge_key(*first, span, found)
+        StackProblemDetails::DuplicateKey { key, first, .. } if key == "<<" => {
+            reporter.emit_with(&table::DUPLICATE_MERGE_KEY, |context| {
+                second_merge_key(*first, span, context)
             });
         }
-        Fact::DuplicateKey { key, first, .. } => {
-            reporter
-                .emit_with(&table::DUPLICATE_KEY, |found| duplicate_key(key, *first, span, found));
+        StackProblemDetails::DuplicateKey { key, first, .. } => {
+            reporter.emit_with(&table::DUPLICATE_KEY, |context| {
+                duplicate_key(key, *first, span, context)
+            });
         }
-        Fact::KeyNotText { .. } => reporter.emit_with(&table::NON_TEXT_KEY, |found| {
-            words(
-                format!("key {} is not a string", code(found.text(span))),
-                "put the key in quotes",
-            )
-            .fix(Patch::safe(in_quotes(span, found), "put the key in quotes"))
-        }),
-        Fact::NotFinite { .. } => reporter.emit(
+        StackProblemDetails::KeyNotText { .. } => {
+            reporter.emit_with(&table::NON_TEXT_KEY, |context| {
+                words(
+                    format!("key {} is not a string", code(context.text(span))),
+                    "put the key in quotes",
+                )
+                .fix(Patch::safe(in_quotes(span, context), "put the key in quotes"))
+            })
+        }
+        StackProblemDetails::NotFinite { .. } => reporter.emit(
             &table::NON_FINITE_NUMBER,
             "Docker cannot use infinity or NaN as a value",
             "write a number, or put the value in quotes",
         ),
-        Fact::NotMapping { found: what } => reporter.emit_with(&table::NOT_A_MAPPING, |_| {
-            words(
-                format!("a stack file must be a mapping with `services`, not {what}"),
-                "start the file with `services:`",
-            )
-        }),
+        StackProblemDetails::NotMapping { found: what } => {
+            reporter.emit_with(&table::NOT_A_MAPPING, |_| {
+                words(
+                    format!("a stack file must be a mapping with `services`, not {what}"),
+                    "start the file with `services:`",
+                )
+            })
+        }
 
-        Fact::UnsupportedVersion { found: version } => {
-            reporter.emit_with(&table::VERSION_UNSUPPORTED, |found| {
+        StackProblemDetails::UnsupportedVersion { found: version } => {
+            reporter.emit_with(&table::VERSION_UNSUPPORTED, |context| {
                 words(
                     format!("`docker stack deploy` does not support version {}", code(version)),
                     "remove `version`; Docker then uses the latest format",
                 )
-                .fix(Patch::safe(drop_version(found), "remove `version`"))
+                .fix(Patch::safe(drop_version(context), "remove `version`"))
             });
         }
-        Fact::VersionMismatch { first, found: version } => {
-            reporter.emit_with(&table::VERSION_MISMATCH, |found| {
+        StackProblemDetails::VersionMismatch { first, found: version } => {
+            reporter.emit_with(&table::VERSION_MISMATCH, |context| {
                 words(
                     format!(
                         "the files of the stack have different versions: {} and {}",
@@ -95,48 +100,50 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                     ),
                     "remove `version` from all files",
                 )
-                .fix(Patch::safe(drop_version(found), "remove `version` from all files"))
+                .fix(Patch::safe(drop_version(context), "remove `version` from all files"))
             });
         }
-        Fact::ForbiddenKey { key, advice } => {
-            reporter.emit_with(&table::FORBIDDEN_KEY, |found| {
-                keys::forbidden(span, key, advice, found)
+        StackProblemDetails::ForbiddenKey { key, advice } => {
+            reporter.emit_with(&table::FORBIDDEN_KEY, |context| {
+                keys::forbidden(span, key, advice, context)
             });
         }
-        Fact::Shape(violation) => schema::word(reporter, violation),
+        StackProblemDetails::Shape(violation) => schema::word(reporter, violation),
 
-        Fact::Interpolation { expression, .. } => reporter
-            .emit_with(&table::INVALID_INTERPOLATION, |found| {
-                interpolation::expression(span, expression, found)
+        StackProblemDetails::Interpolation { expression, .. } => reporter
+            .emit_with(&table::INVALID_INTERPOLATION, |context| {
+                interpolation::expression(span, expression, context)
             }),
-        Fact::RequiredVariable { name, .. } => {
-            reporter.emit_with(&table::REQUIRED_VARIABLE_MISSING, |found| FindingWording {
+        StackProblemDetails::RequiredVariable { name, .. } => {
+            reporter.emit_with(&table::REQUIRED_VARIABLE_MISSING, |context| FindingWording {
                 subject: Some(FindingSubject::named(name)),
-                ..required(name, found)
+                ..required(name, context)
             });
         }
-        Fact::Cast { wanted, empty, variable, .. } => {
-            reporter.emit_with(&table::VARIABLE_TYPE, |found| {
-                wrong_variable(variable, wanted, *empty, found)
+        StackProblemDetails::Cast { wanted, empty, variable, .. } => {
+            reporter.emit_with(&table::VARIABLE_TYPE, |context| {
+                wrong_variable(variable, wanted, *empty, context)
             });
         }
-        Fact::Value { text, reason } => report_invalid_value(reporter, text, reason),
-        Fact::OutOfRange { number, .. } => {
+        StackProblemDetails::Value { text, reason } => report_invalid_value(reporter, text, reason),
+        StackProblemDetails::OutOfRange { number, .. } => {
             reporter.emit_with(&table::NUMBER_OUT_OF_RANGE, |_| out_of_range(number));
         }
-        Fact::Undecodable { found: what, .. } => reporter.emit_with(&table::WRONG_TYPE, |_| {
-            words(
-                format!("Docker cannot use {} as the value of this key", types::named(what)),
-                "put the value in quotes, or write an integer",
-            )
-        }),
+        StackProblemDetails::Undecodable { found: what, .. } => {
+            reporter.emit_with(&table::WRONG_TYPE, |_| {
+                words(
+                    format!("Docker cannot use {} as the value of this key", types::named(what)),
+                    "put the value in quotes, or write an integer",
+                )
+            })
+        }
 
-        Fact::EnvFileMissing { path, reason, is_ignored } => {
-            reporter.emit_with(&table::ENV_FILE_MISSING, |found| {
-                files::env_file(span, path, reason, *is_ignored, found)
+        StackProblemDetails::EnvFileMissing { path, reason, is_ignored } => {
+            reporter.emit_with(&table::ENV_FILE_MISSING, |context| {
+                files::env_file(span, path, reason, *is_ignored, context)
             });
         }
-        Fact::EnvFileLine { path, line, reason } => {
+        StackProblemDetails::EnvFileLine { path, line, reason } => {
             reporter.emit_with(&table::ENV_FILE_FORMAT, |_| {
                 let help = match reason {
                     env_file::Reason::NotUtf8 { .. } => "save the file as UTF-8",
@@ -145,62 +152,65 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                 words(format!("line {line} of {}: {}", code(path), plain(reason)), help)
             });
         }
-        Fact::ExternalConflict { object, key } => {
-            reporter.emit_with(&table::EXTERNAL_WITH_OPTIONS, |found| {
-                external_with_option(*object, key, span, found)
+        StackProblemDetails::ExternalConflict { object, key } => {
+            reporter.emit_with(&table::EXTERNAL_WITH_OPTIONS, |context| {
+                external_with_option(*object, key, span, context)
             });
         }
-        Fact::DriverAndFile => reporter.emit(
+        StackProblemDetails::DriverAndFile => reporter.emit(
             &table::SECRET_DRIVER_AND_FILE,
             "the secret has both `driver` and `file`",
             "remove `driver` or `file`",
         ),
 
-        Fact::BindWithoutSource => reporter.emit_with(&table::MOUNT_OPTION_MISMATCH, |found| {
-            let help = "add `source` with a path on the node";
-            let is_missing = !keys::has_misspelled_source(span, found);
-            is_missing.then(|| words("a mount of type `bind` needs a `source`", help))
-        }),
-        Fact::MountMismatch { reason } => {
-            reporter.emit_with(&table::MOUNT_OPTION_MISMATCH, |found| {
+        StackProblemDetails::BindWithoutSource => {
+            reporter.emit_with(&table::MOUNT_OPTION_MISMATCH, |context| {
+                let help = "add `source` with a path on the node";
+                let is_missing = !keys::has_misspelled_source(span, context);
+                is_missing.then(|| words("a mount of type `bind` needs a `source`", help))
+            })
+        }
+        StackProblemDetails::MountMismatch { reason } => {
+            reporter.emit_with(&table::MOUNT_OPTION_MISMATCH, |context| {
                 let is_reported_as_typo = matches!(reason, MountFault::NoSource { .. })
-                    && keys::has_misspelled_source(span, found);
+                    && keys::has_misspelled_source(span, context);
                 (!is_reported_as_typo).then(|| mount_fault(reason))
             });
         }
-        Fact::ImageMissing => {
-            reporter.emit_with(&table::IMAGE_MISSING, |found| keys::no_image(problem, found));
+        StackProblemDetails::ImageMissing => {
+            reporter.emit_with(&table::IMAGE_MISSING, |context| keys::no_image(problem, context));
         }
-        Fact::ImageInvalid { reason } => {
-            reporter.emit_with(&table::IMAGE_REFERENCE_INVALID, |found| {
-                images::reference(problem, reason, found)
+        StackProblemDetails::ImageInvalid { reason } => {
+            reporter.emit_with(&table::IMAGE_REFERENCE_INVALID, |context| {
+                images::reference(problem, reason, context)
             });
         }
 
-        Fact::Undefined { object, name, known } => {
+        StackProblemDetails::Undefined { object, name, known } => {
             let id = match object {
                 Object::Config => &table::UNDEFINED_CONFIG,
                 Object::Network => &table::UNDEFINED_NETWORK,
                 Object::Secret => &table::UNDEFINED_SECRET,
                 Object::Volume => &table::UNDEFINED_VOLUME,
             };
-            reporter.emit_with(id, |found| files::undeclared(span, *object, name, known, found));
+            reporter
+                .emit_with(id, |context| files::undeclared(span, *object, name, known, context));
         }
-        Fact::FileUnreadable { object, path, reason, is_ignored } => {
-            reporter.emit_with(&table::MISSING_FILE, |found| {
-                files::content(span, *object, path, reason, *is_ignored, found)
+        StackProblemDetails::FileUnreadable { object, path, reason, is_ignored } => {
+            reporter.emit_with(&table::MISSING_FILE, |context| {
+                files::content(span, *object, path, reason, *is_ignored, context)
             });
         }
-        Fact::FileSize { object, size } => file_size(reporter, *object, *size),
+        StackProblemDetails::FileSize { object, size } => file_size(reporter, *object, *size),
 
-        Fact::UnknownMode { mode } => {
-            reporter.emit_with(&table::INVALID_ENUM, |found| {
-                choice(span, mode, ServiceMode::KEYWORDS, found)
+        StackProblemDetails::UnknownMode { mode } => {
+            reporter.emit_with(&table::INVALID_ENUM, |context| {
+                choice(span, mode, ServiceMode::KEYWORDS, context)
             });
         }
-        Fact::ReplicasWithoutReplicated { mode } => {
-            reporter.emit_with(&table::GLOBAL_WITH_REPLICAS, |found| {
-                let patch = found.site(span).and_then(|it| it.remove());
+        StackProblemDetails::ReplicasWithoutReplicated { mode } => {
+            reporter.emit_with(&table::GLOBAL_WITH_REPLICAS, |context| {
+                let patch = context.site(span).and_then(|it| it.remove());
                 words(
                     format!(
                         "Docker rejects `replicas` together with {}",
@@ -211,40 +221,44 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                 .fix(Patch::safe(patch, "remove `replicas`"))
             });
         }
-        Fact::DuplicateTarget { object, name, .. } => {
+        StackProblemDetails::DuplicateTarget { object, name, .. } => {
             reporter.emit_with(&table::DUPLICATE_FILE_TARGET, |_| same_target(*object, name));
         }
-        Fact::CredentialSpec { .. } => {
+        StackProblemDetails::CredentialSpec { .. } => {
             reporter.emit_with(&table::INVALID_CREDENTIAL_SPEC, |_| credentials());
         }
 
-        Fact::Refused { reason, other } => manager::word(reporter, reason, other.as_ref()),
-        Fact::ExternalMissing { name, scope: Some(scope), .. } => {
-            reporter.emit_with(&table::EXTERNAL_NETWORK_SCOPE, |found| {
-                local_network(name, scope, found)
+        StackProblemDetails::Refused { reason, other } => {
+            manager::word(reporter, reason, other.as_ref())
+        }
+        StackProblemDetails::ExternalMissing { name, scope: Some(scope), .. } => {
+            reporter.emit_with(&table::EXTERNAL_NETWORK_SCOPE, |context| {
+                local_network(name, scope, context)
             });
         }
-        Fact::ExternalMissing { object, name, known, scope: None } => {
+        StackProblemDetails::ExternalMissing { object, name, known, scope: None } => {
             missing_external(reporter, *object, name, known);
         }
-        Fact::InvalidStackName { name } => reporter.emit_with(&table::STACK_NAME_INVALID, |_| {
-            words(
-                format!("{} is not a valid stack name", code(name)),
-                "choose another name with `-s NAME`; use letters, digits, `-` and `_`",
-            )
-        }),
+        StackProblemDetails::InvalidStackName { name } => {
+            reporter.emit_with(&table::STACK_NAME_INVALID, |_| {
+                words(
+                    format!("{} is not a valid stack name", code(name)),
+                    "choose another name with `-s NAME`; use letters, digits, `-` and `_`",
+                )
+            })
+        }
 
         // `healthcheck-misread` reports the first. Docker accepts the others, at most with a warning.
-        Fact::TestAndDisable
-        | Fact::SecondDocument
-        | Fact::Wrapped { .. }
-        | Fact::ExternalNameDeprecated { .. }
-        | Fact::UnsupportedKey { .. }
-        | Fact::DeprecatedKey { .. }
-        | Fact::IgnoredKey { .. }
-        | Fact::HomeUnset
-        | Fact::PortAddressIgnored { .. }
-        | Fact::IgnoredOption { .. } => {}
+        StackProblemDetails::TestAndDisable
+        | StackProblemDetails::SecondDocument
+        | StackProblemDetails::Wrapped { .. }
+        | StackProblemDetails::ExternalNameDeprecated { .. }
+        | StackProblemDetails::UnsupportedKey { .. }
+        | StackProblemDetails::DeprecatedKey { .. }
+        | StackProblemDetails::IgnoredKey { .. }
+        | StackProblemDetails::HomeUnset
+        | StackProblemDetails::PortAddressIgnored { .. }
+        | StackProblemDetails::IgnoredOption { .. } => {}
     }
 }
 
@@ -282,15 +296,15 @@ fn missing_external(reporter: &mut ProblemReporter, object: Object, name: &str, 
         Object::Volume => return,
     };
 
-    reporter.emit_with(rule, |found| files::absent(&found.swarm(), object, name, known));
+    reporter.emit_with(rule, |context| files::absent(&context.swarm(), object, name, known));
 }
 
 /// Describes a key that is repeated at `again`. Only the user can choose between different values.
-fn duplicate_key(key: &str, first: Span, again: Span, found: &Findings) -> FindingWording {
+fn duplicate_key(key: &str, first: Span, again: Span, context: &RuleContext) -> FindingWording {
     // Duplicates leave the rest of the tree intact, but a syntax error does not.
-    let is_parsed = found.stack().is_some_and(|stack| !stack.is_broken());
-    let original = if is_parsed && !has_repeat_between(first, again, found) {
-        found.seen(first)
+    let is_parsed = context.stack().is_some_and(|stack| !stack.is_broken());
+    let original = if is_parsed && !has_repeat_between(first, again, context) {
+        context.seen(first)
     } else {
         None
     };
@@ -299,7 +313,7 @@ fn duplicate_key(key: &str, first: Span, again: Span, found: &Findings) -> Findi
     // A section that is indented too far repeats a key of the last service.
     let lacks_section =
         |stack: &Stack| stack.files.iter().all(|it| it.document.root.get(key).is_none());
-    let may_be_section = ROOT.key(key).is_some() && found.stack().is_some_and(lacks_section);
+    let may_be_section = ROOT.key(key).is_some() && context.stack().is_some_and(lacks_section);
 
     let key = code(key);
     let remove = format!("remove the second {key}");
@@ -319,16 +333,16 @@ fn duplicate_key(key: &str, first: Span, again: Span, found: &Findings) -> Findi
 
 /// Whether the key at `first` is also repeated before `again`. Of `a: 1`, `a: 2` and `a: 1`, the last one used to win,
 /// so a fix must not simply fold it into the first.
-fn has_repeat_between(first: Span, again: Span, found: &Findings) -> bool {
-    found.stack().into_iter().flat_map(|it| &it.problems).any(|problem| {
-        problem.span < again && matches!(problem.fact, Fact::DuplicateKey { first: original, .. } if original == first)
+fn has_repeat_between(first: Span, again: Span, context: &RuleContext) -> bool {
+    context.stack().into_iter().flat_map(|it| &it.problems).any(|problem| {
+        problem.span < again && matches!(problem.fact, StackProblemDetails::DuplicateKey { first: original, .. } if original == first)
     })
 }
 
-fn second_merge_key(first: Span, second: Span, found: &Findings) -> FindingWording {
-    let text = found.whole_text(second);
-    let patch =
-        merge_keys::join(text, first, second).filter(|_| !has_repeat_between(first, second, found));
+fn second_merge_key(first: Span, second: Span, context: &RuleContext) -> FindingWording {
+    let text = context.whole_text(second);
+    let patch = merge_keys::join(text, first, second)
+        .filter(|_| !has_repeat_between(first, second, context));
     // The second mapping can have overridden a key between the two, which it no longer does afterwards.
     let fix = if merge_keys::are_adjacent(text, first, second) {
         Patch::safe(patch, "use 1 merge key")
@@ -346,7 +360,7 @@ fn wrong_variable(
     variable: &str,
     wanted: impl Display,
     is_empty: bool,
-    found: &Findings,
+    context: &RuleContext,
 ) -> FindingWording {
     let name = code(variable);
     let message = if is_empty {
@@ -354,7 +368,7 @@ fn wrong_variable(
     } else {
         format!("the value of {name} is not {wanted}")
     };
-    let help = if is_set(variable, found) {
+    let help = if is_set(variable, context) {
         format!("change the value of {name} to {wanted}")
     } else if is_empty {
         set_or_default(variable)
@@ -365,8 +379,8 @@ fn wrong_variable(
 }
 
 /// Whether the deploy sets a variable. If so, exporting it would not help, because the deploy overwrites the value.
-fn is_set(variable: &str, found: &Findings) -> bool {
-    let mut uses = found.stack().into_iter().flat_map(|it| &it.variables);
+fn is_set(variable: &str, context: &RuleContext) -> bool {
+    let mut uses = context.stack().into_iter().flat_map(|it| &it.variables);
     uses.any(|it| it.name == variable && it.is_set)
 }
 
@@ -378,14 +392,19 @@ fn out_of_range(number: &str) -> FindingWording {
     }
 }
 
-fn external_with_option(object: Object, key: &str, span: Span, found: &Findings) -> FindingWording {
+fn external_with_option(
+    object: Object,
+    key: &str,
+    span: Span,
+    context: &RuleContext,
+) -> FindingWording {
     let object = object.word();
     let help = format!("remove `{key}`, or remove `external`");
     if key == "name" {
         return words(format!("the {object} has both `name` and the old `external.name`"), help);
     }
 
-    let patch = found.site(span).and_then(|it| it.remove());
+    let patch = context.site(span).and_then(|it| it.remove());
     words(format!("an external {object} cannot have `{key}`"), help)
         .fix(Patch::risky(patch, format!("remove `{key}`")))
 }
@@ -400,8 +419,8 @@ fn same_target(object: Object, name: &str) -> FindingWording {
     )
 }
 
-fn local_network(name: &str, scope: &str, found: &Findings) -> FindingWording {
-    let create = SuggestedCommand::create(&found.swarm(), Object::Network);
+fn local_network(name: &str, scope: &str, context: &RuleContext) -> FindingWording {
+    let create = SuggestedCommand::create(&context.swarm(), Object::Network);
     words(
         format!("network {} has the scope {}, but services need `swarm`", code(name), code(scope)),
         format!("run `{create} NAME`, and use this network"),
@@ -413,44 +432,55 @@ fn report_invalid_value(reporter: &mut ProblemReporter, text: &str, reason: &Mis
     let span = reporter.problem.span;
     match reason {
         Misread::Duration(_) => {
-            reporter.emit_with(&table::INVALID_DURATION, |found| durations::duration(span, found));
+            reporter
+                .emit_with(&table::INVALID_DURATION, |context| durations::duration(span, context));
         }
-        Misread::Size(_) => reporter.emit_with(&table::INVALID_BYTE_SIZE, |found| {
+        Misread::Size(_) => reporter.emit_with(&table::INVALID_BYTE_SIZE, |context| {
             words(
                 format!("{} is not a valid amount of memory", code(text)),
                 "write a number and a unit, such as `512M` or `2G`",
             )
-            .spelling_fix(amounts::fix(span, text, amounts::size(text), found))
+            .spelling_fix(amounts::fix(span, text, amounts::size(text), context))
         }),
         Misread::Cpus(reason) => {
-            reporter.emit_with(&table::INVALID_CPU_VALUE, |found| {
-                invalid_cpus(text, reason, span, found)
+            reporter.emit_with(&table::INVALID_CPU_VALUE, |context| {
+                invalid_cpus(text, reason, span, context)
             });
         }
         Misread::Mount(reason) => {
             reporter.emit_with(&table::MOUNT_SYNTAX, |_| invalid_mount(text, reason));
         }
         Misread::Command(reason) => {
-            reporter.emit_with(&table::COMMAND_SYNTAX, |found| {
-                invalid_command(found.text(span), *reason)
+            reporter.emit_with(&table::COMMAND_SYNTAX, |context| {
+                invalid_command(context.text(span), *reason)
             });
         }
         Misread::Restart(_) => {
-            reporter.emit_with(&table::INVALID_RESTART_POLICY, |found| {
-                invalid_restart(text, span, found)
+            reporter.emit_with(&table::INVALID_RESTART_POLICY, |context| {
+                invalid_restart(text, span, context)
             });
         }
     }
 }
 
-fn invalid_cpus(text: &str, reason: &cpus::Reason, span: Span, found: &Findings) -> FindingWording {
+fn invalid_cpus(
+    text: &str,
+    reason: &cpus::Reason,
+    span: Span,
+    context: &RuleContext,
+) -> FindingWording {
     let what = match reason {
         cpus::Reason::TooPrecise => "has more than 9 decimal places",
         cpus::Reason::Number { .. } => "is not a valid number of CPUs",
     };
 
     words(format!("{} {what}", code(text)), "write a decimal number in quotes, such as `\"0.5\"`")
-        .spelling_fix(amounts::fix(span, text, amounts::cpus(text).filter(|it| it != text), found))
+        .spelling_fix(amounts::fix(
+            span,
+            text,
+            amounts::cpus(text).filter(|it| it != text),
+            context,
+        ))
 }
 
 fn invalid_mount(text: &str, reason: &mount::Reason) -> FindingWording {
@@ -485,12 +515,12 @@ fn invalid_command(written: &str, reason: shlex::Reason) -> FindingWording {
     words(message, help)
 }
 
-fn invalid_restart(text: &str, span: Span, found: &Findings) -> FindingWording {
+fn invalid_restart(text: &str, span: Span, context: &RuleContext) -> FindingWording {
     let name = text.split(':').next().unwrap_or_default();
     let policies = ["no", "always", "unless-stopped", "on-failure"];
     let help = did_you_mean(name, policies);
     let near = nearest(name, policies);
-    let patch = near.and_then(|near| found.site(span)?.replace(&text.replacen(name, near, 1)));
+    let patch = near.and_then(|near| context.site(span)?.replace(&text.replacen(name, near, 1)));
 
     words(
         format!("{} is not a valid restart policy", code(text)),
@@ -507,16 +537,16 @@ fn repaired(it: &Correction) -> Option<Fix> {
 }
 
 /// Returns a patch that quotes a single-word key.
-fn in_quotes(span: Span, found: &Findings) -> Option<Patch> {
-    let text = found.text(span);
+fn in_quotes(span: Span, context: &RuleContext) -> Option<Patch> {
+    let text = context.text(span);
     let is_word = text.chars().all(|it| it.is_ascii_alphanumeric() || ".-+_:".contains(it));
     (is_word && !text.is_empty()).then(|| Patch::raw(span, format!("\"{text}\"")))
 }
 
 /// Describes a required variable that is not set. Docker's own error already has the message from
 /// the file.
-fn required(name: &str, found: &Findings) -> FindingWording {
-    if is_set(name, found) {
+fn required(name: &str, context: &RuleContext) -> FindingWording {
+    if is_set(name, context) {
         let name = code(name);
         return words(format!("required variable {name} is empty"), format!("give {name} a value"));
     }

@@ -8,27 +8,32 @@ use swarm_plan_core::stack::{Object, Stack};
 
 use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
-use crate::rules::framework::rule::{Deployment, Findings};
+use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::refusals::table;
 
-pub(super) fn check_without_swarm(stack: &Stack, found: &mut Findings) {
+pub(super) fn check_without_swarm(stack: &Stack, context: &mut RuleContext) {
     if !matches!(stack.surroundings.nodes, SwarmNodes::Known { .. }) {
-        report(stack, found);
+        report(stack, context);
     }
 }
 
 /// If the swarm lists its objects, that list decides instead.
-pub(super) fn check(deployment: &Deployment, found: &mut Findings) {
+pub(super) fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     let cluster = deployment.cluster;
-    let listed = if object(found) == Object::Secret { &cluster.secrets } else { &cluster.configs };
+    let listed =
+        if object(context) == Object::Secret { &cluster.secrets } else { &cluster.configs };
     if listed.is_none() {
-        report(deployment.stack, found);
+        report(deployment.stack, context);
     }
 }
 
 /// Returns the kind of object that the running rule is about.
-fn object(found: &Findings) -> Object {
-    if found.rule() == table::MISSING_EXTERNAL_SECRET.id { Object::Secret } else { Object::Config }
+fn object(context: &RuleContext) -> Object {
+    if context.rule() == table::MISSING_EXTERNAL_SECRET.id {
+        Object::Secret
+    } else {
+        Object::Config
+    }
 }
 
 fn name_in_swarm(object: &Named<FileObject>) -> &Text {
@@ -36,8 +41,8 @@ fn name_in_swarm(object: &Named<FileObject>) -> &Text {
 }
 
 /// Reports the external objects whose name differs by a typo from one that a script creates.
-fn report(stack: &Stack, found: &mut Findings) {
-    let object = object(found);
+fn report(stack: &Stack, context: &mut RuleContext) {
+    let object = object(context);
     let declared = if object == Object::Secret { &stack.secrets } else { &stack.configs };
     let created = stack
         .surroundings
@@ -66,7 +71,7 @@ fn report(stack: &Stack, found: &mut Findings) {
             code(similar_name),
             code(wanted)
         );
-        found
+        context
             .draft()
             .assuming(Assumption::Likely)
             .report(&external.name, message)

@@ -4,12 +4,12 @@ use swarm_plan_core::source::Span;
 
 use crate::models::words::code;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::{FindingWording, words};
 
-pub(super) fn duration(span: Span, found: &Findings) -> FindingWording {
-    let text = found.text(span).trim_matches(['"', '\'']);
-    let site = found.site(span);
+pub(super) fn duration(span: Span, context: &RuleContext) -> FindingWording {
+    let text = context.text(span).trim_matches(['"', '\'']);
+    let site = context.site(span);
     let patch = meant(text).and_then(|meant| site?.replace(&meant));
     words(format!("{} is not a valid duration", code(text)), help(text))
         .fix(Patch::safe(patch, "correct the unit"))

@@ -5,7 +5,7 @@ use std::iter::successors;
 use swarm_plan_core::stack::keys::{NEWEST, Record, Shape, shapes};
 use swarm_plan_core::yaml::{Node, Value};
 
-use crate::rules::framework::edit::Site;
+use crate::rules::framework::edit::YamlCursor;
 
 /// Stands for a list item, or for a name that the user chooses, in a path.
 pub(super) const ANY: &str = "*";
@@ -36,8 +36,8 @@ pub(super) fn record_at(path: &[&str]) -> Option<&'static Record> {
 }
 
 /// Returns the keys that lead from the top of the file to a site.
-pub(super) fn path_of<'a>(site: &Site<'a>) -> Vec<&'a str> {
-    let steps = successors(Some(site.clone()), Site::up).take(site.depth());
+pub(super) fn path_of<'a>(site: &YamlCursor<'a>) -> Vec<&'a str> {
+    let steps = successors(Some(site.clone()), YamlCursor::up).take(site.depth());
     let mut path: Vec<_> = steps.map(|it| it.key().map_or(ANY, |key| key.text.as_str())).collect();
     path.reverse();
     path

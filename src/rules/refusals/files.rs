@@ -11,7 +11,7 @@ use crate::models::words::{
 };
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::{FindingWording, words};
 use crate::rules::shared::fixes::{declare, is_shared_network};
 
@@ -22,7 +22,7 @@ pub(super) fn env_file(
     path: &str,
     reason: &Unreadable,
     is_ignored: bool,
-    found: &Findings,
+    context: &RuleContext,
 ) -> FindingWording {
     if path.is_empty() {
         return words("the path of the env file is empty", "write a path, or remove the entry");
@@ -30,7 +30,7 @@ pub(super) fn env_file(
 
     let message = format!("env file {} {}", word::path(path), unreadable(reason));
     let words =
-        words(message, help_for_missing_file(span, reason, is_ignored, found)).mild(is_ignored);
+        words(message, help_for_missing_file(span, reason, is_ignored, context)).mild(is_ignored);
     if path.trim_start_matches(['.', '/']) == "stack.env" {
         return words.note(
             "Portainer writes `stack.env` only for Compose stacks. A Swarm stack needs the file in the \
@@ -45,14 +45,14 @@ fn help_for_missing_file(
     span: Span,
     reason: &Unreadable,
     is_ignored: bool,
-    found: &Findings,
+    context: &RuleContext,
 ) -> String {
     if reason.is_locked() {
         return "run `git-crypt unlock` before the deploy".to_owned();
     }
 
-    let written = found.text(span).trim_start_matches(['"', '\'']);
-    let in_parent = found.stack().and_then(|it| it.surroundings.files_in_parents.get(&span));
+    let written = context.text(span).trim_start_matches(['"', '\'']);
+    let in_parent = context.stack().and_then(|it| it.surroundings.files_in_parents.get(&span));
     // The path that was found has the values of variables, which the file should keep using.
     if let Some(path) = in_parent.filter(|_| !written.starts_with('/') && !written.contains('$')) {
         return format!(
@@ -95,12 +95,12 @@ pub(super) fn content(
     path: &str,
     reason: &Unreadable,
     is_ignored: bool,
-    found: &Findings,
+    context: &RuleContext,
 ) -> Option<FindingWording> {
     let object = object.word();
 
     // Without a path, the finding points at the name of the object, and Docker reads the working directory.
-    let site = found.seen(span);
+    let site = context.seen(span);
     let definition = site.as_ref().filter(|site| site.key().is_some_and(|key| key.span == span));
     if definition.is_some_and(|it| !only_lacks_file(it.node())) {
         return None;
@@ -119,7 +119,7 @@ pub(super) fn content(
     let written = site.as_ref().and_then(|it| it.node().as_text());
     let path = written.filter(|it| !it.contains('$')).unwrap_or(path);
     let message = format!("{object} file {} {}", word::path(path), unreadable(reason));
-    let help = help_for_missing_file(span, reason, is_ignored, found);
+    let help = help_for_missing_file(span, reason, is_ignored, context);
     let caution = if object == Object::Secret.word() && !is_ignored && !reason.is_locked() {
         "\nkeep the file out of Git, unless it is encrypted"
     } else {
@@ -137,7 +137,7 @@ pub(super) fn undeclared(
     object: Object,
     name: &str,
     declared_names: &[String],
-    found: &Findings,
+    context: &RuleContext,
 ) -> FindingWording {
     if name.is_empty() {
         let object = object.word();
@@ -147,16 +147,16 @@ pub(super) fn undeclared(
     }
 
     let section = format!("{}s", object.word());
-    let is_shared = object == Object::Network && is_shared_network(name, found);
+    let is_shared = object == Object::Network && is_shared_network(name, context);
     let meant = nearest_object(name, declared_names).filter(|_| !is_shared);
     let meant = meant.filter(|it| object != Object::Secret || is_same_secret(name, it));
-    let fix = if found.text(span).contains('$') {
+    let fix = if context.text(span).contains('$') {
         // The name comes from a variable, which can have another value in the next deploy.
         None
     } else if let Some(meant) = meant {
-        Patch::risky(found.corrected(span, name, meant), change_to(Some(meant)))
+        Patch::risky(context.corrected(span, name, meant), change_to(Some(meant)))
     } else {
-        let patch = declare(found, span.source, &section, name);
+        let patch = declare(context, span.source, &section, name);
         let title = if is_shared {
             "declare it as an external network"
         } else {

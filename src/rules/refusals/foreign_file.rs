@@ -3,11 +3,11 @@
 use std::ptr;
 
 use swarm_plan_core::stack::check::ViolationKind;
-use swarm_plan_core::stack::{Fact, Problem};
+use swarm_plan_core::stack::{Problem, StackProblemDetails};
 
 use crate::models::words::code;
 use crate::rules::compose::not_a_stack_file::{PASS_STACK_FILE, program_of};
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::is_compose_only;
 
 /// A file that was passed as a stack file, but belongs to another program.
@@ -21,11 +21,11 @@ pub(super) struct ForeignFile<'a> {
 
 impl<'a> ForeignFile<'a> {
     /// Returns the file of a problem, if the problem is that it has the keys of another program.
-    pub(super) fn causing(problem: &Problem, found: &Findings<'a>) -> Option<Self> {
-        if !matches!(problem.fact, Fact::Shape(_)) {
+    pub(super) fn causing(problem: &Problem, context: &RuleContext<'a>) -> Option<Self> {
+        if !matches!(problem.fact, StackProblemDetails::Shape(_)) {
             return None;
         }
-        let stack = found.stack()?;
+        let stack = context.stack()?;
         let file = stack.files.iter().find(|it| it.source == problem.span.source)?;
         let (program, _) = program_of(file)?;
 
@@ -36,17 +36,17 @@ impl<'a> ForeignFile<'a> {
     }
 
     /// Reports the file, if `problem` is its first one.
-    pub(super) fn report(self, problem: &Problem, found: &mut Findings) {
+    pub(super) fn report(self, problem: &Problem, context: &mut RuleContext) {
         if ptr::eq(problem, self.first_problem) {
             let message =
                 format!("unknown key {}: this is a file for {}", code(self.key), self.program);
-            found.report(problem, message).help(PASS_STACK_FILE);
+            context.report(problem, message).help(PASS_STACK_FILE);
         }
     }
 }
 
 fn unknown_key(problem: &Problem) -> Option<&str> {
-    let Fact::Shape(violation) = &problem.fact else { return None };
+    let StackProblemDetails::Shape(violation) = &problem.fact else { return None };
     match &violation.kind {
         ViolationKind::UnknownKey { key, needs: None, .. } if !is_compose_only(problem) => {
             Some(key)

@@ -5,11 +5,15 @@ use swarm_plan_core::value::image::Reason;
 
 use crate::models::words::code;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::{FindingWording, words};
 
 /// Describes why the reference of an image is invalid.
-pub(super) fn reference(problem: &Problem, reason: &Reason, found: &Findings) -> FindingWording {
+pub(super) fn reference(
+    problem: &Problem,
+    reason: &Reason,
+    context: &RuleContext,
+) -> FindingWording {
     let span = problem.span;
     let image = match &problem.service {
         Some(service) => format!("the image of {}", code(service)),
@@ -18,7 +22,7 @@ pub(super) fn reference(problem: &Problem, reason: &Reason, found: &Findings) ->
 
     match reason {
         Reason::Uppercase { .. } => {
-            let site = found.site(span);
+            let site = context.site(span);
             let patch = site.and_then(|it| it.replace(&lower(it.node().as_text()?)?));
             words(
                 format!("{image} has upper-case letters in its name"),
@@ -33,7 +37,7 @@ pub(super) fn reference(problem: &Problem, reason: &Reason, found: &Findings) ->
             format!("{image} does not have a valid digest"),
             "write `@sha256:` and 64 digits from `0-9` and `a-f`",
         ),
-        Reason::Format if found.text(span).contains("::") => {
+        Reason::Format if context.text(span).contains("::") => {
             words(format!("{image} has 2 colons before the tag"), "remove one colon")
         }
         Reason::Format => words(

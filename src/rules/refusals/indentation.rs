@@ -9,12 +9,12 @@ use std::ptr;
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::check::ViolationKind;
 use swarm_plan_core::stack::keys::{NEWEST, Record, SERVICE, places};
-use swarm_plan_core::stack::{Fact, Problem};
+use swarm_plan_core::stack::{Problem, StackProblemDetails};
 use swarm_plan_core::yaml::{Entry, Node};
 
 use crate::models::words::{code, listed};
-use crate::rules::framework::edit::{Patch, Site};
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::edit::{Patch, YamlCursor};
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::expected::{Keys, has_mostly_keys_of, path_of, resembles};
 use crate::rules::refusals::{is_compose_key, meant_key};
 
@@ -27,40 +27,44 @@ const MOST_LEVELS: usize = 3;
 /// Consecutive entries of a mapping that belong further out.
 pub(super) struct OverindentedEntries<'a> {
     /// The mapping in which they are now.
-    container: Site<'a>,
+    container: YamlCursor<'a>,
     /// There is at least one.
     entries: &'a [Entry],
     /// The entry that they belong next to. It is `container` or one of its parents.
-    neighbor: Site<'a>,
+    neighbor: YamlCursor<'a>,
 }
 
 impl<'a> OverindentedEntries<'a> {
     /// Returns the entries whose indentation causes a problem, if that is its cause.
-    pub(super) fn causing(problem: &Problem, found: &Findings<'a>) -> Option<Self> {
+    pub(super) fn causing(problem: &Problem, context: &RuleContext<'a>) -> Option<Self> {
         let in_stack = || {
-            let refused = refused_forms(found).take(MOST_KEYS);
-            refused.filter_map(|it| Self::around(it.span, found))
+            let refused = refused_forms(context).take(MOST_KEYS);
+            refused.filter_map(|it| Self::around(it.span, context))
         };
         let cause = match &problem.fact {
-            Fact::Undefined { object, name, .. } => {
+            StackProblemDetails::Undefined { object, name, .. } => {
                 let section = format!("{}s", object.word());
-                Self::around(problem.span, found)
+                Self::around(problem.span, context)
                     .or_else(|| in_stack().find(|it| it.provides(&[&section, name])))
             }
-            Fact::ImageMissing => Self::around(problem.span, found).or_else(|| {
-                let service = problem.service.as_deref()?;
-                in_stack().find(|it| it.provides(&["services", service, "image"]))
-            }),
-            Fact::Shape(_) | Fact::Undecodable { .. } => Self::around(problem.span, found),
+            StackProblemDetails::ImageMissing => {
+                Self::around(problem.span, context).or_else(|| {
+                    let service = problem.service.as_deref()?;
+                    in_stack().find(|it| it.provides(&["services", service, "image"]))
+                })
+            }
+            StackProblemDetails::Shape(_) | StackProblemDetails::Undecodable { .. } => {
+                Self::around(problem.span, context)
+            }
             _ => None,
         };
-        cause.filter(|it| it.first_problem(found).is_some())
+        cause.filter(|it| it.first_problem(context).is_some())
     }
 
     /// Reports the entries as one mistake of indentation. They can cause many problems, so this does nothing unless
     /// `problem` is the first.
-    pub(super) fn report(self, problem: &Problem, found: &mut Findings) {
-        if !self.first_problem(found).is_some_and(|it| ptr::eq(it, problem)) {
+    pub(super) fn report(self, problem: &Problem, context: &mut RuleContext) {
+        if !self.first_problem(context).is_some_and(|it| ptr::eq(it, problem)) {
             return;
         }
         let Some(neighbor) = self.neighbor.key().map(|it| code(&it.text)) else { return };
@@ -84,7 +88,7 @@ impl<'a> OverindentedEntries<'a> {
         };
 
         let message = format!("{} is under {neighbor}, not next to it", code(&first.text));
-        let finding = found.report(first.span, message);
+        let finding = context.report(first.span, message);
         if self.neighbor.depth() == 1 {
             // Docker took the name of a section for that of a service.
             finding.service = None;
@@ -98,20 +102,20 @@ impl<'a> OverindentedEntries<'a> {
     }
 
     /// Returns the outermost entries that contain `span` and are indented too far.
-    fn around(span: Span, found: &Findings<'a>) -> Option<Self> {
-        let sites: Vec<_> = successors(found.site(span), Site::up).collect();
+    fn around(span: Span, context: &RuleContext<'a>) -> Option<Self> {
+        let sites: Vec<_> = successors(context.site(span), YamlCursor::up).collect();
         let cause = sites.iter().rev().find_map(Self::including)?;
 
         // A finding about a key that a template fills in would be discarded.
         let first = &cause.entries[0].key;
-        found.text(first.span).contains(&first.text).then_some(cause)
+        context.text(first.span).contains(&first.text).then_some(cause)
     }
 
     /// Returns the entry at `site` with those around it that have the same mistake, if it is indented too far.
     ///
     /// For example, if `ports` and `volumes` have slipped under `deploy`, both are returned, with `deploy` as the
     /// neighbor.
-    fn including(site: &Site<'a>) -> Option<Self> {
+    fn including(site: &YamlCursor<'a>) -> Option<Self> {
         let key = site.key()?.span;
         let container = site.up()?;
         let siblings = &container.node().as_map()?.entries;
@@ -123,8 +127,9 @@ impl<'a> OverindentedEntries<'a> {
         }
 
         // Go outwards to the nearest enclosing key whose own mapping accepts the entry.
-        let belongs_next_to = |it: &Site, entry: &Entry| belongs_in(&path[..it.depth() - 1], entry);
-        let neighbor = successors(Some(container.clone()), Site::up)
+        let belongs_next_to =
+            |it: &YamlCursor, entry: &Entry| belongs_in(&path[..it.depth() - 1], entry);
+        let neighbor = successors(Some(container.clone()), YamlCursor::up)
             .take(MOST_LEVELS)
             .take_while(|it| it.key().is_some())
             .find(|it| belongs_next_to(it, &siblings[index]))?;
@@ -143,10 +148,10 @@ impl<'a> OverindentedEntries<'a> {
     }
 
     /// Returns the problem that stands for all others in the entries.
-    fn first_problem<'f>(&self, found: &Findings<'f>) -> Option<&'f Problem> {
+    fn first_problem<'f>(&self, context: &RuleContext<'f>) -> Option<&'f Problem> {
         let start = self.entries[0].key.span;
         let extent = Span::new(start.source, start.start(), self.end());
-        refused_forms(found).find(|it| extent.contains(it.span))
+        refused_forms(context).find(|it| extent.contains(it.span))
     }
 
     /// Whether the file would have a value at `path` with the right indentation.
@@ -170,7 +175,7 @@ impl<'a> OverindentedEntries<'a> {
 }
 
 fn is_wrong_key_or_type(problem: &Problem) -> bool {
-    let Fact::Shape(violation) = &problem.fact else { return false };
+    let StackProblemDetails::Shape(violation) = &problem.fact else { return false };
     matches!(
         violation.kind,
         ViolationKind::UnknownKey { needs: None, .. } | ViolationKind::WrongType { .. }
@@ -178,13 +183,13 @@ fn is_wrong_key_or_type(problem: &Problem) -> bool {
 }
 
 /// Returns the problems of the stack that are about an unknown key or a wrong type.
-fn refused_forms<'a>(found: &Findings<'a>) -> impl Iterator<Item = &'a Problem> + use<'a> {
-    let problems = found.stack().into_iter().flat_map(|it| &it.problems);
+fn refused_forms<'a>(context: &RuleContext<'a>) -> impl Iterator<Item = &'a Problem> + use<'a> {
+    let problems = context.stack().into_iter().flat_map(|it| &it.problems);
     problems.filter(|it| is_wrong_key_or_type(it))
 }
 
 /// Whether an entry looks out of place in `container`, the mapping at `path`.
-fn is_foreign(entry: &Entry, container: &Site, path: &[&str]) -> bool {
+fn is_foreign(entry: &Entry, container: &YamlCursor, path: &[&str]) -> bool {
     let key = entry.key.text.as_str();
     let node = &entry.node;
     if entry.key.via.is_some() || key.starts_with("x-") {

@@ -4,21 +4,21 @@ use swarm_plan_core::source::Span;
 
 use crate::models::words::{advice, code};
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::{FindingWording, words};
 use crate::rules::shared::dollars::{PasswordHash, doubled};
 
 /// Describes an invalid expression by what was probably meant: a hash, a variable or a plain `$`.
-pub(super) fn expression(span: Span, expression: &str, found: &Findings) -> FindingWording {
-    if let Some(hash) = PasswordHash::around(span, found) {
-        let patch = doubled(hash.span, found);
+pub(super) fn expression(span: Span, expression: &str, context: &RuleContext) -> FindingWording {
+    if let Some(hash) = PasswordHash::around(span, context) {
+        let patch = doubled(hash.span, context);
         let message = "Docker reads `$` in a password hash as a variable, and rejects the result";
         return words(message, hash.help())
             .at(hash.span)
             .fix(Patch::risky(patch, "double the dollar signs"));
     }
 
-    if let Some(name) = unclosed(span, found) {
+    if let Some(name) = unclosed(span, context) {
         let end = span.start() + "${".len() + name.len();
         let end = Span::new(span.source, end, end);
         let message = format!("{} has no closing `}}`", code(&format!("${{{name}")));
@@ -26,13 +26,13 @@ pub(super) fn expression(span: Span, expression: &str, found: &Findings) -> Find
             .fix(Patch::risky(Some(Patch::raw(end, "}")), "add the missing `}`"));
     }
 
-    if let Some(words) = meant_as_variable(span, expression, found) {
+    if let Some(words) = meant_as_variable(span, expression, context) {
         return words;
     }
 
     // The expression may hold a secret, which an edit must not repeat.
     let start = Span::new(span.source, span.start(), span.start());
-    let patch = found.text(span).starts_with('$').then(|| Patch::raw(start, "$"));
+    let patch = context.text(span).starts_with('$').then(|| Patch::raw(start, "$"));
     words(wording(expression), "write `$$` if the container needs a dollar sign")
         .fix(Patch::risky(patch, "write `$$`"))
 }
@@ -41,8 +41,12 @@ pub(super) fn expression(span: Span, expression: &str, found: &Findings) -> Find
 ///
 /// Examples are `${DEBUG:+-v}` and `${PORT:8080}`. Returns `None` for other expressions, which may be meant for a
 /// shell in the container.
-fn meant_as_variable(dollar: Span, expression: &str, found: &Findings) -> Option<FindingWording> {
-    let inside = found.whole_text(dollar).get(dollar.start()..)?.strip_prefix("${")?;
+fn meant_as_variable(
+    dollar: Span,
+    expression: &str,
+    context: &RuleContext,
+) -> Option<FindingWording> {
+    let inside = context.whole_text(dollar).get(dollar.start()..)?.strip_prefix("${")?;
     let name_length = inside.find(|c: char| c != '_' && !c.is_ascii_alphanumeric())?;
     let (name, rest) = inside.split_at(name_length);
     if !name.starts_with(|c: char| c == '_' || c.is_ascii_alphabetic()) {
@@ -72,8 +76,8 @@ fn meant_as_variable(dollar: Span, expression: &str, found: &Findings) -> Option
 }
 
 /// Returns the variable name after a `${` that has no closing brace.
-fn unclosed<'a>(dollar: Span, found: &Findings<'a>) -> Option<&'a str> {
-    let rest = found.whole_text(dollar).get(dollar.start()..)?.strip_prefix("${")?;
+fn unclosed<'a>(dollar: Span, context: &RuleContext<'a>) -> Option<&'a str> {
+    let rest = context.whole_text(dollar).get(dollar.start()..)?.strip_prefix("${")?;
     let line = rest.lines().next()?;
     let name =
         &line[..line.find(|c: char| c != '_' && !c.is_ascii_alphanumeric()).unwrap_or(line.len())];
@@ -83,7 +87,7 @@ fn unclosed<'a>(dollar: Span, found: &Findings<'a>) -> Option<&'a str> {
     // After an operator, we cannot tell where the value ends and the brace belongs.
     let has_value = after.starts_with([':', '-', '?', '+']);
     let is_closed = after.split(['$', '"', '\'']).next().is_some_and(|it| it.contains('}'));
-    (found.text(dollar) == "$" && is_name && !has_value && !is_closed).then_some(name)
+    (context.text(dollar) == "$" && is_name && !has_value && !is_closed).then_some(name)
 }
 
 /// Describes an invalid expression. The message names the operator but never the value, which may

@@ -9,8 +9,8 @@ use crate::deploy_tools::convert::{CPU_PERIOD, MOVED_KEYS};
 use crate::models::subject::FindingSubject;
 use crate::models::words::{code, guess};
 use crate::rules::framework::diagnostic::Fix;
-use crate::rules::framework::edit::{New, Patch, Site};
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment};
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::near;
 use crate::rules::override_file::is_part;
 use crate::rules::refusals::meant_key::nearest;
@@ -22,9 +22,9 @@ pub(super) fn of_compose(
     span: Span,
     key: &str,
     instead: UnsupportedKeyAdvice,
-    found: &Findings,
+    context: &RuleContext,
 ) -> FindingWording {
-    let fix = found.site(span).and_then(|site| match instead {
+    let fix = context.site(span).and_then(|site| match instead {
         UnsupportedKeyAdvice::Write(_) => moved(&site, key),
         UnsupportedKeyAdvice::Lose(_) if site.node().as_bool() != Some(false) => None,
         _ => Patch::risky(site.remove(), format!("remove {}", code(key))),
@@ -40,7 +40,7 @@ pub(super) fn of_compose(
 }
 
 /// Returns a fix that moves the value of a service's key to the path where it means the same.
-fn moved(site: &Site, key: &str) -> Option<Fix> {
+fn moved(site: &YamlCursor, key: &str) -> Option<Fix> {
     if site.depth() != 3 || !site.is_single() {
         return None;
     }
@@ -48,12 +48,12 @@ fn moved(site: &Site, key: &str) -> Option<Fix> {
     let bare = site.as_written().trim_matches(['"', '\'']);
 
     let (key, value) = match key {
-        "pids_limit" | "scale" => (key, New::Inline(bare.to_owned())),
+        "pids_limit" | "scale" => (key, YamlFragment::Inline(bare.to_owned())),
         "cpu_quota" if site.up()?.node().get("cpu_period").is_none() => {
             let quota = bare.parse().ok().filter(|it: &u32| *it > 0)?;
-            ("cpus", New::text(&(f64::from(quota) / CPU_PERIOD).to_string()))
+            ("cpus", YamlFragment::text(&(f64::from(quota) / CPU_PERIOD).to_string()))
         }
-        _ => (key, New::text(bare)),
+        _ => (key, YamlFragment::text(bare)),
     };
 
     let (_, path) = MOVED_KEYS.iter().find(|(old, _)| *old == key)?;
@@ -62,8 +62,13 @@ fn moved(site: &Site, key: &str) -> Option<Fix> {
 
 /// Describes a key from older Compose formats. `advice` is the client's own, and is used as a
 /// fallback.
-pub(super) fn forbidden(span: Span, key: &str, advice: &str, found: &Findings) -> FindingWording {
-    let fix = found.site(span).and_then(|it| moved(&it, key));
+pub(super) fn forbidden(
+    span: Span,
+    key: &str,
+    advice: &str,
+    context: &RuleContext,
+) -> FindingWording {
+    let fix = context.site(span).and_then(|it| moved(&it, key));
     words(format!("Docker rejects {} in a stack file", code(key)), instead(key).unwrap_or(advice))
         .fix(fix)
 }
@@ -84,22 +89,22 @@ fn instead(key: &str) -> Option<&'static str> {
 
 /// Whether the mount at `span` has an unknown key that was meant to be `source`. The finding about that key
 /// has the cause.
-pub(super) fn has_misspelled_source(span: Span, found: &Findings) -> bool {
+pub(super) fn has_misspelled_source(span: Span, context: &RuleContext) -> bool {
     let is_meant = |key: &str| key == "src" || near(key, ["source"]).is_some();
-    let has_key = |site: &Site| {
+    let has_key = |site: &YamlCursor| {
         site.node().as_map().is_some_and(|it| it.entries.iter().any(|it| is_meant(&it.key.text)))
     };
-    found.seen(span).is_some_and(|it| has_key(&it) || it.up().is_some_and(|it| has_key(&it)))
+    context.seen(span).is_some_and(|it| has_key(&it) || it.up().is_some_and(|it| has_key(&it)))
 }
 
 /// Describes a service without an image. Returns `None` if it has a misspelled `image` key or a
 /// value of the wrong type, which other rules report.
-pub(super) fn no_image(problem: &Problem, found: &Findings) -> Option<FindingWording> {
-    if found.site(problem.span).is_some_and(|it| has_faulty_image_key(it.node())) {
+pub(super) fn no_image(problem: &Problem, context: &RuleContext) -> Option<FindingWording> {
+    if context.site(problem.span).is_some_and(|it| has_faulty_image_key(it.node())) {
         return None;
     }
 
-    if is_part(found.tops().map(|it| it.node())) {
+    if is_part(context.tops().map(|it| it.node())) {
         let words = words(
             "no service has an `image`, so another file has to complete this one",
             "pass both files, such as `-c stack.yml -c stack.staging.yml`",
@@ -111,7 +116,7 @@ pub(super) fn no_image(problem: &Problem, found: &Findings) -> Option<FindingWor
     let message = format!("service {} has no `image`", code(service));
 
     // It may be meant to override a service of another file.
-    let sections = found.tops().filter_map(|it| it.node().get("services")?.as_map());
+    let sections = context.tops().filter_map(|it| it.node().get("services")?.as_map());
     let in_other_files = sections
         .flat_map(|it| &it.entries)
         .filter(|it| it.node.get("image").is_some() && it.key.span.source != problem.span.source)

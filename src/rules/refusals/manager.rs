@@ -1,7 +1,7 @@
 //! Messages for errors from the swarm manager and from the Engine's API in front of it.
 
 use swarm_plan_core::source::Span;
-use swarm_plan_core::stack::fact::{Fact, Other};
+use swarm_plan_core::stack::fact::{Other, StackProblemDetails};
 use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::stack::refused::{
     NameFault, Refused, TemplateFault, TemplateFaultKind, TemplateMisuse, Templated,
@@ -13,7 +13,7 @@ use swarm_plan_core::value::image;
 use crate::models::constraints::{RESERVE, is_resource};
 use crate::models::words::code;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::client::credentials;
 use crate::rules::refusals::schema::choice;
 use crate::rules::refusals::table;
@@ -23,7 +23,7 @@ use crate::rules::refusals::{FindingWording, ProblemReporter, images, words};
 #[expect(clippy::too_many_lines, reason = "a table")]
 pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Option<&Other>) {
     let problem = reporter.problem;
-    if let Some(stack) = reporter.found.stack().filter(|it| is_from_stack_name(problem, it)) {
+    if let Some(stack) = reporter.context.stack().filter(|it| is_from_stack_name(problem, it)) {
         return invalid_stack_name(reporter, stack);
     }
 
@@ -41,22 +41,23 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
             reporter.emit_with(&table::SERVICE_NAME_INVALID, |_| service_name(problem));
         }
         Refused::ObjectName(object, fault) => {
-            reporter.emit_with(&table::OBJECT_NAME_INVALID, |found| {
+            reporter.emit_with(&table::OBJECT_NAME_INVALID, |context| {
                 // An undeclared network has no key to point at, and its own error covers the name.
-                let name = found.text(problem.span);
-                let is_undeclared = name.is_empty() && lacks_network(found);
+                let name = context.text(problem.span);
+                let is_undeclared = name.is_empty() && lacks_network(context);
                 (!is_undeclared).then(|| object_name(name, *object, *fault))
             });
         }
         Refused::NameTaken { .. } => reporter.emit_with(&table::NAME_CONFLICT, |_| name_taken()),
 
-        Refused::Constraint(reason) => reporter.emit_with(&table::INVALID_CONSTRAINT, |found| {
-            invalid_constraint(problem.span, reason, found)
+        Refused::Constraint(reason) => reporter.emit_with(&table::INVALID_CONSTRAINT, |context| {
+            invalid_constraint(problem.span, reason, context)
         }),
 
-        Refused::DuplicatePort => reporter.emit_with(&table::PORT_DUPLICATE_IN_SERVICE, |found| {
-            duplicate_port(problem.span, other, found)
-        }),
+        Refused::DuplicatePort => reporter
+            .emit_with(&table::PORT_DUPLICATE_IN_SERVICE, |context| {
+                duplicate_port(problem.span, other, context)
+            }),
         Refused::MeshPortWithDnsrr => reporter.emit(
             &table::DNSRR_WITH_INGRESS_PORT,
             "`endpoint_mode: dnsrr` does not work with a port in the routing mesh",
@@ -70,8 +71,8 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
         }),
 
         Refused::Word(key, word) => {
-            reporter.emit_with(&table::INVALID_ENUM, |found| {
-                choice(problem.span, word, key.words(), found)
+            reporter.emit_with(&table::INVALID_ENUM, |context| {
+                choice(problem.span, word, key.words(), context)
             });
         }
         Refused::Cpus { .. } => reporter.emit(
@@ -79,9 +80,9 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
             "the number of CPUs is smaller than 0.001, the minimum of Swarm",
             "write at least `\"0.001\"`",
         ),
-        Refused::Memory { .. } => reporter.emit_with(&table::RESOURCE_BELOW_MINIMUM, |found| {
+        Refused::Memory { .. } => reporter.emit_with(&table::RESOURCE_BELOW_MINIMUM, |context| {
             // The problem is at the whole mapping, which can start with `cpus`.
-            let memory = found.seen(problem.span).and_then(|it| it.child("memory"));
+            let memory = context.seen(problem.span).and_then(|it| it.child("memory"));
             let words = words(
                 "the amount of memory is smaller than 4 MiB, the minimum of Swarm",
                 "write a larger amount with its unit, such as `512M`",
@@ -95,8 +96,8 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
                 "write 0 or a larger number",
             );
         }
-        Refused::JobUpdate => reporter.emit_with(&table::JOB_UPDATE_CONFIG, |found| {
-            let patch = found.site(problem.span).and_then(|it| it.remove());
+        Refused::JobUpdate => reporter.emit_with(&table::JOB_UPDATE_CONFIG, |context| {
+            let patch = context.site(problem.span).and_then(|it| it.remove());
             words("a job cannot have `update_config`", "remove `update_config`")
                 .fix(Patch::safe(patch, "remove `update_config`"))
         }),
@@ -106,8 +107,8 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
             "write a fraction, such as `0.2` for 20%",
         ),
 
-        Refused::Image { .. } => reporter.emit_with(&table::IMAGE_REFERENCE_INVALID, |found| {
-            images::reference(problem, &image::Reason::Format, found)
+        Refused::Image { .. } => reporter.emit_with(&table::IMAGE_REFERENCE_INVALID, |context| {
+            images::reference(problem, &image::Reason::Format, context)
         }),
         Refused::MountTaken { target } => {
             reporter.emit_with(&table::DUPLICATE_MOUNT_TARGET, |_| {
@@ -174,7 +175,7 @@ fn invalid_stack_name(reporter: &mut ProblemReporter, stack: &Stack) {
 
 /// Whether a name is refused for a character in the name of its stack.
 fn is_from_stack_name(problem: &Problem, stack: &Stack) -> bool {
-    let Fact::Refused { reason, .. } = &problem.fact else { return false };
+    let StackProblemDetails::Refused { reason, .. } = &problem.fact else { return false };
     matches!(
         reason,
         Refused::ServiceName(NameFault::Characters) | Refused::ObjectName(_, NameFault::Characters)
@@ -196,9 +197,10 @@ fn service_name(problem: &Problem) -> FindingWording {
 }
 
 /// Whether a service uses a network that the stack does not declare.
-fn lacks_network(found: &Findings) -> bool {
-    let mut problems = found.stack().into_iter().flat_map(|it| &it.problems);
-    problems.any(|it| matches!(it.fact, Fact::Undefined { object: Object::Network, .. }))
+fn lacks_network(context: &RuleContext) -> bool {
+    let mut problems = context.stack().into_iter().flat_map(|it| &it.problems);
+    problems
+        .any(|it| matches!(it.fact, StackProblemDetails::Undefined { object: Object::Network, .. }))
 }
 
 fn object_name(written: &str, object: Object, fault: NameFault) -> FindingWording {
@@ -225,10 +227,10 @@ fn name_taken() -> FindingWording {
     )
 }
 
-fn duplicate_port(span: Span, first: Option<&Other>, found: &Findings) -> FindingWording {
+fn duplicate_port(span: Span, first: Option<&Other>, context: &RuleContext) -> FindingWording {
     // If the two entries differ, only a person knows which one is meant.
-    let is_repeated = first.is_some_and(|it| found.text(it.span) == found.text(span));
-    let patch = if is_repeated { found.site(span).and_then(|it| it.remove()) } else { None };
+    let is_repeated = first.is_some_and(|it| context.text(it.span) == context.text(span));
+    let patch = if is_repeated { context.site(span).and_then(|it| it.remove()) } else { None };
 
     words(
         "the service publishes the same port twice",
@@ -238,9 +240,9 @@ fn duplicate_port(span: Span, first: Option<&Other>, found: &Findings) -> Findin
 }
 
 /// Describes a constraint that Swarm cannot parse, with a fix if its meaning is clear.
-fn invalid_constraint(span: Span, reason: &Reason, found: &Findings) -> FindingWording {
-    let text = unquoted(found.text(span));
-    let patch = found.site(span).and_then(|site| site.replace(&meant(site.node().as_text()?)?));
+fn invalid_constraint(span: Span, reason: &Reason, context: &RuleContext) -> FindingWording {
+    let text = unquoted(context.text(span));
+    let patch = context.site(span).and_then(|site| site.replace(&meant(site.node().as_text()?)?));
 
     describe_constraint(text, reason).fix(Patch::safe(patch, "correct the constraint"))
 }

@@ -5,7 +5,7 @@ use std::iter::successors;
 use swarm_plan_core::stack::keys::{NEWEST, Record, Shape, Usage, shapes};
 use swarm_plan_core::yaml::Node;
 
-use crate::rules::framework::edit::{Patch, Site};
+use crate::rules::framework::edit::{Patch, YamlCursor};
 use crate::rules::near;
 use crate::rules::refusals::expected::{path_of, record_at, resembles};
 
@@ -48,7 +48,7 @@ pub(super) fn similar(key: &str, record: &Record) -> Option<&'static str> {
 /// A place at another level where an unknown key, or a key with a similar spelling, is valid.
 pub(super) struct KeyHome<'a> {
     /// The mapping that contains both the unknown key and this place.
-    base: Site<'a>,
+    base: YamlCursor<'a>,
     /// The keys that lead from `base` to the place.
     steps: Vec<&'static str>,
     /// The path from the top of the file.
@@ -60,11 +60,11 @@ pub(super) struct KeyHome<'a> {
 
 impl<'a> KeyHome<'a> {
     /// Returns the likeliest places for the unknown key at `site`. There are several if they are equally likely.
-    pub(super) fn likeliest(site: &Site<'a>) -> Vec<Self> {
+    pub(super) fn likeliest(site: &YamlCursor<'a>) -> Vec<Self> {
         let Some(key) = site.key() else { return Vec::new() };
 
         // The search stays inside the service, or the other object, that has the key.
-        let bases = successors(site.up(), Site::up).map_while(|base| {
+        let bases = successors(site.up(), YamlCursor::up).map_while(|base| {
             let path = path_of(&base);
             Some((record_at(&path)?, base, path))
         });
@@ -107,7 +107,7 @@ impl<'a> KeyHome<'a> {
     }
 
     /// Returns a patch that moves the entry at `site` to this place.
-    pub(super) fn patch(&self, site: &Site) -> Option<Patch> {
+    pub(super) fn patch(&self, site: &YamlCursor) -> Option<Patch> {
         let fits = resembles(site.node(), &self.path);
         site.move_into(&self.base, &self.steps).filter(|_| fits)
     }

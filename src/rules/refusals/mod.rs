@@ -37,7 +37,7 @@ use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::check::ViolationKind;
-use swarm_plan_core::stack::fact::{Fact, Other};
+use swarm_plan_core::stack::fact::{Other, StackProblemDetails};
 use swarm_plan_core::stack::problem::Problem;
 
 use crate::models::subject::FindingSubject;
@@ -46,7 +46,7 @@ use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::Group::{Compose, References, Swarm, Variables, Yaml};
-use crate::rules::framework::rule::{Findings, Group, Rule, RulePageSource};
+use crate::rules::framework::rule::{Group, Rule, RuleContext, RulePageSource};
 
 use crate::rules;
 use crate::rules::refusals::foreign_file::ForeignFile;
@@ -61,7 +61,7 @@ pub fn is_refusal(rule: &str, severity: Severity) -> bool {
 
 /// Whether Docker refuses a key that Compose understands.
 pub(crate) fn is_compose_only(problem: &Problem) -> bool {
-    let Fact::Shape(violation) = &problem.fact else { return false };
+    let StackProblemDetails::Shape(violation) = &problem.fact else { return false };
     matches!(&violation.kind, ViolationKind::UnknownKey { key, needs: None, .. }
         if specification::advice(&violation.path, key).is_some())
 }
@@ -70,7 +70,7 @@ pub(crate) fn is_compose_only(problem: &Problem) -> bool {
 /// user meant it to be.
 pub(crate) fn is_misspelled_key(span: Span, stack: &Stack) -> bool {
     stack.problems.iter().filter(|it| it.span == span).any(|problem| {
-        let Fact::Shape(violation) = &problem.fact else { return false };
+        let StackProblemDetails::Shape(violation) = &problem.fact else { return false };
         let ViolationKind::UnknownKey { key, record, .. } = &violation.kind else { return false };
         is_compose_only(problem) || meant_key::similar(key, record).is_some()
     })
@@ -88,15 +88,15 @@ pub(super) const fn pages(group: Group) -> &'static str {
     }
 }
 
-fn check(problem: &Problem, found: &mut Findings) {
-    client::word(&mut ProblemReporter { problem, found });
+fn check(problem: &Problem, context: &mut RuleContext) {
+    client::word(&mut ProblemReporter { problem, context });
 }
 
 /// A problem that is offered to the running rule. Every rule in the table sees every problem, and
 /// reports only those that match its ID.
 struct ProblemReporter<'p, 'f, 's> {
     problem: &'p Problem,
-    found: &'f mut Findings<'s>,
+    context: &'f mut RuleContext<'s>,
 }
 
 impl ProblemReporter<'_, '_, '_> {
@@ -109,26 +109,30 @@ impl ProblemReporter<'_, '_, '_> {
     fn emit_with<W: Into<Option<FindingWording>>>(
         &mut self,
         refusal: &Rule,
-        words: impl FnOnce(&Findings) -> W,
+        words: impl FnOnce(&RuleContext) -> W,
     ) {
-        if self.found.rule() != refusal.id {
+        if self.context.rule() != refusal.id {
             return;
         }
-        let Some(words) = words(self.found).into() else { return };
+        let Some(words) = words(self.context).into() else { return };
 
         // A mistake that causes several problems is reported once, with one of them.
-        if let Some(cause) = ForeignFile::causing(self.problem, self.found) {
-            cause.report(self.problem, self.found);
-        } else if let Some(cause) = OverindentedEntries::causing(self.problem, self.found) {
-            cause.report(self.problem, self.found);
+        if let Some(cause) = ForeignFile::causing(self.problem, self.context) {
+            cause.report(self.problem, self.context);
+        } else if let Some(cause) = OverindentedEntries::causing(self.problem, self.context) {
+            cause.report(self.problem, self.context);
         } else {
             self.report(words);
         }
     }
 
     fn report(&mut self, words: FindingWording) {
-        let draft =
-            self.found.draft().about(words.subject).assuming(words.doubt).of_typo_if(words.is_typo);
+        let draft = self
+            .context
+            .draft()
+            .about(words.subject)
+            .assuming(words.doubt)
+            .of_typo_if(words.is_typo);
         let finding = match words.at {
             Some(span) => draft.report(span, words.message),
             None => draft.report(self.problem, words.message),
@@ -142,7 +146,9 @@ impl ProblemReporter<'_, '_, '_> {
             finding.related(span, label);
         }
 
-        let Fact::Refused { other: Some(other), .. } = &self.problem.fact else { return };
+        let StackProblemDetails::Refused { other: Some(other), .. } = &self.problem.fact else {
+            return;
+        };
         let Other { span, service } = other;
         let label = match service {
             Some(service) => format!("also in service {}", code(service)),

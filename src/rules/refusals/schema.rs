@@ -7,8 +7,8 @@ use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::yaml::Node;
 
 use crate::models::words::{change_to, code, did_you_mean, listed};
-use crate::rules::framework::edit::{Patch, Site};
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::edit::{Patch, YamlCursor};
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::near;
 use crate::rules::refusals::table;
 use crate::rules::refusals::{
@@ -22,22 +22,22 @@ pub(super) fn word(reporter: &mut ProblemReporter, violation: &Violation) {
     let span = reporter.problem.span;
     match &violation.kind {
         ViolationKind::UnknownKey { key, needs: Some(minor), .. } => {
-            reporter.emit_with(&table::KEY_NEEDS_NEWER_VERSION, |found| {
+            reporter.emit_with(&table::KEY_NEEDS_NEWER_VERSION, |context| {
                 words(
                     format!("{} needs version 3.{minor} or newer", code(key)),
                     "remove `version`; Docker then uses the latest format",
                 )
-                .fix(Patch::safe(drop_version(found), "remove `version`"))
+                .fix(Patch::safe(drop_version(context), "remove `version`"))
             });
         }
         ViolationKind::UnknownKey { key, record, needs: None } => {
             let advice = || specification::advice(&violation.path, key);
-            reporter.emit_with(&table::COMPOSE_ONLY_KEY, |found| {
-                Some(keys::of_compose(span, key, advice()?, found))
+            reporter.emit_with(&table::COMPOSE_ONLY_KEY, |context| {
+                Some(keys::of_compose(span, key, advice()?, context))
             });
-            reporter.emit_with(&table::UNKNOWN_KEY, |found| {
+            reporter.emit_with(&table::UNKNOWN_KEY, |context| {
                 let is_unknown = advice().is_none();
-                is_unknown.then(|| unknown_key::describe(span, key, record, violation, found))
+                is_unknown.then(|| unknown_key::describe(span, key, record, violation, context))
             });
         }
         ViolationKind::InvalidName { key, names } => {
@@ -53,19 +53,20 @@ pub(super) fn word(reporter: &mut ProblemReporter, violation: &Violation) {
             )
         }),
         ViolationKind::DuplicateItem { first, .. } => {
-            reporter.emit_with(&table::DUPLICATE_LIST_ITEM, |found| {
-                duplicate_item(*first, span, violation, found)
+            reporter.emit_with(&table::DUPLICATE_LIST_ITEM, |context| {
+                duplicate_item(*first, span, violation, context)
             });
         }
         ViolationKind::InvalidDuration => {
-            reporter.emit_with(&table::INVALID_DURATION, |found| durations::duration(span, found));
+            reporter
+                .emit_with(&table::INVALID_DURATION, |context| durations::duration(span, context));
         }
         ViolationKind::InvalidPort => {
-            reporter.emit_with(&table::PORT_SYNTAX, |found| ports::port(written(span, found)));
+            reporter.emit_with(&table::PORT_SYNTAX, |context| ports::port(written(span, context)));
         }
         ViolationKind::NotInEnum { allowed } => {
-            reporter.emit_with(&table::INVALID_ENUM, |found| {
-                choice(span, written(span, found), allowed, found)
+            reporter.emit_with(&table::INVALID_ENUM, |context| {
+                choice(span, written(span, context), allowed, context)
             });
         }
         ViolationKind::BelowMinimum => {
@@ -87,7 +88,7 @@ fn duplicate_item(
     first: Span,
     again: Span,
     violation: &Violation,
-    found: &Findings,
+    context: &RuleContext,
 ) -> FindingWording {
     let last_wins =
         specification::last_key(&violation.path).is_some_and(|it| LAST_ITEM_WINS.contains(&it));
@@ -97,15 +98,15 @@ fn duplicate_item(
         (again, "remove the second item")
     };
 
-    let patch = found.site(redundant).and_then(|it| it.remove());
+    let patch = context.site(redundant).and_then(|it| it.remove());
     words("the list contains the same item twice", action)
         .related(first, "first written here")
         .fix(Patch::safe(patch, action))
 }
 
 /// A value as it is written, without quotes.
-fn written<'a>(span: Span, found: &Findings<'a>) -> &'a str {
-    found.text(span).trim_matches(['"', '\''])
+fn written<'a>(span: Span, context: &RuleContext<'a>) -> &'a str {
+    context.text(span).trim_matches(['"', '\''])
 }
 
 fn name(key: &str, names: Names) -> FindingWording {
@@ -129,8 +130,13 @@ fn name(key: &str, names: Names) -> FindingWording {
 }
 
 /// Describes a value that is not one of the allowed choices.
-pub(super) fn choice(span: Span, text: &str, allowed: &[&str], found: &Findings) -> FindingWording {
-    let site = found.site(span);
+pub(super) fn choice(
+    span: Span,
+    text: &str,
+    allowed: &[&str],
+    context: &RuleContext,
+) -> FindingWording {
+    let site = context.site(span);
     let meant = near(text, allowed.iter().copied());
     let patch = meant.and_then(|meant| site?.replace(meant));
 
@@ -150,10 +156,10 @@ fn wrong_type(
 ) {
     let span = reporter.problem.span;
     if types::is_bare_duration(violation) {
-        reporter.emit_with(&table::INVALID_DURATION, |found| durations::duration(span, found));
+        reporter.emit_with(&table::INVALID_DURATION, |context| durations::duration(span, context));
     } else if types::is_long_depends_on(violation) {
-        reporter.emit_with(&table::DEPENDS_ON_LONG_FORM, |found| {
-            let patch = found.site(span).filter(is_only_order).and_then(|it| it.keys_to_list());
+        reporter.emit_with(&table::DEPENDS_ON_LONG_FORM, |context| {
+            let patch = context.site(span).filter(is_only_order).and_then(|it| it.keys_to_list());
             words(
                 "`depends_on` must be a list in a stack file, not a mapping",
                 "remove `depends_on`; Swarm ignores it",
@@ -161,8 +167,8 @@ fn wrong_type(
             .fix(Patch::safe(patch, "write `depends_on` as a list"))
         });
     } else if types::is_long_env_file(violation) {
-        reporter.emit_with(&table::ENV_FILE_LONG_FORM, |found| {
-            let patch = found.site(span).and_then(|it| alone(&it));
+        reporter.emit_with(&table::ENV_FILE_LONG_FORM, |context| {
+            let patch = context.site(span).and_then(|it| alone(&it));
             words(
                 "`env_file` must be a path in a stack file, not a mapping",
                 "write only the path; the file must exist",
@@ -170,24 +176,24 @@ fn wrong_type(
             .fix(Patch::risky(patch, "write only the path"))
         });
     } else if actual_type == Type::Bool && expected.contains(&Type::Text) {
-        reporter.emit_with(&table::YAML_BOOL_VALUE, |found| {
+        reporter.emit_with(&table::YAML_BOOL_VALUE, |context| {
             let message = match specification::last_key(&violation.path) {
                 Some(key) => format!("{} must be a string, not a boolean", code(key)),
                 None => "the value must be a string, not a boolean".to_owned(),
             };
-            let fix = types::quoting(span, found.text(span), expected, actual_type);
+            let fix = types::quoting(span, context.text(span), expected, actual_type);
             words(message, "put the value in quotes").fix(fix)
         });
     } else {
-        reporter.emit_with(&table::WRONG_TYPE, |found| {
-            describe_wrong_type(span, violation, expected, actual_type, found)
+        reporter.emit_with(&table::WRONG_TYPE, |context| {
+            describe_wrong_type(span, violation, expected, actual_type, context)
         });
     }
 }
 
 /// Returns whether a long `depends_on` says nothing but the start order. A list cannot say that a service is
 /// optional, or that it ends.
-fn is_only_order(dependencies: &Site) -> bool {
+fn is_only_order(dependencies: &YamlCursor) -> bool {
     let services = dependencies.up().and_then(|it| it.up());
     let ends = |name: &str| {
         services.as_ref().and_then(|it| it.node().get(name)).is_some_and(is_meant_to_end)
@@ -210,7 +216,7 @@ fn is_meant_to_end(service: &Node) -> bool {
 }
 
 /// Returns a patch that replaces a long-form `env_file` item with its path.
-fn alone(item: &Site) -> Option<Patch> {
+fn alone(item: &YamlCursor) -> Option<Patch> {
     let path = item.child("path")?;
     let comments = item.as_written().contains('#');
     // Docker needs each file, and reads it in one format.
@@ -227,10 +233,10 @@ fn describe_wrong_type(
     violation: &Violation,
     expected: &[Type],
     actual_type: Type,
-    found: &Findings,
+    context: &RuleContext,
 ) -> FindingWording {
-    let text = found.text(span);
-    let before = found.whole_text(span).get(..span.start()).unwrap_or_default();
+    let text = context.text(span);
+    let before = context.whole_text(span).get(..span.start()).unwrap_or_default();
     // Without a space after its dash or colon, a line is a string instead of an item or an entry.
     let starts_line = before.trim_end_matches(' ').ends_with('\n');
     if actual_type == Type::Text
@@ -254,15 +260,15 @@ fn describe_wrong_type(
     } else if actual_type == Type::Text && text.contains('$') && expected == [Type::Bool] {
         "write `true` or `false` itself; Docker does not convert a variable here".to_owned()
     } else {
-        help(violation, expected, actual_type, written(span, found))
+        help(violation, expected, actual_type, written(span, context))
     };
 
     let fix = match actual_type {
         Type::Null => {
-            found.site(span).and_then(|it| type_fixes::empty_key(&it, violation, expected))
+            context.site(span).and_then(|it| type_fixes::empty_key(&it, violation, expected))
         }
         Type::Mapping => {
-            found.site(span).and_then(|it| type_fixes::mapping_as_item(&it, violation))
+            context.site(span).and_then(|it| type_fixes::mapping_as_item(&it, violation))
         }
         _ => types::quoting(span, text, expected, actual_type),
     };

@@ -5,12 +5,16 @@ use swarm_plan_core::stack::keys::Type;
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Fix;
-use crate::rules::framework::edit::{Patch, Site, quoted};
+use crate::rules::framework::edit::{Patch, YamlCursor, quoted};
 
 /// Returns a fix for a list or mapping without content, such as `labels:` with all items commented out.
 ///
 /// An empty `replicas:`, `external:` or service has no fix, because its value was probably forgotten.
-pub(super) fn empty_key(site: &Site, violation: &Violation, expected: &[Type]) -> Option<Fix> {
+pub(super) fn empty_key(
+    site: &YamlCursor,
+    violation: &Violation,
+    expected: &[Type],
+) -> Option<Fix> {
     let needs_content = match &violation.path[..] {
         [Segment::Key(section)] => section == "services",
         // A whole definition, such as `services.web`.
@@ -38,7 +42,7 @@ pub(super) fn empty_key(site: &Site, violation: &Violation, expected: &[Type]) -
 }
 
 /// Returns a fix for `- key: value` in a list whose items must be written as `key=value`.
-pub(super) fn mapping_as_item(item: &Site, violation: &Violation) -> Option<Fix> {
+pub(super) fn mapping_as_item(item: &YamlCursor, violation: &Violation) -> Option<Fix> {
     let [.., Segment::Key(list), Segment::Index(_)] = &violation.path[..] else { return None };
     if !matches!(list.as_str(), "labels" | "environment" | "sysctls" | "args") {
         return None;

@@ -5,8 +5,8 @@ use swarm_plan_core::stack::check::{Segment, Violation};
 use swarm_plan_core::stack::keys::{self, NEWEST, Record, SERVICE};
 
 use crate::models::words::{change_to, code, guess, listed};
-use crate::rules::framework::edit::{Patch, Site};
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::edit::{Patch, YamlCursor};
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::expected::{ANY, has_mostly_keys_of, resembles};
 use crate::rules::refusals::meant_key::{KeyHome, nearest, similar};
 use crate::rules::refusals::{FindingWording, specification, words};
@@ -23,14 +23,14 @@ pub(super) fn describe(
     key: &str,
     record: &Record,
     violation: &Violation,
-    found: &Findings,
+    context: &RuleContext,
 ) -> FindingWording {
     let message = format!("unknown key {}{}", code(key), location(violation));
 
     if let Some(meant) = nearest(key, record) {
         // The version of another format, such as `apiVersion`, is no version of a stack file.
         let site =
-            found.site(span).filter(|it| meant != "version" || it.as_written().contains('3'));
+            context.site(span).filter(|it| meant != "version" || it.as_written().contains('3'));
         let patch = site.and_then(|it| it.rename(meant));
         return words(message, guess(meant))
             .spelling_fix(Patch::risky(patch, change_to(Some(meant))));
@@ -38,12 +38,12 @@ pub(super) fn describe(
 
     // A home is a place where the key is valid, such as `deploy` for `replicas`. Only the user can choose among
     // several.
-    let site = found.seen(span);
+    let site = context.seen(span);
     let homes = site.as_ref().map(KeyHome::likeliest).unwrap_or_default();
     if let Some(site) = site.as_ref().filter(|_| !homes.is_empty()) {
         let fix = match &homes[..] {
             [home] => {
-                let patch = found.site(span).and_then(|it| home.patch(&it));
+                let patch = context.site(span).and_then(|it| home.patch(&it));
                 Patch::risky(patch, format!("use {}", code(&home.dotted())))
             }
             _ => None,
@@ -72,7 +72,7 @@ fn location(violation: &Violation) -> String {
 }
 
 /// Returns the advice to move the `key` at `site` to its `home`.
-fn move_to(home: &KeyHome, key: &str, site: &Site) -> String {
+fn move_to(home: &KeyHome, key: &str, site: &YamlCursor) -> String {
     let key = code(key);
     let place = code(&home.dotted());
     // Without a parent in the path, a new spelling would look like the only change.
@@ -93,7 +93,12 @@ fn move_to(home: &KeyHome, key: &str, site: &Site) -> String {
 }
 
 /// Returns advice that follows from how the key or its value looks.
-fn from_form(key: &str, record: &Record, violation: &Violation, site: &Site) -> Option<String> {
+fn from_form(
+    key: &str,
+    record: &Record,
+    violation: &Violation,
+    site: &YamlCursor,
+) -> Option<String> {
     let name = code(key);
     let value = site.node();
     let is_plain = value.as_map().is_none() && value.as_list().is_none();
@@ -118,7 +123,7 @@ fn from_form(key: &str, record: &Record, violation: &Violation, site: &Site) -> 
 }
 
 /// Returns advice for a top-level key that holds an anchor, a service, or a part of an object.
-fn at_top_level(key: &str, site: &Site) -> Option<String> {
+fn at_top_level(key: &str, site: &YamlCursor) -> Option<String> {
     let name = code(key);
     let value = site.node();
 

@@ -46,7 +46,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::execution;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 /// Options that set the size of a heap or cache, each with its default unit in bytes.
 const OPTIONS: &[(&str, i64)] = &[
@@ -72,7 +72,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Compares the memory limit with each heap size in the variables and the command, such as `-Xmx2g` or
 /// `GOMEMLIMIT`.
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let FieldValue::Known(limit) = service.memory_limit() else { return };
     if limit.value <= 0 {
         return;
@@ -86,7 +86,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         } else {
             in_words(value.value.split_whitespace())
         };
-        report(value, heap, limit, found);
+        report(value, heap, limit, context);
     }
 
     let words = execution::words(service);
@@ -94,12 +94,12 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         // The size can be a word of its own after the option.
         let next = words.get(index + 1).map_or("", |it| it.value.as_str());
         if !FieldValue::of(word).is_unknown() {
-            report(word, in_words([word.as_str(), next].into_iter()), limit, found);
+            report(word, in_words([word.as_str(), next].into_iter()), limit, context);
         }
     }
 }
 
-fn report(at: &Text, size: Option<i64>, limit: &Spanned<i64>, found: &mut Findings) {
+fn report(at: &Text, size: Option<i64>, limit: &Spanned<i64>, context: &mut RuleContext) {
     let Some(size) = size.filter(|it| *it >= limit.value) else { return };
     let message = if size == limit.value {
         format!("the heap or cache might use the whole memory limit of {}", memory(size))
@@ -111,7 +111,7 @@ fn report(at: &Text, size: Option<i64>, limit: &Spanned<i64>, found: &mut Findin
         )
     };
 
-    found
+    context
         .report(at, message)
         .note("When the container reaches the limit, the kernel kills the process.")
         .related(limit.span(), "the limit")

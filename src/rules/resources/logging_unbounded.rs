@@ -37,7 +37,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::head;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "logging-unbounded",
@@ -51,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let logging = service.logging.as_ref();
     let driver = text(logging.and_then(|it| it.driver.as_ref()));
     let options = logging.and_then(|it| it.options.as_ref());
@@ -61,7 +61,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let at = logging.map_or_else(|| head(service), |it| it.place);
         let message =
             format!("the log of {} might fill the disk of its node", code(&service.name.value));
-        found.report(at, message).help(
+        context.report(at, message).help(
             "add `logging: {options: {max-size: 10m}}`\n\
              or set `log-opts` in `daemon.json` on each node",
         );

@@ -36,7 +36,7 @@ use swarm_plan_core::swarm::node::LEAST_MEMORY;
 
 use crate::models::services::may_be_on_windows;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "memory-limit-too-small",
@@ -51,10 +51,10 @@ pub(crate) const RULE: Rule = Rule {
 /// The smallest memory limit that a manager accepts, in bytes.
 const MANAGER: i64 = 4 << 20;
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let FieldValue::Known(memory) = service.memory_limit() else { return };
     if (MANAGER..LEAST_MEMORY).contains(&memory.value) && !may_be_on_windows(service) {
-        found
+        context
             .report(memory, "nodes will reject a memory limit of less than 6 MiB")
             .help("write a larger limit, such as `16M`");
     }

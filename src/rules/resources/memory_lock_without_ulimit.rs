@@ -45,7 +45,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::execution;
 use crate::models::services::{named, variable};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "memory-lock-without-ulimit",
@@ -69,7 +69,7 @@ const VARIABLES: &[&str] = &[
 /// The smallest `memlock` limit that can hold a heap, in bytes.
 const SMALLEST_HEAP: i64 = 128 << 20;
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let mut values = VARIABLES.iter().filter_map(|it| variable(service, it));
     let words = execution::words(service);
     let option = || words.iter().find(|it| it.value.ends_with("bootstrap.memory_lock=true"));
@@ -85,7 +85,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let is_single_node = text(variable(service, "discovery.type")) == "single-node";
     let message =
         format!("{} cannot lock its memory, because `memlock` is limited", named(service));
-    found
+    context
         .draft()
         .milder_if(is_single_node, Severity::Info)
         .report(setting, message)

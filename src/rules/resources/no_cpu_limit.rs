@@ -37,7 +37,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::head;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-cpu-limit",
@@ -51,9 +51,9 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     if service.cpu_limit().is_absent() {
         let message = format!("{} can use all CPUs of its node", code(&service.name.value));
-        found.report(head(service), message).help("add `deploy.resources.limits.cpus: \"1\"`");
+        context.report(head(service), message).help("add `deploy.resources.limits.cpus: \"1\"`");
     }
 }

@@ -58,7 +58,7 @@ use crate::models::services::{head, may_be_job};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-memory-limit",
@@ -71,22 +71,25 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     if !most_have_limits(stack) {
         return;
     }
     for service in stack.services.iter().filter(|it| !has_limit(it) && !may_run_once(it)) {
-        report(service, found);
+        report(service, context);
     }
 }
 
 /// Reports that a service has no memory limit.
-pub(super) fn report<'f>(service: &Named<Service>, found: &'f mut Findings) -> &'f mut Finding {
+pub(super) fn report<'f>(
+    service: &Named<Service>,
+    context: &'f mut RuleContext,
+) -> &'f mut Finding {
     let message = format!(
         "{} has no memory limit and might use all memory of its node",
         code(&service.name.value)
     );
-    found
+    context
         .report(head(service), message)
         .note("If the memory runs out, the kernel stops other processes, possibly Docker itself.")
         .help("set `deploy.resources.limits.memory` above its peak use; a task that needs more is killed")

@@ -34,7 +34,7 @@
 use swarm_plan_core::stack::Stack;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 use crate::rules::resources::no_memory_limit::{has_limit, most_have_limits, report};
 
 pub(crate) const RULE: Rule = Rule {
@@ -49,12 +49,12 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     // `no-memory-limit` reports stacks in which most services have a limit.
     if most_have_limits(stack) {
         return;
     }
     for service in stack.services.iter().filter(|it| !has_limit(it)) {
-        report(service, found);
+        report(service, context);
     }
 }

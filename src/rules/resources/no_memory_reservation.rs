@@ -36,7 +36,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::head;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-memory-reservation",
@@ -50,13 +50,13 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     if !service.memory_reservation().is_absent() {
         return;
     }
 
     let name = code(&service.name.value);
-    found
+    context
         .report(
             head(service),
             format!("Swarm might place {name} on a node that has no free memory"),

@@ -36,7 +36,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::head;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-pids-limit",
@@ -50,12 +50,12 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let limits = service.deploy.as_ref().and_then(|it| it.resources.limits.as_ref());
     if limits.is_none_or(|it| it.pids.is_none()) {
         let message =
             format!("{} can start an unlimited number of processes", code(&service.name.value));
-        found
+        context
             .report(head(service), message)
             .note("If it does, no other application on the node can start a process.")
             .help("add `deploy.resources.limits.pids: 200`");

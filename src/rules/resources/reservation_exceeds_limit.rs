@@ -44,7 +44,7 @@ use swarm_plan_core::value::cpus;
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "reservation-exceeds-limit",
@@ -56,12 +56,12 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    check_memory(service, found);
-    check_cpus(service, found);
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
+    check_memory(service, context);
+    check_cpus(service, context);
 }
 
-fn check_memory(service: &Named<Service>, found: &mut Findings) {
+fn check_memory(service: &Named<Service>, context: &mut RuleContext) {
     let FieldValue::Known(limit) = service.memory_limit() else { return };
     let FieldValue::Known(reservation) = service.memory_reservation() else { return };
     if limit.value <= 0 || reservation.value <= limit.value {
@@ -72,14 +72,14 @@ fn check_memory(service: &Named<Service>, found: &mut Findings) {
     let reserved = memory_next_to(reservation.value, limit.value);
     let most = memory_next_to(limit.value, reservation.value);
     let message = format!("{name} reserves {reserved} of memory, but its limit is {most}");
-    found
+    context
         .report(reservation, message)
         .related(limit.span(), "the limit")
         .note(waste_note(&name, &memory(reservation.value - limit.value)))
         .help(help(&reserved, &most));
 }
 
-fn check_cpus(service: &Named<Service>, found: &mut Findings) {
+fn check_cpus(service: &Named<Service>, context: &mut RuleContext) {
     let FieldValue::Known(limit) = service.cpu_limit() else { return };
     let FieldValue::Known(reservation) = service.cpu_reservation() else { return };
     let Ok(limit_nanos) = cpus::read(&limit.value) else { return };
@@ -91,7 +91,7 @@ fn check_cpus(service: &Named<Service>, found: &mut Findings) {
     let name = code(&service.name.value);
     let reserved = cpus_named(reserved_nanos);
     let most = cpus_named(limit_nanos);
-    found
+    context
         .report(reservation, format!("{name} reserves {reserved}, but its limit is {most}"))
         .related(limit.span(), "the limit")
         .note(waste_note(&name, &cpus_named(reserved_nanos - limit_nanos)))

@@ -37,7 +37,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "ulimit-soft-above-hard",
@@ -49,7 +49,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for limit in service.ulimits.iter().filter(|it| !it.place.is_unset()) {
         // The kernel compares the limits as unsigned numbers, so -1 is the largest.
         if limit.soft.cast_unsigned() > limit.hard.cast_unsigned() {
@@ -61,7 +61,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 "the soft limit of {} is {soft}, but its hard limit is only {hard}",
                 code(&limit.name.value)
             );
-            found
+            context
                 .report(limit.name.place, message)
                 .note("Linux rejects these values, so no task will start.")
                 .help("use a soft limit that is not higher than the hard limit");

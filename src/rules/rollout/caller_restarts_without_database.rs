@@ -92,7 +92,7 @@ use crate::models::services::{
 };
 use crate::models::words::{code, listed};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::rollout::partial_release::PartialRelease;
 use crate::rules::rollout::prospect::changes_tasks;
 use crate::rules::rollout::restarts::{RestartedService, SEE_STEPS};
@@ -128,7 +128,7 @@ enum Outage {
 ///
 /// Swarm updates all services at once, so this happens if a deploy changes both `web` and `db`. Each database gets
 /// one finding, at its first affected caller.
-fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let stack = deployment.stack;
     let (stores, other_restarts): (Vec<_>, Vec<_>) =
         RestartedService::all(diff, stack).into_iter().partition(|it| store(it.service).is_some());
@@ -140,7 +140,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         return;
     }
 
-    let dependencies = Dependencies::of(stack, found.calls());
+    let dependencies = Dependencies::of(stack, context.calls());
     // While one member of a cluster is down, the others answer. `cluster-restarts-together` checks that.
     for (database, outage) in databases.into_iter().filter(|(it, _)| !dependencies.is_member(it)) {
         let is_down_now = diff.running.services.get(database).is_some_and(RunningService::is_down);
@@ -154,10 +154,10 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let name = named(caller);
         let database = code(Namespace(diff.name).strip(database));
         let partial_release =
-            (outage == Outage::Lasting).then(|| PartialRelease::of(diff, stack, found));
+            (outage == Outage::Lasting).then(|| PartialRelease::of(diff, stack, context));
         let message =
             format!("{name} will restart while {database} is down; if it exits then, {impact}");
-        let finding = found.report(&caller.name, message);
+        let finding = context.report(&caller.name, message);
         finding.service = Some(caller.name.value.clone());
         finding.help(match outage {
             Outage::Deployed => format!("deploy {database} first\n{SEE_STEPS}"),

@@ -70,7 +70,7 @@ use crate::models::words::{code, path, together};
 use crate::rules::framework::change::{ChangeDoubt, LostInput, ScriptError, UncheckedFile};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::id;
 
 pub(crate) const RULE: Rule = Rule {
@@ -87,8 +87,8 @@ pub(crate) const RULE: Rule = Rule {
 
 const BY_HAND: &str = "check by hand which services need it";
 
-fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
-    let change = found.change();
+fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
+    let change = context.change();
     let stack = deployment.stack;
     let top = services_key(stack).or_else(|| diff.changes().find_map(|it| it.span));
     let Some(top) = top else { return };
@@ -96,22 +96,22 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         return;
     }
 
-    check_inputs(diff, stack, top, found);
-    check_env_files(top, found);
-    check_uninterpreted_edits(top, found);
+    check_inputs(diff, stack, top, context);
+    check_env_files(top, context);
+    check_uninterpreted_edits(top, context);
     // A lost input or a changed file is the cause of the values that are now unknown.
     if change.lost.is_empty() && change.unfollowed.is_empty() {
-        check_unknown_values(diff, stack, top, found);
+        check_unknown_values(diff, stack, top, context);
     }
-    check_unseen_objects(diff, top, found);
+    check_unseen_objects(diff, top, context);
 }
 
 /// Reports the edits whose effect comparing the specs can't show, so that the change doesn't pass as harmless.
 ///
 /// An example is a changed file that the deploy script uses in a way that we can't follow. A finding without a
 /// place of its own is at `fallback_span`.
-fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, found: &mut Findings) {
-    let change = found.change();
+fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, context: &mut RuleContext) {
+    let change = context.change();
 
     // Another rule reports a file that the deploy has lost.
     let is_lost = |path: &String| {
@@ -121,7 +121,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, found: &mut Fin
     let unfollowed: Vec<_> =
         change.unfollowed.iter().filter(|it| !is_lost(&it.path)).cloned().collect();
     if let [first, ..] = &unfollowed[..] {
-        let draft = found.draft().about(FindingSubject::named(&first.path));
+        let draft = context.draft().about(FindingSubject::named(&first.path));
         draft
             .with_doubt(ChangeDoubt::UncheckedFiles(unfollowed.clone()))
             .report_known_part(
@@ -134,7 +134,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, found: &mut Fin
     if let Some(moved) = change.destination.as_ref().filter(|it| !it.is_known) {
         let [old, new] = [&moved.old, &moved.new]
             .map(|it| it.as_deref().map_or_else(|| "the default".to_owned(), code));
-        found
+        context
             .draft()
             .about(FindingSubject::named(&moved.script))
             .report(fallback_span, format!("{new} might not be the same swarm as {old}"))
@@ -147,7 +147,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, found: &mut Fin
             code(old),
             code(diff.name)
         );
-        found.draft().about(FindingSubject::named(old)).report(fallback_span, message).help(
+        context.draft().about(FindingSubject::named(old)).report(fallback_span, message).help(
             "keep deploying under the same name, because a new one gives the stack empty volumes",
         );
     }
@@ -157,14 +157,14 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, found: &mut Fin
             "the edit of {} is not checked, because your own value overrides it",
             code(&used.name)
         );
-        let draft = found.draft().about(FindingSubject::named(&used.name));
+        let draft = context.draft().about(FindingSubject::named(&used.name));
         draft
             .report_known_part(used.span, message)
             .help("run again without that variable in the shell or in `--env-file`");
     }
 
     if change.is_inventory_half_read && !diff.is_empty() {
-        found
+        context
             .draft()
             .of_every_restart_if(true)
             .report(fallback_span, "task placement was not checked, because a part of the inventory was not understood")
@@ -173,15 +173,15 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, found: &mut Fin
 }
 
 /// Reports the env files outside the repository that the deploy starts or stops loading.
-fn check_env_files(top: Span, found: &mut Findings) {
-    let change = found.change();
+fn check_env_files(top: Span, context: &mut RuleContext) {
+    let change = context.change();
     for file in &change.unread_env_files {
         let verb = if file.is_loaded_now { "now loads" } else { "no longer loads" };
         let message = format!(
             "the deploy {verb} {}, whose values are not in the repository",
             path(&file.path)
         );
-        found
+        context
             .draft()
             .about(FindingSubject::named(&file.path))
             .report(top, message)
@@ -190,15 +190,15 @@ fn check_env_files(top: Span, found: &mut Findings) {
 }
 
 /// Reports the first edit of the stack files that could not be interpreted.
-fn check_uninterpreted_edits(top: Span, found: &mut Findings) {
-    let change = found.change();
+fn check_uninterpreted_edits(top: Span, context: &mut RuleContext) {
+    let change = context.change();
     let Some(first) = change.unshown_edits.iter().find(|it| it.variables.is_empty()) else {
         return;
     };
 
     // The edited line itself might be one that the parser has skipped, and findings there are hidden.
     let message = format!("{} has an edit whose effect is not known", path(&first.file));
-    found
+    context
         .draft()
         .about(FindingSubject::named(&first.file))
         .with_doubt(ChangeDoubt::ShownInRows)
@@ -207,7 +207,7 @@ fn check_uninterpreted_edits(top: Span, found: &mut Findings) {
 }
 
 /// Reports the objects whose change depends on variables without a known value.
-fn check_unknown_values(diff: &Diff, stack: &Stack, top: Span, found: &mut Findings) {
+fn check_unknown_values(diff: &Diff, stack: &Stack, top: Span, context: &mut RuleContext) {
     let open: Vec<_> = diff
         .changes()
         .filter(|it| !it.depends_on.is_empty() && it.outcome == Outcome::Unknown)
@@ -219,7 +219,7 @@ fn check_unknown_values(diff: &Diff, stack: &Stack, top: Span, found: &mut Findi
     let variables: BTreeSet<_> =
         open.iter().flat_map(|it| &it.depends_on).map(String::as_str).collect();
     let message = format!("the effect on {names} depends on the value of {}", together(variables));
-    let draft = found
+    let draft = context
         .draft()
         .with_doubt(ChangeDoubt::ShownInRows)
         .of_every_restart_if(diff.running.is_whole);
@@ -227,10 +227,10 @@ fn check_unknown_values(diff: &Diff, stack: &Stack, top: Span, found: &mut Findi
 }
 
 /// Reports the first object about which the swarm has shown too little.
-fn check_unseen_objects(diff: &Diff, top: Span, found: &mut Findings) {
+fn check_unseen_objects(diff: &Diff, top: Span, context: &mut RuleContext) {
     if let Some((first, reason)) = diff.changes().find_map(|it| Some((it, unseen(it)?))) {
         let message = format!("the effect on {} is not known: {reason}", code(&first.name));
-        let draft = found.draft().of_every_restart_if(true);
+        let draft = context.draft().of_every_restart_if(true);
         draft
             .report(first.span.unwrap_or(top), message)
             .help("compare with a manager that shows all objects and tasks");

@@ -54,7 +54,7 @@ use swarm_plan_core::plan::diff::Diff;
 
 use crate::models::words::listed;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::rollout::restarts::{RestartedService, SEE_STEPS};
 use crate::rules::shared::clusters::clusters;
 
@@ -71,7 +71,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports a deploy that takes down several members of a cluster at once, such as `etcd1` and `etcd2` of three, so
 /// that no majority is left. `update_config` can't prevent that, because each member is a service of its own.
-fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let outages = RestartedService::all(diff, deployment.stack)
         .into_iter()
         .filter(RestartedService::is_outage);
@@ -94,7 +94,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             down.len(),
             members.len()
         );
-        let finding = found.report(&down[0].name, message);
+        let finding = context.report(&down[0].name, message);
         finding.service = Some(down[0].name.value.clone());
         finding.help(format!("deploy them one by one\n{SEE_STEPS}"));
     }

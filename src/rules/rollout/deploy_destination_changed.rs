@@ -46,7 +46,7 @@ use swarm_plan_core::plan::diff::Diff;
 use crate::models::services::services_key;
 use crate::models::words::{code, path};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
 pub(crate) const RULE: Rule = Rule {
     id: "deploy-destination-changed",
@@ -59,8 +59,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
-    let change = found.change();
+fn check(_: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
+    let change = context.change();
     let Some(moved) = &change.destination else { return };
     let Some(span) = services_key(deployment.stack) else { return };
     if !moved.is_known {
@@ -71,7 +71,7 @@ fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
         .map(|it| it.as_deref().map_or_else(|| "the default swarm".to_owned(), code));
     let doubt = if moved.is_certain { "" } else { ", which might be another swarm" };
     let message = format!("{} now deploys to {new} instead of {old}{doubt}", path(&moved.script));
-    found
+    context
         .draft()
         .giving_up([moved.new.as_deref().unwrap_or("default")])
         .report(span, message)

@@ -79,7 +79,7 @@ use crate::models::services::{may_be_job, named, replicas};
 use crate::models::words::code;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::rollout::partial_release::{PartialRelease, keeps_version};
 
 pub(crate) const RULE: Rule = Rule {
@@ -97,7 +97,7 @@ pub(crate) const RULE: Rule = Rule {
 ///
 /// Every deploy gives the service a new version number, and the scheduler doesn't retry a pending task of an older
 /// version. The task is then *forgotten*: it stays pending even if a node becomes available.
-fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     for change in diff.changes().filter(|it| keeps_version(it)) {
         let running = diff.running.services.get(&change.name);
         let Some(tasks) = running.and_then(|it| it.tasks.as_ref()) else { continue };
@@ -121,12 +121,12 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             continue;
         }
 
-        let swarm = found.swarm();
+        let swarm = context.swarm();
         // One more deploy does no harm to a task that is already forgotten.
-        let partial_release =
-            PartialRelease::of(diff, deployment.stack, found).filter(|_| !task.may_be_forgotten());
+        let partial_release = PartialRelease::of(diff, deployment.stack, context)
+            .filter(|_| !task.may_be_forgotten());
         let (message, when) = describe(&named(service), task, up == slots);
-        let finding = found.report(&service.name, message);
+        let finding = context.report(&service.name, message);
         finding.service.clone_from(&change.key);
         finding.help(SuggestedAction::Restart(Workload::of(service, deployment.stack)).in_help(
             format!("{when}, run `{}`", SuggestedCommand::restart_service(&swarm, &change.name)),

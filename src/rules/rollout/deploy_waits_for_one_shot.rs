@@ -44,7 +44,7 @@ use swarm_plan_core::swarm::lifetime::Lifetime;
 
 use crate::models::services::{may_be_job, named, replicas};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::lifetime::{self, JobRecipe, awaited, restarts_on_failure};
 
 pub(crate) const RULE: Rule = Rule {
@@ -59,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports a service that is meant to exit, such as a migration, if the deploy uses `--detach=false`. Unless the
 /// service is a job, Docker waits for its task to stay running.
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     if !stack.tool.waits_for_tasks {
         return;
     }
@@ -73,7 +73,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         }
 
         // If the program doesn't tell, go by `condition: none`, or by another service that waits for its end.
-        let ends = match lifetime::of(service, stack, found) {
+        let ends = match lifetime::of(service, stack, context) {
             Lifetime::OneShot => true,
             Lifetime::Server => false,
             Lifetime::Unknown => is_never_restarted || awaited.contains(service.name.as_str()),
@@ -82,12 +82,12 @@ fn check(stack: &Stack, found: &mut Findings) {
             continue;
         }
 
-        let recipe = JobRecipe::new(service, found);
+        let recipe = JobRecipe::new(service, context);
         let message = format!(
             "the deploy with `--detach=false` will hang or fail when {} exits",
             named(service)
         );
-        let finding = found.report(&service.name, message);
+        let finding = context.report(&service.name, message);
         finding.service = Some(service.name.value.clone());
         recipe.add_to(finding);
     }

@@ -96,7 +96,7 @@ use crate::models::services::replicas;
 use crate::models::words::{advice, code};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::rollout::partial_release::{PartialRelease, keeps_version};
 use crate::rules::rollout::prospect::{IF_FIXED, RecoveryProspect, help_for_down_callee};
 
@@ -111,13 +111,13 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     for change in diff.changes() {
         match change.retry() {
             Some(kind @ (RetryKind::StopsServing | RetryKind::MayStopServing)) => {
-                report_stopped_task(change, kind, diff, deployment, found);
+                report_stopped_task(change, kind, diff, deployment, context);
             }
-            _ => check_previous_spec(change, diff, deployment, found),
+            _ => check_previous_spec(change, diff, deployment, context),
         }
     }
 }
@@ -127,17 +127,17 @@ fn report_stopped_task(
     change: &Change,
     kind: RetryKind,
     diff: &Diff,
-    deployment: &Deployment,
-    found: &mut Findings,
+    deployment: &StackOnCluster,
+    context: &mut RuleContext,
 ) {
     let Some(span) = change.span else { return };
 
     // The same version can work this time, for example if its database was down and is back.
-    let prospect = RecoveryProspect::find(change, diff, found);
+    let prospect = RecoveryProspect::find(change, diff, context);
     let is_certain = kind == RetryKind::StopsServing && prospect.is_none();
     let is_likely_fixed = prospect.as_ref().is_some_and(|it| it.is_likely_fix);
-    let partial_release = PartialRelease::of(diff, deployment.stack, found);
-    let help = help_for_down_callee(change, diff, found).unwrap_or_else(|| {
+    let partial_release = PartialRelease::of(diff, deployment.stack, context);
+    let help = help_for_down_callee(change, diff, context).unwrap_or_else(|| {
         let last_good_version =
             diff.running.services.get(&change.name).and_then(|it| it.versions().last_good());
         help(last_good_version.map(|it| it.container_spec.image.as_str()))
@@ -148,7 +148,7 @@ fn report_stopped_task(
         "this version of {name} has failed, and redeploying it will stop an old task that \
          still works"
     );
-    let finding = found
+    let finding = context
         .draft()
         .assuming_if(!is_certain, Assumption::Likely)
         .assuming_if(is_likely_fixed, Assumption::Possible)
@@ -172,8 +172,8 @@ fn report_stopped_task(
 fn check_previous_spec(
     change: &Change,
     diff: &Diff,
-    deployment: &Deployment,
-    found: &mut Findings,
+    deployment: &StackOnCluster,
+    context: &mut RuleContext,
 ) {
     let running = diff.running.services.get(&change.name).filter(|_| keeps_version(change));
     let service_in_file = change.key.as_ref().and_then(|it| deployment.stack.service(it));
@@ -190,19 +190,19 @@ fn check_previous_spec(
     // Nobody rolls a migration back, and whoever stops the service has seen that it fails.
     let needs_no_rollback = Lifetime::of_spec(&service.spec, []) == Lifetime::OneShot
         || replicas(service_in_file) == Some(0);
-    let prospect = RecoveryProspect::find(change, diff, found);
+    let prospect = RecoveryProspect::find(change, diff, context);
     let has_other_cause = prospect.as_ref().is_some_and(|it| it.is_likely_fix)
-        || help_for_down_callee(change, diff, found).is_some();
+        || help_for_down_callee(change, diff, context).is_some();
     if !target.is_erased_by_deploy() || needs_no_rollback || has_other_cause {
         return;
     }
 
-    let partial_release = PartialRelease::of(diff, deployment.stack, found);
+    let partial_release = PartialRelease::of(diff, deployment.stack, context);
     let message = format!(
         "{} is failing, and this deploy will overwrite the previous version, which a rollback would restore",
         code(&change.name)
     );
-    let finding = found.draft().milder(Severity::Warning).report(span, message);
+    let finding = context.draft().milder(Severity::Warning).report(span, message);
     finding.service.clone_from(&change.key);
     finding.notes.extend(prospect.map(|it| it.note));
     finding.help(format!("{}\n{IF_FIXED}", help(target.other_image())));

@@ -46,7 +46,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{head, may_be_job, named};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "first-health-check-late",
@@ -63,7 +63,7 @@ const MAX_WAIT: i64 = 120 * 1_000_000_000;
 
 /// Reports a health check whose first run is so late, as with `interval: 20m`, that a new task waits long for
 /// traffic.
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(check) = stack.images.health_check(service) else { return };
     if may_be_job(service) {
         return;
@@ -94,7 +94,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         "a new task of {} will get no traffic until its first health check, after {wait}",
         named(service)
     );
-    let finding = found.report(written.map_or_else(|| head(service), |it| it.place), message);
+    let finding = context.report(written.map_or_else(|| head(service), |it| it.place), message);
     finding.help(help);
     if written.is_none() {
         finding.note("The `HEALTHCHECK` of the image sets this interval.");

@@ -54,7 +54,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::health::{HealthCommand, health_calls};
 
 pub(crate) const RULE: Rule = Rule {
@@ -69,12 +69,12 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(command) = HealthCommand::for_service(service, stack) else { return };
     if is_next_server_on_hostname(service, stack) {
-        check_next_server(&command, found);
+        check_next_server(&command, context);
     } else {
-        check_ipv6(service, &command, stack, found);
+        check_ipv6(service, &command, stack, context);
     }
 }
 
@@ -112,7 +112,7 @@ fn start_command(service: &Service, dockerfile: &ImageConfig) -> String {
 }
 
 /// Reports a check that looks for Next.js on a loopback address.
-fn check_next_server(command: &HealthCommand, found: &mut Findings) {
+fn check_next_server(command: &HealthCommand, context: &mut RuleContext) {
     // The address is often inside JavaScript, as in `node -e "fetch('http://localhost:3000')"`.
     let loopback = ["localhost", "127.0.0.1", "0.0.0.0", "[::1]"]
         .into_iter()
@@ -124,7 +124,7 @@ fn check_next_server(command: &HealthCommand, found: &mut Findings) {
 
     let may_use_ipv6 = matches!(host, "localhost" | "[::1]");
     let second_step = if may_use_ipv6 { "\nuse `127.0.0.1` in the health check" } else { "" };
-    found
+    context
         .draft()
         .assuming(Assumption::Likely)
         .report(command.place_of(host), format!("the health check connects to `{host}`, but Next.js does not listen there"))
@@ -139,9 +139,9 @@ fn check_ipv6(
     service: &Named<Service>,
     command: &HealthCommand,
     stack: &Stack,
-    found: &mut Findings,
+    context: &mut RuleContext,
 ) {
-    let requests_host = |host: &str| health_calls(service, found).any(|it| it.host == host);
+    let requests_host = |host: &str| health_calls(service, context).any(|it| it.host == host);
     let has_alternative = command.runs("curl") || requests_host("127.0.0.1");
     if !command.runs("wget") || has_alternative || !requests_host("localhost") {
         return;
@@ -167,7 +167,7 @@ fn check_ipv6(
 
     // A custom image can contain GNU wget, or a server that also accepts IPv6.
     let may_connect = base.is_some() || !image::has_role(image_name, Role::Ipv4Runtime);
-    let finding = found.draft().assuming_if(may_connect, Assumption::Possible).report(
+    let finding = context.draft().assuming_if(may_connect, Assumption::Possible).report(
         command.place_of("localhost"),
         "`wget` connects to `localhost` over IPv6, but the server listens only on IPv4",
     );

@@ -40,7 +40,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::calls::CallSource;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "healthcheck-port-mismatch",
@@ -54,14 +54,14 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let targets: Vec<u32> =
         service.ports.iter().filter_map(|it| it.target.as_ref()).map(|it| it.value).collect();
     if targets.is_empty() {
         return;
     }
 
-    let calls = found.calls_of(service).iter();
+    let calls = context.calls_of(service).iter();
     for call in calls.filter(|it| it.source == CallSource::HealthCheck && it.is_loopback()) {
         let Some(port) = call.port.map(u32::from) else { continue };
         let is_exposed = stack
@@ -73,7 +73,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 "the health check uses port {port}, which {} does not publish",
                 code(&service.name.value)
             );
-            found.report(call, message).help("use the port that the application listens on");
+            context.report(call, message).help("use the port that the application listens on");
         }
     }
 }

@@ -49,7 +49,7 @@ use crate::models::calls::HostResolution;
 use crate::models::traefik::{TraefikObject, TraefikSection, labels_of};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::health::{HealthCommand, health_calls};
 
 pub(crate) const RULE: Rule = Rule {
@@ -64,7 +64,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports a health check that requests the service's own public host name. The proxy only routes to healthy tasks,
 /// so the first task can never pass.
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(command) = HealthCommand::for_service(service, stack) else { return };
     // With these options, curl connects to another address than the URL names.
     let is_redirected = |word: &str| {
@@ -81,7 +81,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     };
     let is_public = |host: &&str| names.iter().any(|it| it.eq_ignore_ascii_case(host));
     let outside =
-        health_calls(service, found).filter(|it| it.resolution == HostResolution::Outside);
+        health_calls(service, context).filter(|it| it.resolution == HostResolution::Outside);
     let Some(host) = outside.map(|it| it.host.as_str()).filter(is_public).find(|it| !is_local(it))
     else {
         return;
@@ -90,7 +90,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let subject =
         if command.is_inherited() { "the image's health check" } else { "the health check" };
     let message = format!("{subject} requests {}, the public name of this service", code(host));
-    found
+    context
         .report(command.place_of(host), message)
         .note(
             "The proxy sends no traffic to a task before it is healthy, so the first task will \

@@ -46,7 +46,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::{command_line, head, image};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::health::HealthCommand;
 
 pub(crate) const RULE: Rule = Rule {
@@ -62,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports a health check whose program, such as `curl`, is known to be missing from the image. For an image that
 /// the repository builds, the Dockerfile tells, and otherwise the name of the image.
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(command) = HealthCommand::for_service(service, stack) else { return };
     let Some(program) = command.program() else { return };
     let may_pass = command.has_fallback() || may_add(service, program);
@@ -90,9 +90,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         format!("the health check runs {}, which is not in {}", code(program), code(image));
     let finding = if command.is_inherited() && is_built {
         // The Dockerfile proves it, whatever the image is called.
-        found.report_known_part(head(service), message)
+        context.report_known_part(head(service), message)
     } else {
-        found.report(command.place_of(program), message)
+        context.report(command.place_of(program), message)
     };
     finding.help(if is_built {
         "install it in the last stage of the Dockerfile\nor use a command that is in the image"

@@ -48,7 +48,7 @@ use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-port-start-first",
@@ -64,7 +64,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports `start-first` for a service with a port in host mode. The old task holds that port, so the new one needs
 /// a spare node. If the files don't prove that there is none, the finding states that as an assumption.
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(order) = start_first(service) else { return };
     let Some(port) = service.ports.iter().find_map(host_port) else { return };
 
@@ -77,12 +77,13 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         _ => return,
     };
 
-    let patch = found.site(order.span()).and_then(|it| it.replace(UpdateOrder::StopFirst.as_str()));
+    let patch =
+        context.site(order.span()).and_then(|it| it.replace(UpdateOrder::StopFirst.as_str()));
     let message = format!(
         "the next update of {} cannot finish: the old task still uses port {port}",
         code(&service.name.value)
     );
-    found
+    context
         .draft()
         .assuming(assumption)
         .report(order, message)

@@ -64,7 +64,7 @@ use swarm_plan_core::plan::diff::{Change, Diff, ServiceNote};
 use crate::models::manual_change::{IMAGE_PATH, is_same_image, overwritten, without_digest};
 use crate::models::words::{advice, code};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-overwritten",
@@ -80,8 +80,8 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports a deploy that replaces an image which someone has set by hand, or that restarts a service and drops
 /// the digest from its image.
-fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
-    let facts = found.change();
+fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
+    let facts = context.change();
     for change in diff.changes() {
         let Some(field) = change.fields.iter().find(|it| it.path == IMAGE_PATH) else { continue };
         let Some(service) = diff.running.services.get(&change.name) else { continue };
@@ -111,7 +111,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             continue;
         };
 
-        let finding = found.draft().giving_up([running_image]).report(span, message);
+        let finding = context.draft().giving_up([running_image]).report(span, message);
         finding.service.clone_from(&change.key);
         finding.help(help);
     }
@@ -119,7 +119,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 
 /// Whether the stack file names another image than the `running` one, and the registry does not have it. No task will
 /// run without a digest then, and `image-not-found` reports the real problem.
-fn is_missing_release(change: &Change, running: &str, deployment: &Deployment) -> bool {
+fn is_missing_release(change: &Change, running: &str, deployment: &StackOnCluster) -> bool {
     let stack = deployment.stack;
     let Some(service) = change.key.as_ref().and_then(|it| stack.service(it)) else { return false };
     stack.images.facts(service).is_some_and(|it| it.access == Access::Missing)

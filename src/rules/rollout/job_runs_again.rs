@@ -45,7 +45,7 @@ use swarm_plan_core::plan::diff::{Diff, Remark};
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
 pub(crate) const RULE: Rule = Rule {
     id: "job-runs-again",
@@ -57,11 +57,11 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
+fn check(diff: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
     for change in diff.changes().filter(|it| it.remarks.contains(&Remark::RunsAgain)) {
         let Some(span) = change.span else { continue };
         let message = format!("this deploy will run the job {} again", code(&change.name));
-        let finding = found.report(span, message);
+        let finding = context.report(span, message);
         finding.service.clone_from(&change.key);
         finding.help(
             SuggestedAction::LeaveStack

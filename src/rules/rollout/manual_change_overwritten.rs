@@ -86,7 +86,7 @@ use swarm_plan_core::plan::diff::Diff;
 use crate::models::manual_change::{IMAGE_PATH, REPLICAS_PATH, overwritten};
 use crate::models::words::{code, together};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
 pub(crate) const RULE: Rule = Rule {
     id: "manual-change-overwritten",
@@ -100,13 +100,13 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     // A step of the deploy that we cannot follow might have set these values.
     if !deployment.stack.unknown.is_final() {
         return;
     }
 
-    let facts = found.change();
+    let facts = context.change();
     for change in diff.changes() {
         let mut fields = overwritten(change, diff, &facts.histories);
         fields.retain(|it| it.path != IMAGE_PATH && it.path != REPLICAS_PATH);
@@ -118,7 +118,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             together(names.iter().map(String::as_str)),
             code(&change.name)
         );
-        let finding = found.draft().giving_up(names).report(span, message);
+        let finding = context.draft().giving_up(names).report(span, message);
         finding.service.clone_from(&change.key);
         finding
             .note("The running service matches no recent commit.")

@@ -44,8 +44,8 @@ use swarm_plan_core::swarm::lifetime::ending_word;
 
 use crate::models::services::{command_line, may_be_job, named};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::edit::{New, Patch};
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::edit::{Patch, YamlFragment};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::lifetime::{JobRecipe, awaited, is_called, policy};
 
 pub(crate) const RULE: Rule = Rule {
@@ -58,19 +58,24 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     let awaited = awaited(stack);
     for service in stack.services.iter().filter(|it| !may_be_job(it) && is_repeated(it)) {
         let is_awaited = awaited.contains(service.name.value.as_str());
-        check_repeated(service, is_awaited, stack, found);
+        check_repeated(service, is_awaited, stack, context);
     }
 }
 
 /// Reports a restarted service that is meant to end, as its command, its `restart` or another service shows.
 ///
 /// `is_awaited` says that another service waits for it with `service_completed_successfully`.
-fn check_repeated(service: &Named<Service>, is_awaited: bool, stack: &Stack, found: &mut Findings) {
-    let ending = ending_word(service, || is_called(service, stack, found));
+fn check_repeated(
+    service: &Named<Service>,
+    is_awaited: bool,
+    stack: &Stack,
+    context: &mut RuleContext,
+) {
+    let ending = ending_word(service, || is_called(service, stack, context));
     let ending_command = ending.and_then(|index| command_line(service).nth(index));
     // With a policy, another rule reports that `restart` has no effect.
     let restart_no =
@@ -79,12 +84,12 @@ fn check_repeated(service: &Named<Service>, is_awaited: bool, stack: &Stack, fou
     let Some(place) = evidence.or(is_awaited.then_some(service.name.place)) else { return };
 
     // `restart: "no"` alone does not show that the program ends.
-    let recipe = (ending_command.is_some() || is_awaited).then(|| JobRecipe::new(service, found));
-    let patch = if recipe.is_none() { never_restart(service, found) } else { None };
+    let recipe = (ending_command.is_some() || is_awaited).then(|| JobRecipe::new(service, context));
+    let patch = if recipe.is_none() { never_restart(service, context) } else { None };
 
     let message =
         format!("Swarm will restart {} each time it exits, even after it succeeds", named(service));
-    let finding = found.report(place, message);
+    let finding = context.report(place, message);
     finding.service = Some(service.name.value.clone());
     if restart_no.is_some() {
         finding.note("Docker sends no policy for `restart: \"no\"`, so the default applies.");
@@ -101,9 +106,9 @@ fn check_repeated(service: &Named<Service>, is_awaited: bool, stack: &Stack, fou
     }
 }
 
-fn never_restart(service: &Named<Service>, found: &Findings) -> Option<Patch> {
+fn never_restart(service: &Named<Service>, context: &RuleContext) -> Option<Patch> {
     let path = ["deploy", "restart_policy", "condition"];
-    found.site(service.name.span())?.insert(&path, New::text("none"))
+    context.site(service.name.span())?.insert(&path, YamlFragment::text("none"))
 }
 
 /// Returns whether Swarm restarts a task that exits successfully.

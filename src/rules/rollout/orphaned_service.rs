@@ -50,7 +50,7 @@ use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::{Finding, Help};
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
 pub(crate) const RULE: Rule = Rule {
     id: "orphaned-service",
@@ -65,7 +65,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports the services that are no longer in the stack file, and that keep running because the deploy doesn't
 /// prune.
-fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let top = services_key(deployment.stack);
     for orphan in diff.left.iter().filter(|it| it.object == Object::Service) {
         let is_rename_of_orphan = |remark: &Remark| matches!(remark, Remark::RenamedFrom { old, .. } if *old == orphan.name);
@@ -83,8 +83,8 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         };
         let Some(service) = diff.running.services.get(&orphan.name) else { continue };
 
-        let help = help(&service.spec, diff, deployment, found);
-        found
+        let help = help(&service.spec, diff, deployment, context);
+        context
             .draft()
             .giving_up([&orphan.name])
             .of_removed(Some(&orphan.name))
@@ -94,8 +94,13 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 }
 
 /// Returns the choices for removing a service.
-fn help(spec: &ServiceSpec, diff: &Diff, deployment: &Deployment, found: &Findings) -> Help {
-    let swarm = found.swarm();
+fn help(
+    spec: &ServiceSpec,
+    diff: &Diff,
+    deployment: &StackOnCluster,
+    context: &RuleContext,
+) -> Help {
+    let swarm = context.swarm();
     // Another stack could have an inferred name, so no command contains it.
     let is_name_known = guessed_stack(diff, deployment.stack).is_none();
     // Pruning would also remove the services of another file that is deployed under the same name.

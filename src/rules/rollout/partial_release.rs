@@ -10,7 +10,7 @@ use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::deploy_tools::{DeployFlags, ResolveImage};
 use crate::models::words::{code, listed};
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::rollout::prospect::down_callee;
 
 /// The command that deploys only the changed services that an outage does not affect.
@@ -26,12 +26,12 @@ impl PartialRelease {
     ///
     /// The result is a command that pipes `swarm-plan config --only` into the deploy, or the reason why that is
     /// unsafe. Returns `None` if there is no other service to release.
-    pub(super) fn of(diff: &Diff, stack: &Stack, found: &Findings) -> Option<Self> {
+    pub(super) fn of(diff: &Diff, stack: &Stack, context: &RuleContext) -> Option<Self> {
         let mut released_keys = Vec::new();
         let mut obstacle = None;
         for change in diff.changes().filter(|it| is_released(it, diff)) {
             // A new task of a service whose database is down might not start.
-            match down_callee(&change.name, diff, found) {
+            match down_callee(&change.name, diff, context) {
                 Some(callee) => {
                     obstacle = Some(format!(
                         "{} depends on {}, which is down",
@@ -55,8 +55,9 @@ impl PartialRelease {
             .option("--only", &released_keys.join(","))
             .with_stack(diff.name);
         let watch = SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "watch");
-        let deploy =
-            SuggestedCommand::deploy(&found.swarm(), flags(stack)).text("-c -").argument(diff.name);
+        let deploy = SuggestedCommand::deploy(&context.swarm(), flags(stack))
+            .text("-c -")
+            .argument(diff.name);
 
         let variable_names: BTreeSet<&str> =
             stack.variables.iter().map(|it| it.name.as_str()).collect();

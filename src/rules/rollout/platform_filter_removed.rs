@@ -77,7 +77,7 @@ use crate::models::constraints::has_unknown_constraint;
 use crate::models::words::{code, together};
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
 pub(crate) const RULE: Rule = Rule {
     id: "platform-filter-removed",
@@ -93,7 +93,7 @@ pub(crate) const RULE: Rule = Rule {
 ///
 /// Docker restricts a service to the platforms of its image when it looks the image up. `--resolve-image never`
 /// skips the lookup and so drops the restriction, as does `changed` for an unchanged image.
-fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let deploy = &deployment.stack.images.deploy;
     if !deploy.never_resolves && !deploy.resolves_only_changed {
         return;
@@ -123,7 +123,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             code(&new.name),
             together(node_names)
         );
-        let finding = found.report(image, message);
+        let finding = context.report(image, message);
         finding.service = Some(service.name.value.clone());
         finding.note("The image is not built for the platform of these nodes.").help(
             SuggestedAction::Move(Workload::of(service, deployment.stack)).in_help(format!(
@@ -137,7 +137,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 fn newly_allowed_nodes<'a>(
     old: &Placement,
     new: &ServiceSpec,
-    deployment: &Deployment<'a>,
+    deployment: &StackOnCluster<'a>,
 ) -> Vec<&'a str> {
     let written = new.task_template.placement.iter().flat_map(|it| &it.constraints);
     let constraints: Vec<_> = written.filter_map(|it| constraint::read(it).ok()).collect();

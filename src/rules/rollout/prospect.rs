@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::cluster::TaskState;
 use swarm_plan_core::cluster::running::RunningService;
-use swarm_plan_core::image::{self, Known};
+use swarm_plan_core::image::{self, RecognizedImage};
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::lifetime::is_migration;
 
 use crate::models::words::code;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 
 /// The end of the help for a warning that the user may know to be outdated.
 pub(super) const IF_FIXED: &str =
@@ -30,8 +30,8 @@ impl RecoveryProspect {
     ///
     /// Its database may be back, the deploy may send credentials for its image, or the deploy may create or change
     /// a service that it needs.
-    pub(super) fn find(change: &Change, diff: &Diff, found: &Findings) -> Option<Self> {
-        let stack = found.stack()?;
+    pub(super) fn find(change: &Change, diff: &Diff, context: &RuleContext) -> Option<Self> {
+        let stack = context.stack()?;
         let running = diff.running.services.get(&change.name)?;
         let last_failure = running.versions().last_failure()?;
 
@@ -50,7 +50,7 @@ impl RecoveryProspect {
             });
         }
 
-        let called = called_services(&change.name, found);
+        let called = called_services(&change.name, context);
         let others =
             diff.changes().filter(|it| it.object == Object::Service && it.name != change.name);
         let changed = others.filter(|it| it.outcome == Outcome::Create || changes_tasks(it));
@@ -70,10 +70,10 @@ impl RecoveryProspect {
 }
 
 /// Returns the full name of a service that `caller` depends on, that is down, and that the deploy leaves as it is.
-pub(super) fn down_callee(caller: &str, diff: &Diff, found: &Findings) -> Option<String> {
+pub(super) fn down_callee(caller: &str, diff: &Diff, context: &RuleContext) -> Option<String> {
     let is_changed = |name: &str| diff.changes().any(|it| it.name == name && changes_tasks(it));
     let is_down = |name: &str| diff.running.services.get(name).is_some_and(RunningService::is_down);
-    called_services(caller, found)
+    called_services(caller, context)
         .into_iter()
         .find(|it| it != caller && is_down(it) && !is_changed(it))
 }
@@ -82,7 +82,7 @@ pub(super) fn down_callee(caller: &str, diff: &Diff, found: &Findings) -> Option
 pub(super) fn help_for_down_callee(
     change: &Change,
     diff: &Diff,
-    found: &Findings,
+    context: &RuleContext,
 ) -> Option<String> {
     let service = diff.running.services.get(&change.name)?;
     let last_failure = service.versions().last_failure()?;
@@ -90,7 +90,7 @@ pub(super) fn help_for_down_callee(
         return None;
     }
 
-    let callee = down_callee(&change.name, diff, found)?;
+    let callee = down_callee(&change.name, diff, context)?;
     Some(format!(
         "get {} running first, because {} depends on it",
         code(&callee),
@@ -104,11 +104,11 @@ pub(super) fn changes_tasks(change: &Change) -> bool {
 }
 
 /// Returns the full names of the services that `caller` depends on, also through others.
-fn called_services(caller: &str, found: &Findings) -> BTreeSet<String> {
+fn called_services(caller: &str, context: &RuleContext) -> BTreeSet<String> {
     let mut reached = BTreeSet::new();
     let mut pending = vec![caller.to_owned()];
     while let Some(name) = pending.pop() {
-        let calls = found.calls().iter().filter(|it| it.caller.full_name() == name);
+        let calls = context.calls().iter().filter(|it| it.caller.full_name() == name);
         let targets = calls.filter_map(|it| Some(it.target()?.service.full_name()));
         pending.extend(targets.filter(|it| reached.insert(it.clone())));
     }
@@ -129,6 +129,6 @@ fn may_be_needed(change: &Change, diff: &Diff, stack: &Stack) -> bool {
     let spec = diff.specs.services.get(key);
     let known = spec.and_then(|it| image::known(&it.task_template.container_spec.image));
 
-    change.outcome == Outcome::Create && known.as_ref().is_some_and(Known::is_stateful)
+    change.outcome == Outcome::Create && known.as_ref().is_some_and(RecognizedImage::is_stateful)
         || stack.service(key).is_some_and(is_migration)
 }

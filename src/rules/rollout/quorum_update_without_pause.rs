@@ -47,7 +47,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::{head, is_checked, known, replicas, update};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "quorum-update-without-pause",
@@ -60,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let votes = known(service).is_some_and(|it| it.product.kind == Kind::Quorum);
     let many = replicas(service).map_or(service.is_global(), |it| it > 1);
     let delay = update(service).and_then(|it| it.delay.as_ref());
@@ -71,7 +71,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             "an update might stop the majority of the {} members at the same time",
             code(&service.name.value)
         );
-        found
+        context
             .report(at, message)
             .note(
                 "Swarm replaces the next member before the previous one has joined the cluster again.",

@@ -49,9 +49,9 @@ use swarm_plan_core::swarm::lifetime::Lifetime;
 use crate::models::services::may_be_job;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::edit::{New, Patch};
+use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::lifetime;
 
 pub(crate) const RULE: Rule = Rule {
@@ -69,12 +69,12 @@ pub(crate) const RULE: Rule = Rule {
 /// The number of attempts that a service rarely uses up between two deploys.
 const MANY_ATTEMPTS: u64 = 10;
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     for service in &stack.services {
         let Some(most) = lifetime_limit(service) else { continue };
-        let stays_up = lifetime::of(service, stack, found) == Lifetime::Server;
+        let stays_up = lifetime::of(service, stack, context) == Lifetime::Server;
         let is_mild = most.value >= MANY_ATTEMPTS || stack.surroundings.nodes.are_for_development();
-        let finding = report(service, most, is_mild, found);
+        let finding = report(service, most, is_mild, context);
         if stays_up {
             finding.at_least(Severity::Warning);
         }
@@ -97,7 +97,7 @@ fn report<'f>(
     service: &Named<Service>,
     attempts: &Spanned<u64>,
     is_mild: bool,
-    found: &'f mut Findings,
+    context: &'f mut RuleContext,
 ) -> &'f mut Finding {
     let restarts = if attempts.value == 1 { "restart" } else { "restarts" };
     let name = code(&service.name.value);
@@ -106,14 +106,14 @@ fn report<'f>(
         attempts.value
     );
 
-    let site = found.site(attempts.span()).and_then(|it| it.up());
+    let site = context.site(attempts.span()).and_then(|it| it.up());
     // Docker refuses an empty `restart_policy`.
     let policy = site.as_ref().and_then(|it| it.node().as_map());
     let is_alone = policy.is_some_and(|it| it.entries.len() == 1);
     let key_to_remove = if is_alone { "restart_policy" } else { "max_attempts" };
-    let patch = site.and_then(|it| it.insert(&["window"], New::text("2m")));
+    let patch = site.and_then(|it| it.insert(&["window"], YamlFragment::text("2m")));
 
-    let finding = found.draft().mild_unless_added_if(is_mild).report(attempts, message);
+    let finding = context.draft().mild_unless_added_if(is_mild).report(attempts, message);
     finding.service = Some(service.name.value.clone());
     finding.fix(Patch::risky(patch, "count only the restarts of the last 2m"));
     finding.help(format!(

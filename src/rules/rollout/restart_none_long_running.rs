@@ -40,7 +40,7 @@ use crate::models::services::may_be_job;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "restart-none-long-running",
@@ -52,13 +52,13 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let FieldValue::Known(condition) = service.restart_condition() else { return };
     if condition.value == "none" && !service.ports.is_empty() && !may_be_job(service) {
-        let patch = found.site(condition.place.span).and_then(|it| it.replace("any"));
+        let patch = context.site(condition.place.span).and_then(|it| it.replace("any"));
         let message =
             format!("Swarm will not replace a task of {} that exits", code(&service.name.value));
-        found
+        context
             .report(condition, message)
             .note("If a task crashes, or its node fails or is drained, the task will stay down.")
             .help("use `condition: any`, which is the default")

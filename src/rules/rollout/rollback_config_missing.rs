@@ -41,8 +41,8 @@ use swarm_plan_core::value::keyword::UpdateOrder;
 use crate::models::services::{rolls_back, start_first};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::edit::{New, Patch};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::edit::{Patch, YamlFragment};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "rollback-config-missing",
@@ -56,17 +56,18 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(order) = start_first(service) else { return };
     let own = service.deploy.as_ref().and_then(|it| it.rollback_config.as_ref());
     if rolls_back(service) && own.is_none_or(|it| it.order.is_none()) {
-        let deploy = found.site(order.span()).and_then(|it| it.up()?.up());
+        let deploy = context.site(order.span()).and_then(|it| it.up()?.up());
         let order_of = ["rollback_config", "order"];
-        let patch =
-            deploy.and_then(|it| it.insert(&order_of, New::text(UpdateOrder::StartFirst.as_str())));
+        let patch = deploy.and_then(|it| {
+            it.insert(&order_of, YamlFragment::text(UpdateOrder::StartFirst.as_str()))
+        });
         let message =
             format!("a rollback of {} will not use `start-first`", code(&service.name.value));
-        found
+        context
             .report(order, message)
             .note(
                 "`rollback_config` does not inherit from `update_config`, and its default is \

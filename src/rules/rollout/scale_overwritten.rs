@@ -59,7 +59,7 @@ use swarm_plan_core::plan::diff::{Diff, FieldNote};
 use crate::models::manual_change::{REPLICAS_PATH, overwritten};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
 pub(crate) const RULE: Rule = Rule {
     id: "scale-overwritten",
@@ -72,8 +72,8 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// Reports a deploy that resets the replicas of a service which someone has scaled by hand.
-fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
-    let facts = found.change();
+fn check(diff: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
+    let facts = context.change();
     for change in diff.changes() {
         let fields = overwritten(change, diff, &facts.histories);
         for field in fields.into_iter().filter(|it| it.path == REPLICAS_PATH) {
@@ -93,7 +93,7 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
                 "this deploy will change {} from {old} to {new} replicas",
                 code(&change.name)
             );
-            let finding = found.report(span, message);
+            let finding = context.report(span, message);
             finding.service.clone_from(&change.key);
             finding.note(why).help(format!("write `replicas: {old}` to keep the current number"));
         }

@@ -38,7 +38,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::execution;
 use crate::models::services::{named, replicas};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "scheduler-many-replicas",
@@ -50,7 +50,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let FieldValue::Known(count) = service.replicas() else { return };
     if replicas(service).is_none_or(|it| it < 2) {
         return;
@@ -63,6 +63,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if !has_lock && arguments.any(|it| matches!(it.as_str(), "beat" | "--beat" | "-B")) {
         let message =
             format!("{} will send each scheduled task {} times", named(service), count.value);
-        found.report(count, message).help("run `celery beat` as a separate service with 1 replica");
+        context
+            .report(count, message)
+            .help("run `celery beat` as a separate service with 1 replica");
     }
 }

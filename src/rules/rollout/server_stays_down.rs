@@ -55,7 +55,7 @@ use crate::models::services::{may_be_job, named};
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::shared::lifetime::{self, ended_server, policy, restarts_on_failure};
 
 pub(crate) const RULE: Rule = Rule {
@@ -76,16 +76,16 @@ const USE_ANY: &str = "set `deploy.restart_policy.condition` to `any`";
 ///
 /// Many servers exit with 0 when they are told to stop, which `on-failure` takes for success. A health check makes
 /// that more likely, because Swarm stops an unhealthy task.
-fn check_program(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check_program(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let is_server =
-        || !may_be_job(service) && lifetime::of(service, stack, found) == Lifetime::Server;
+        || !may_be_job(service) && lifetime::of(service, stack, context) == Lifetime::Server;
     if !restarts_on_failure(service) || !is_server() {
         return;
     }
 
     let condition = policy(service).and_then(|it| it.condition.as_ref());
     let Some(written) = condition.or(service.restart.as_ref()) else { return };
-    let patch = condition.and_then(|it| found.site(it.span())?.replace("any"));
+    let patch = condition.and_then(|it| context.site(it.span())?.replace("any"));
 
     let has_active_check = stack.images.health_check(service).is_some()
         && !service.disables_healthcheck().may_be(|it| *it);
@@ -100,7 +100,7 @@ fn check_program(service: &Named<Service>, stack: &Stack, found: &mut Findings) 
         service.restart.iter().any(|it| !matches!(it.as_str(), "always" | "unless-stopped"));
     let restart = if restart_conflicts { ", and remove `restart`" } else { "" };
 
-    found
+    context
         .draft()
         .milder_if(!has_active_check, Severity::Info)
         .report(written, format!("{} might stay down {trigger}", named(service)))
@@ -110,7 +110,7 @@ fn check_program(service: &Named<Service>, stack: &Stack, found: &mut Findings) 
 }
 
 /// Reports servers that have already exited with 0, and whose tasks this deploy keeps.
-fn check_tasks(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+fn check_tasks(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let is_kept = |it: &&Change| it.outcome <= Outcome::InPlace && it.tasks != Some(0);
     for change in diff.changes().filter(is_kept) {
         let Some(running) = diff.running.services.get(&change.name) else { continue };
@@ -127,8 +127,8 @@ fn check_tasks(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             shortfall.desired
         );
 
-        let swarm = found.swarm();
-        let finding = found.report(&service.name, message);
+        let swarm = context.swarm();
+        let finding = context.report(&service.name, message);
         finding.service.clone_from(&change.key);
         finding.note("Swarm considers such a task complete, and this deploy will not replace it.");
         finding.help(SuggestedAction::Restart(Workload::of(service, deployment.stack)).in_help(

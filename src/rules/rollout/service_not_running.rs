@@ -75,7 +75,7 @@ use crate::models::words::code;
 use crate::rules::advice::try_again;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::rollout::prospect::{IF_FIXED, RecoveryProspect, help_for_down_callee};
 
 pub(crate) const RULE: Rule = Rule {
@@ -101,24 +101,24 @@ struct Trouble {
     is_retried: bool,
 }
 
-fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
+fn check(diff: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
     for change in diff.changes() {
         // An unknown value can be the repair.
         if change.outcome == Outcome::Unknown && !change.depends_on.is_empty() {
             continue;
         }
 
-        let trouble = trouble_of_new_tasks(change, found)
-            .or_else(|| trouble_of_kept_tasks(change, diff, found));
+        let trouble = trouble_of_new_tasks(change, context)
+            .or_else(|| trouble_of_kept_tasks(change, diff, context));
         let Some((Trouble { message, help, is_retried }, span)) = trouble.zip(change.span) else {
             continue;
         };
 
-        let prospect = RecoveryProspect::find(change, diff, found);
+        let prospect = RecoveryProspect::find(change, diff, context);
         let is_likely_fixed = prospect.as_ref().is_some_and(|it| it.is_likely_fix);
 
         let is_old = !diff.running.is_whole && change.fields.is_empty();
-        let finding = found
+        let finding = context
             .draft()
             .of_every_restart_if(is_old)
             .assuming_if(is_likely_fixed && is_retried, Assumption::Possible)
@@ -129,7 +129,7 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
 }
 
 /// Returns why the tasks that the deploy asks for are not expected to run.
-fn trouble_of_new_tasks(change: &Change, found: &Findings) -> Option<Trouble> {
+fn trouble_of_new_tasks(change: &Change, context: &RuleContext) -> Option<Trouble> {
     let name = code(&change.name);
     if change.service_notes.contains(&ServiceNote::NoNode) {
         return Some(Trouble {
@@ -155,13 +155,13 @@ fn trouble_of_new_tasks(change: &Change, found: &Findings) -> Option<Trouble> {
     };
     // `watch` only explains the current version, and this one may have been replaced.
     let tasks =
-        SuggestedCommand::docker(&found.swarm(), "service ps --no-trunc").argument(&change.name);
+        SuggestedCommand::docker(&context.swarm(), "service ps --no-trunc").argument(&change.name);
     let help = format!("run `{tasks}` to see why\n{IF_FIXED}");
     Some(Trouble { message, help, is_retried: true })
 }
 
 /// Describes the tasks that are missing now, and that the deploy does not bring back.
-fn trouble_of_kept_tasks(change: &Change, diff: &Diff, found: &Findings) -> Option<Trouble> {
+fn trouble_of_kept_tasks(change: &Change, diff: &Diff, context: &RuleContext) -> Option<Trouble> {
     // A task without an error is still starting.
     let (running, desired) = change.remarks.iter().find_map(|it| match it {
         Remark::NotRunning { running, tasks, error: Some(_) } => Some((*running, *tasks)),
@@ -182,11 +182,11 @@ fn trouble_of_kept_tasks(change: &Change, diff: &Diff, found: &Findings) -> Opti
         _ => format!("{name} is running only {running} of {}", count(desired, "task")),
     };
     let help = if is_given_up {
-        try_again(&found.swarm(), &service.spec)
-    } else if let Some(help) = help_for_down_callee(change, diff, found) {
+        try_again(&context.swarm(), &service.spec)
+    } else if let Some(help) = help_for_down_callee(change, diff, context) {
         help
     } else {
-        let watch = SuggestedCommand::reading_swarm(&found.swarm(), "watch").argument(diff.name);
+        let watch = SuggestedCommand::reading_swarm(&context.swarm(), "watch").argument(diff.name);
         format!("run `{watch}` to see the cause")
     };
     Some(Trouble { message, help, is_retried: !is_given_up })

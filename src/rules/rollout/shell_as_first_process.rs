@@ -38,7 +38,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::execution::{ShellScript, commands, shell_script};
 use crate::models::services::may_be_job;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "shell-as-first-process",
@@ -51,14 +51,14 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(ShellScript { text: script, is_first: true, .. }) = shell_script(service) else {
         return;
     };
     let is_replaced =
         commands(service).commands.iter().any(|it| it.replaces_shell && !it.words.is_empty());
     if !is_replaced && !is_true(&service.init) && !may_be_job(service) {
-        found
+        context
             .report(script.place, "the shell might not forward the stop signal to the application")
             .help("write `exec` before the command\nor add `init: true`");
     }

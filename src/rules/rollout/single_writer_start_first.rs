@@ -49,7 +49,7 @@
 
 use swarm_plan_core::image;
 use swarm_plan_core::plan::diff::{Diff, Object};
-use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::spec::{Mode, Mount, ServiceSpec};
@@ -67,7 +67,7 @@ use crate::rules::advice::{SuggestedAction, stack_placeholder_hint};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::placement::placing::eligible;
 use crate::rules::shared::built::known_or_base;
 
@@ -84,7 +84,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports `start-first` for a database that needs its files to itself, since the old and the new task overlap. For
 /// other images, a mounted `SQLite` file suggests the same.
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(order) = start_first(service) else { return };
     let database = known_or_base(service, stack).filter(|it| it.product.single_writer);
     let shares_data = match &database {
@@ -96,10 +96,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
 
     let patch =
-        found.site(order.place.span).and_then(|it| it.replace(UpdateOrder::StopFirst.as_str()));
+        context.site(order.place.span).and_then(|it| it.replace(UpdateOrder::StopFirst.as_str()));
     let message =
         format!("an update will run 2 copies of {} on the same data", code(&service.name.value));
-    found
+    context
         .draft()
         .assuming_if(database.is_none() || is_built(service, stack), Assumption::Likely)
         .report(order, message)
@@ -119,7 +119,7 @@ fn has_mounted_sqlite(service: &Service) -> bool {
 }
 
 /// Reports a service that takes the data of one that has left the file, but keeps running.
-fn check_renamed(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+fn check_renamed(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let left = diff.left.iter().filter(|it| it.object == Object::Service);
     let left = left.filter_map(|it| Some(&diff.running.services.get(&it.name)?.spec));
     let left: Vec<_> = left
@@ -131,7 +131,7 @@ fn check_renamed(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 
     for service in deployment.stack.services.iter().filter(|it| replicas(it) != Some(0)) {
         if let Some(shared) = shared_data(service, &left, deployment) {
-            report_shared(service, &shared, diff, deployment, found);
+            report_shared(service, &shared, diff, deployment, context);
         }
     }
 }
@@ -141,13 +141,13 @@ struct SharedData<'a> {
     old: &'a ServiceSpec,
     new: &'a ServiceSpec,
     source: &'a str,
-    place: Place,
+    place: ValueLocation,
 }
 
 fn shared_data<'a>(
     service: &'a Named<Service>,
     left: &[&'a ServiceSpec],
-    deployment: &'a Deployment,
+    deployment: &'a StackOnCluster,
 ) -> Option<SharedData<'a>> {
     let known =
         known_or_base(service, deployment.stack).filter(|it| has_one_writer(service, it))?;
@@ -177,18 +177,19 @@ fn report_shared(
     service: &Named<Service>,
     shared: &SharedData,
     diff: &Diff,
-    deployment: &Deployment,
-    found: &mut Findings,
+    deployment: &StackOnCluster,
+    context: &mut RuleContext,
 ) {
     let SharedData { old, new, source, place } = *shared;
     let name = code(&service.name.value);
     let volume = code(source);
 
-    let removal = SuggestedAction::RemoveOrphan { spec: old, others: deployment.all, diff, found };
+    let removal =
+        SuggestedAction::RemoveOrphan { spec: old, others: deployment.all, diff, context };
     let guessed = guessed_stack(diff, deployment.stack);
     let help = removal.in_help(format!(
         "run `{}` before the deploy{}",
-        SuggestedCommand::remove_service(&found.swarm(), &old.name, guessed),
+        SuggestedCommand::remove_service(&context.swarm(), &old.name, guessed),
         stack_placeholder_hint(guessed)
     ));
 
@@ -200,7 +201,8 @@ fn report_shared(
         "{} will keep running, so it and {name} will both write to {volume}",
         code(&old.name)
     );
-    let finding = found.draft().assuming_if(!is_certain, Assumption::Likely).report(place, message);
+    let finding =
+        context.draft().assuming_if(!is_certain, Assumption::Likely).report(place, message);
     finding.service = Some(service.name.value.clone());
     finding
         .note("On the same node, the new service will fail to start or will damage the data.")
@@ -217,7 +219,7 @@ fn constraints(spec: &ServiceSpec) -> &[String] {
 }
 
 /// Whether a constraint or the inventory leaves exactly one node for a service.
-fn has_one_node(service: &Named<Service>, deployment: &Deployment) -> bool {
+fn has_one_node(service: &Named<Service>, deployment: &StackOnCluster) -> bool {
     let names_node = parsed_constraints(service).iter().any(|parsed| {
         parsed.constraint.operator == Operator::Equal
             && matches!(parsed.constraint.key, Key::Hostname | Key::Id)

@@ -50,7 +50,7 @@ use crate::models::services::{network, networks};
 use crate::models::words::{code, together};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
 pub(crate) const RULE: Rule = Rule {
     id: "stack-removed-before-deploy",
@@ -63,13 +63,13 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// Reports that all services are down, also if the script waits.
-fn check_downtime(diff: &Diff, _: &Deployment, found: &mut Findings) {
+fn check_downtime(diff: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
     let stopped: Vec<_> =
         diff.changes().filter(|it| it.service_notes.contains(&ServiceNote::RemovedFirst)).collect();
     let Some(span) = stopped.iter().find_map(|it| it.span) else { return };
-    let is_old = !found.change().would_removal_be_new;
+    let is_old = !context.change().would_removal_be_new;
     let names = together(stopped.iter().map(|it| it.name.as_str()));
-    found
+    context
         .draft()
         .of_every_restart_if(is_old)
         .report(
@@ -82,7 +82,7 @@ fn check_downtime(diff: &Diff, _: &Deployment, found: &mut Findings) {
         );
 }
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     let Some((script, line)) = &stack.tool.removed_just_before else { return };
     let is_own = |name: &&str| network(stack, name).is_none_or(|it| !is_true(&it.external));
     let Some(service) = stack.services.iter().find(|it| networks(it).iter().any(is_own)) else {
@@ -99,7 +99,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     } else {
         wait.map(|it| format!("deploy without removing the stack first\nor, {it}"))
     };
-    found
+    context
         .report(&service.name, format!("the deploy might fail, because `docker stack rm` at {place} does not wait"))
         .note("The networks disappear a moment later, and the deploy then stops with `network not found`.")
         .help(help);

@@ -36,7 +36,7 @@
 //!
 //! The manuals of the databases, about shutdown; SwarmKit's `defaultOldTaskTimeout`.
 
-use swarm_plan_core::image::Known;
+use swarm_plan_core::image::RecognizedImage;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -44,7 +44,7 @@ use crate::models::mounts::data_mount;
 use crate::models::services::{head, known};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "stateful-short-grace",
@@ -58,8 +58,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let Some(known) = known(service).filter(Known::is_stateful) else { return };
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
+    let Some(known) = known(service).filter(RecognizedImage::is_stateful) else { return };
     if !service.stop_grace_period().is_absent() || data_mount(service, &known).is_none() {
         return;
     }
@@ -67,7 +67,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         "Docker will kill {} 10s after the stop signal, even while it writes data",
         code(&service.name.value)
     );
-    found
+    context
         .report(head(service), message)
         .note("The database might have to repair its data at the next start.")
         .help("add `stop_grace_period: 1m`");

@@ -38,7 +38,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::{head, host_port, known, may_start_first, replicas};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "stop-first-gap",
@@ -52,7 +52,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let single = replicas(service) == Some(1) && !may_start_first(service);
     let routed = service.ports.iter().any(|it| host_port(it).is_none());
     let stateful = known(service).is_some_and(|it| it.product.single_writer);
@@ -61,7 +61,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             "{} will be down during each update, because it has only 1 replica",
             code(&service.name.value)
         );
-        found.report(head(service), message).help(
+        context.report(head(service), message).help(
             "set `order: start-first` in `update_config` and `rollback_config`\nor run 2 replicas",
         );
     }

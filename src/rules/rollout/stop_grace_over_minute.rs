@@ -47,7 +47,7 @@ use crate::models::mounts::is_writable;
 use crate::models::services::may_start_first;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "stop-grace-over-minute",
@@ -63,7 +63,7 @@ pub(crate) const RULE: Rule = Rule {
 /// The longest time that Swarm waits for an old task before it starts the new one, in nanoseconds.
 const MAX_WAIT: i64 = 60_000_000_000;
 
-fn check(service: &Named<Service>, _stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _stack: &Stack, context: &mut RuleContext) {
     let FieldValue::Known(grace) = service.stop_grace_period() else { return };
     if grace.value <= MAX_WAIT {
         return;
@@ -77,7 +77,7 @@ fn check(service: &Named<Service>, _stack: &Stack, found: &mut Findings) {
 
     // Overlapping tasks are harmless if they write no shared data, and intended with `start-first`.
     let is_harmless = !writes || may_start_first(service);
-    let finding = found
+    let finding = context
         .draft()
         .mild_unless_added()
         .milder_if(is_harmless, Severity::Info)

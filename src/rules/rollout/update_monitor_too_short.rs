@@ -39,8 +39,8 @@ use crate::models::services::{
     image, is_checked, is_official, may_start_first, rolls_back, update,
 };
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::edit::{New, Patch};
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::edit::{Patch, YamlFragment};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "update-monitor-too-short",
@@ -56,7 +56,7 @@ pub(crate) const RULE: Rule = Rule {
 /// The default of `update_config.monitor`, in nanoseconds.
 const MONITOR: i64 = 5_000_000_000;
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     if !rolls_back(service) {
         return;
     }
@@ -70,9 +70,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         return;
     }
 
-    let update = found.site(action.span()).and_then(|it| it.up());
-    let patch = update.and_then(|it| it.insert(&["monitor"], New::text("1m")));
-    found
+    let update = context.site(action.span()).and_then(|it| it.up());
+    let patch = update.and_then(|it| it.insert(&["monitor"], YamlFragment::text("1m")));
+    context
         .report(action, "Swarm will not roll back if the new version crashes after more than 5s")
         .help("add `monitor: 1m`, or a `healthcheck`")
         .fix(Patch::risky(patch, "add `monitor: 1m`"));

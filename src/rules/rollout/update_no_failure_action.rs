@@ -39,8 +39,8 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::{may_be_job, replicas, update};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::edit::{New, Patch};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::edit::{Patch, YamlFragment};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "update-no-failure-action",
@@ -54,14 +54,15 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(update) = update(service).filter(|it| it.failure_action.is_none()) else { return };
     if replicas(service).is_none_or(|it| it > 1) && !may_be_job(service) {
-        let site = found.site(update.place.span);
-        let patch = site.and_then(|it| it.insert(&["failure_action"], New::text("rollback")));
+        let site = context.site(update.place.span);
+        let patch =
+            site.and_then(|it| it.insert(&["failure_action"], YamlFragment::text("rollback")));
         let message =
             format!("Swarm will not roll back a failed update of {}", code(&service.name.value));
-        found
+        context
             .report(update.place, message)
             .note("It pauses the update: some tasks run the new version, and others the old one.")
             .help("add `failure_action: rollback`")

@@ -44,7 +44,7 @@ use crate::models::services::{may_start_first, replicas};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
 pub(crate) const RULE: Rule = Rule {
     id: "update-parallelism-all",
@@ -58,23 +58,23 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// Reports the services that this deploy takes down in that way.
-fn check_update(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+fn check_update(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let restarted =
         diff.changes().filter(|it| it.outcome == Outcome::Restart && it.replaced() == it.tasks);
     for service in restarted.filter_map(|it| deployment.stack.service(it.key.as_ref()?)) {
-        check(service, deployment.stack, found);
+        check(service, deployment.stack, context);
     }
 }
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(count) = replicas(service).filter(|it| *it > 1) else { return };
     let FieldValue::Known(at_once) = service.update_parallelism() else { return };
     if !may_start_first(service) && (at_once.value == 0 || at_once.value >= count) {
         let name = code(&service.name.value);
         let message =
             format!("an update will take all {count} replicas of {name} down at the same time");
-        let patch = found.site(at_once.span()).and_then(|it| it.write("1"));
-        let finding = found.report(at_once, message);
+        let patch = context.site(at_once.span()).and_then(|it| it.write("1"));
+        let finding = context.report(at_once, message);
         finding.service = Some(service.name.value.clone());
         finding.help("use `parallelism: 1`, or `order: start-first`");
         finding.fix(Patch::risky(patch, "use `parallelism: 1`"));

@@ -42,7 +42,7 @@ use crate::models::services::image;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::built::unchanged_copy;
 use crate::rules::shared::fixes;
 
@@ -56,7 +56,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(image) = image(service) else { return };
     for variable in set_variables(service) {
         let Some(row) = file_variable(&image.value, &variable.name.value) else { continue };
@@ -64,7 +64,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             && let Some(file) =
                 set_variables(service).find(|it| Some(&it.name.value) == row.name.as_ref())
         {
-            report(service, variable, file, found);
+            report(service, variable, file, context);
         }
     }
 }
@@ -76,13 +76,18 @@ fn set_variables(service: &Service) -> impl Iterator<Item = &Variable> {
     })
 }
 
-fn report(service: &Named<Service>, variable: &Variable, file: &Variable, found: &mut Findings) {
+fn report(
+    service: &Named<Service>,
+    variable: &Variable,
+    file: &Variable,
+    context: &mut RuleContext,
+) {
     let name = code(&variable.name.value);
     let file_name = code(&file.name.value);
     let message = format!("the container will not start with both {name} and {file_name}");
-    let patch = fixes::variable(found, service, &variable.name.value).and_then(|it| it.remove());
+    let patch = fixes::variable(context, service, &variable.name.value).and_then(|it| it.remove());
 
-    found
+    context
         .draft()
         .assuming(unchanged_copy(service))
         .report(variable.name.place, message)

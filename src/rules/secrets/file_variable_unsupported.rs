@@ -53,7 +53,7 @@ use crate::models::services::image;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::built::unchanged_copy;
 use crate::rules::shared::fixes::rename_variable;
 
@@ -67,7 +67,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(image) = image(service) else { return };
 
     for variable in &service.environment {
@@ -83,7 +83,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         }
 
         if is_unsupported(image, name, &row) {
-            report(service, image, variable, &row, found);
+            report(service, image, variable, &row, context);
         }
     }
 }
@@ -114,7 +114,7 @@ fn report(
     image: &str,
     variable: &Variable,
     row: &FileVariable,
-    found: &mut Findings,
+    context: &mut RuleContext,
 ) {
     let name = variable.name.as_str();
     let fails_to_start = row.name.is_none() && row.both == Both::Fails;
@@ -131,9 +131,9 @@ fn report(
     let patch = row
         .name
         .as_ref()
-        .and_then(|supported_name| rename_variable(found, service, name, supported_name));
+        .and_then(|supported_name| rename_variable(context, service, name, supported_name));
 
-    found
+    context
         .draft()
         .assuming(unchanged_copy(service))
         .milder_if(!fails_to_start, Severity::Warning)
@@ -143,7 +143,7 @@ fn report(
 }
 
 /// Reports a path in a variable to which the image itself adds `/run/secrets/`.
-fn check_names(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check_names(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(image) = image(service) else { return };
     if service.has_unknown_image_part() {
         return;
@@ -155,7 +155,7 @@ fn check_names(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         if takes_secret_name(image, &variable.name) {
             let patch = Patch::part(value.place, &(0..value.len()), name);
             let message = format!("{} ignores a path in {}", code(image), code(&variable.name));
-            found
+            context
                 .draft()
                 .milder(Severity::Warning)
                 .report(value, message)

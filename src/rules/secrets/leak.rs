@@ -1,7 +1,7 @@
 //! How findings describe a secret in plain text: by name, kind and length, never by its value.
 
 use swarm_plan_core::image::{file_variable, secret_reference};
-use swarm_plan_core::secret::{Confidence, Gravity, LeakKind};
+use swarm_plan_core::secret::{Confidence, LeakKind, LeakSeverity};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::exposure::{Exposure, Section};
 use swarm_plan_core::stack::model::{Text, text};
@@ -12,7 +12,7 @@ use crate::models::words::{advice, code};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Help};
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::secrets::rotation::with_rotation;
 
 /// The help message for images whose support for secrets is unknown.
@@ -31,15 +31,15 @@ pub(super) fn report<'f>(
     exposure: &Exposure,
     stack: &Stack,
     help: impl Into<Help>,
-    found: &'f mut Findings,
+    context: &'f mut RuleContext,
 ) -> Option<&'f mut Finding> {
     let leak = &exposure.leak;
-    if leak.name.as_ref().is_some_and(|it| found.allows(it)) {
+    if leak.name.as_ref().is_some_and(|it| context.allows(it)) {
         return None;
     }
 
     // A file that SOPS encrypts belongs in Git.
-    let is_encrypted = found.whole_text(exposure.span).contains(SOPS_VALUE);
+    let is_encrypted = context.whole_text(exposure.span).contains(SOPS_VALUE);
     let help = if is_encrypted {
         "encrypt this value with SOPS, like the others".into()
     } else {
@@ -48,13 +48,13 @@ pub(super) fn report<'f>(
     let help = with_rotation(help, exposure, stack);
 
     let draft = if is_certain(exposure) {
-        found.draft()
+        context.draft()
     } else if is_harmless(exposure) {
-        found.draft().milder(Severity::Info)
+        context.draft().milder(Severity::Info)
     } else if leak.in_default && may_replace_default(exposure, stack) {
-        found.draft().assuming(Assumption::Possible)
+        context.draft().assuming(Assumption::Possible)
     } else {
-        found.draft().assuming(Assumption::Likely)
+        context.draft().assuming(Assumption::Likely)
     };
 
     // That is how proxies document their logins.
@@ -80,9 +80,9 @@ fn may_replace_default(exposure: &Exposure, stack: &Stack) -> bool {
 fn is_harmless(exposure: &Exposure) -> bool {
     let leak = &exposure.leak;
     match leak.gravity {
-        Gravity::Placeholder => exposure.section == Section::Config,
-        Gravity::Minor => leak.confidence < Confidence::High && leak.length < SHORTEST_SECRET,
-        Gravity::Major => false,
+        LeakSeverity::Placeholder => exposure.section == Section::Config,
+        LeakSeverity::Minor => leak.confidence < Confidence::High && leak.length < SHORTEST_SECRET,
+        LeakSeverity::Major => false,
     }
 }
 
@@ -93,8 +93,8 @@ const SHORTEST_SECRET: usize = 6;
 fn is_certain(exposure: &Exposure) -> bool {
     let leak = &exposure.leak;
     match (leak.gravity, leak.confidence) {
-        (Gravity::Placeholder, _) | (_, Confidence::Low) => false,
-        (Gravity::Major, _) => true,
+        (LeakSeverity::Placeholder, _) | (_, Confidence::Low) => false,
+        (LeakSeverity::Major, _) => true,
         // A hash, the public half of a key pair, or a sample that the deploy can replace.
         _ if matches!(leak.kind, LeakKind::Hash { .. } | LeakKind::Token { .. }) => false,
         _ if leak.in_default => false,
@@ -113,7 +113,7 @@ fn message(exposure: &Exposure) -> String {
     if let LeakKind::Hash { .. } = leak.kind {
         return format!("{default}{place} contains a password hash");
     }
-    if leak.gravity == Gravity::Placeholder {
+    if leak.gravity == LeakSeverity::Placeholder {
         return format!("{default}{place} contains a placeholder for a secret");
     }
 
@@ -130,7 +130,8 @@ fn message(exposure: &Exposure) -> String {
 
     let characters = if leak.length == 1 { "character" } else { "characters" };
     let is_token = matches!(leak.kind, LeakKind::Token { .. });
-    let weak = if leak.gravity == Gravity::Minor && !is_token { ", easy to guess" } else { "" };
+    let weak =
+        if leak.gravity == LeakSeverity::Minor && !is_token { ", easy to guess" } else { "" };
     let length = leak.length;
     format!("{default}{place} contains a {what} in plain text ({which}{length} {characters}{weak})")
 }

@@ -39,7 +39,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "password-as-name",
@@ -59,7 +59,7 @@ const PASSWORDS: &[&str] = &["PASS", "PASSWD", "PASSWORD"];
 
 /// Reports a variable for the name of a user or a database that gets a password, as in `DB_USER: ${DB_PASSWORD}` or
 /// `DB_USER_FILE: /run/secrets/db_password`.
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for variable in service.environment.iter().filter(|it| it.env_file.is_none()) {
         let name = variable.name.value.as_str();
         let without_file_suffix = name.strip_suffix("_FILE").unwrap_or(name);
@@ -71,7 +71,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let Some(value) = &variable.value else { continue };
 
         let origin = if without_file_suffix == name {
-            only_variable(found.text(value.span()), name)
+            only_variable(context.text(value.span()), name)
         } else {
             value.value.strip_prefix("/run/secrets/")
         };
@@ -81,7 +81,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         {
             let name = code(name);
             let origin = code(origin);
-            found
+            context
                 .report(&variable.name, format!("{name} is a name, but gets the password {origin}"))
                 .help("use the variable or the secret that contains the name");
         }

@@ -1,7 +1,7 @@
 //! The advice to replace a secret that has leaked, and the cases in which a new value does damage.
 
 use swarm_plan_core::image::Kind;
-use swarm_plan_core::secret::Gravity;
+use swarm_plan_core::secret::LeakSeverity;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::exposure::Exposure;
 
@@ -39,7 +39,7 @@ pub(super) const ANY_SECRET: &str = "Before you change the value, check whether 
 /// Adds the advice to replace a leaked secret to the `help` of its finding. Git keeps the old value, wherever it moves.
 pub(super) fn with_rotation(help: Help, exposure: &Exposure, stack: &Stack) -> Help {
     let leak = &exposure.leak;
-    if leak.gravity == Gravity::Placeholder {
+    if leak.gravity == LeakSeverity::Placeholder {
         return help;
     }
 

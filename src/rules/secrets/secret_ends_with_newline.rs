@@ -60,7 +60,7 @@ use crate::models::services::{image, named};
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-ends-with-newline",
@@ -72,7 +72,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(image) = image(service) else { return };
     for reference in &service.secrets {
         let key = text(reference.source.as_ref());
@@ -89,7 +89,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         if is_read_whole {
             let name = named(service);
             let key = code(key);
-            found
+            context
                 .report(reference.place, format!("{name} reads the final newline as part of the secret {key}"))
                 .help(SuggestedAction::EditContent(Object::Secret).in_help("write the file without a newline, such as with `printf '%s' \"$VALUE\" > FILE`"));
         }

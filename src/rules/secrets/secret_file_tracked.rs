@@ -57,7 +57,7 @@ use crate::models::files::as_typed;
 use crate::models::words::{advice, code};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::secrets::rotation::ANY_SECRET;
 
 pub(crate) const RULE: Rule = Rule {
@@ -71,11 +71,11 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     for secret in stack.secrets.iter().filter(|it| !is_true(&it.external)) {
         let Some(file) = &secret.file else { continue };
         if stack.beside.tracked.contains(&file.value) {
-            let path = as_typed(&file.value, stack, found.sources());
+            let path = as_typed(&file.value, stack, context.sources());
             let message = format!(
                 "anyone who has the Git repository can read the secret {}",
                 code(&secret.name.value)
@@ -86,7 +86,7 @@ fn check(stack: &Stack, found: &mut Findings) {
                  run {}",
                 advice(&format!("git rm --cached {}", argument(&path)))
             );
-            found
+            context
                 .report(file, message)
                 .note("The history of the repository keeps the old secret.")
                 .help(Help::from(help).with_caveat(ANY_SECRET));

@@ -49,7 +49,7 @@ use swarm_plan_core::value::interpolation::{VariableUse, substitute};
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::words::{advice, code};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::secrets::leak::{GENERAL, other_reader};
 
 pub(crate) const RULE: Rule = Rule {
@@ -66,22 +66,22 @@ pub(crate) const RULE: Rule = Rule {
 /// A value that is a credential wherever one can be.
 const SAMPLE: &str = "Kx9-vTq27LmW";
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for variable in service.environment.iter().filter(|it| it.env_file.is_none()) {
-        if is_secret(variable, found) && !is_reported(variable, stack, found) {
-            report(service, variable, found);
+        if is_secret(variable, context) && !is_reported(variable, stack, context) {
+            report(service, variable, context);
         }
     }
 }
 
-fn report(service: &Service, variable: &Variable, found: &mut Findings) {
+fn report(service: &Service, variable: &Variable, context: &mut RuleContext) {
     let name = variable.name.as_str();
     let message =
         format!("`docker service inspect` will show the value of {} in plain text", code(name));
-    let create = SuggestedCommand::docker(&found.swarm(), "secret create NAME -");
+    let create = SuggestedCommand::docker(&context.swarm(), "secret create NAME -");
 
     // The finding holds for any value, so it is at the name.
-    found
+    context
         .report_known_part(variable.name.span(), message)
         .note(format!("`{create}` reads a secret from standard input. List it under `secrets`."))
         .help(help(service, name) + other_reader(service, name).unwrap_or_default());
@@ -102,9 +102,9 @@ fn help(service: &Service, name: &str) -> String {
 }
 
 /// Whether the deploy puts a credential into a variable, as all of its value or as the password of a URL.
-fn is_secret(variable: &Variable, found: &Findings) -> bool {
+fn is_secret(variable: &Variable, context: &RuleContext) -> bool {
     let name = variable.name.as_str();
-    let written = found.text(variable.place.span);
+    let written = context.text(variable.place.span);
     let is_passed = variable.from_shell || variable.value.is_none();
     if !is_passed && !written.contains('$') {
         return false;
@@ -162,9 +162,9 @@ fn leaks_sample(name: &str, value: &str) -> bool {
 }
 
 /// Whether another rule reports the secret itself, in a default or in an env file of the deploy.
-fn is_reported(variable: &Variable, stack: &Stack, found: &Findings) -> bool {
+fn is_reported(variable: &Variable, stack: &Stack, context: &RuleContext) -> bool {
     let span = variable.place.span;
-    let is_used = |name: &str| found.text(span).contains(name);
+    let is_used = |name: &str| context.text(span).contains(name);
 
     stack.exposures.iter().any(|exposure| {
         span.contains(exposure.span)

@@ -37,7 +37,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::exposure::{Exposure, Section};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::secrets::leak::report;
 
 pub(crate) const RULE: Rule = Rule {
@@ -51,9 +51,9 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
+fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
     if exposure.section != Section::BuildArg {
         return;
     }
-    report(exposure, stack, "pass the secret to the build with `docker build --secret`", found);
+    report(exposure, stack, "pass the secret to the build with `docker build --secret`", context);
 }

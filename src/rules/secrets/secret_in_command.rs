@@ -43,7 +43,7 @@ use swarm_plan_core::stack::exposure::{Exposure, Section};
 
 use crate::models::services::image;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::secrets::leak::{CREATE_SECRET, report};
 
 pub(crate) const RULE: Rule = Rule {
@@ -61,11 +61,11 @@ pub(crate) const RULE: Rule = Rule {
 /// Images whose entrypoint is `docker-entrypoint.sh`.
 const WITH_USUAL_ENTRYPOINT: &[&str] = &["mariadb", "mongo", "mysql", "postgres", "redis"];
 
-fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
+fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
     if exposure.section != Section::Command {
         return;
     }
-    report(exposure, stack, help(exposure, stack), found);
+    report(exposure, stack, help(exposure, stack), context);
 }
 
 /// Returns the help that lets a shell read the secret. The shell has to call the entrypoint that it replaces.

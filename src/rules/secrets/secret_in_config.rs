@@ -46,7 +46,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::exposure::{Exposure, Section};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::secrets::leak::report;
 
 pub(crate) const RULE: Rule = Rule {
@@ -61,11 +61,11 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
+fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
     if exposure.section != Section::Config {
         return;
     }
     let help = "replace the config with an external Docker secret that has its absolute path as `target`\n\
          keep its file out of Git, unless it is encrypted";
-    report(exposure, stack, help, found);
+    report(exposure, stack, help, context);
 }

@@ -51,7 +51,7 @@ use swarm_plan_core::stack::model::Text;
 
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::secrets::leak::report;
 
 pub(crate) const RULE: Rule = Rule {
@@ -65,7 +65,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
+fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
     if exposure.section != Section::DriverOption {
         return;
     }
@@ -79,5 +79,5 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
         ),
         _ => "use a variable to keep the secret out of the repository\nor configure the driver on each node".into(),
     };
-    report(exposure, stack, help, found);
+    report(exposure, stack, help, context);
 }

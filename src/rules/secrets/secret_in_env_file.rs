@@ -56,7 +56,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::exposure::{Exposure, Section};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::secrets::leak::{report, variable_help};
 
 pub(crate) const RULE: Rule = Rule {
@@ -71,10 +71,10 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
+fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
     if exposure.section != Section::EnvFile {
         return;
     }
-    let help = variable_help(exposure, stack, found.whole_text(exposure.span));
-    report(exposure, stack, &help, found);
+    let help = variable_help(exposure, stack, context.whole_text(exposure.span));
+    report(exposure, stack, &help, context);
 }

@@ -75,8 +75,8 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::image;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::edit::{New, Patch};
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::edit::{Patch, YamlFragment};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::secrets::leak::{other_reader, report, variable_help};
 use crate::rules::shared::fixes::declare;
 
@@ -92,14 +92,14 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
+fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
     if !matches!(exposure.section, Section::Environment | Section::Extension) {
         return;
     }
 
-    let patch = as_secret(exposure, stack, found);
-    let help = variable_help(exposure, stack, found.whole_text(exposure.span));
-    if let Some(finding) = report(exposure, stack, &help, found) {
+    let patch = as_secret(exposure, stack, context);
+    let help = variable_help(exposure, stack, context.whole_text(exposure.span));
+    if let Some(finding) = report(exposure, stack, &help, context) {
         finding.fix(Patch::risky(patch, "move the value into a Docker secret"));
     }
 }
@@ -109,7 +109,7 @@ const LONGEST_NAME: usize = 64;
 
 /// Replaces the variable with its `_FILE` variable and an external secret, which the user creates
 /// before the deploy.
-fn as_secret(exposure: &Exposure, stack: &Stack, found: &Findings) -> Option<Patch> {
+fn as_secret(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> Option<Patch> {
     let name = exposure.leak.name.as_ref().filter(|it| !it.ends_with("_FILE"))?;
     let service = stack.service(exposure.service.as_ref()?)?;
     if other_reader(service, name).is_some() {
@@ -127,9 +127,9 @@ fn as_secret(exposure: &Exposure, stack: &Stack, found: &Findings) -> Option<Pat
 
     let variable = literal_variable(service, name, exposure)?;
     let path = secret_reference(image, &file, &secret);
-    replace_variable(variable, &file, &path, found)?
-        .and(list_secret(service, &secret, found)?)?
-        .and(declare(found, exposure.span.source, "secrets", &secret)?)
+    replace_variable(variable, &file, &path, context)?
+        .and(list_secret(service, &secret, context)?)?
+        .and(declare(context, exposure.span.source, "secrets", &secret)?)
 }
 
 /// Returns the `_FILE` variant of `name`, if the image is known to read a secret with the default mode and owner.
@@ -170,9 +170,9 @@ fn replace_variable(
     variable: &Variable,
     name: &str,
     value: &str,
-    found: &Findings,
+    context: &RuleContext,
 ) -> Option<Patch> {
-    let site = found.site(variable.place.span)?;
+    let site = context.site(variable.place.span)?;
     match site.key() {
         Some(_) => site.rename(name)?.and(site.replace(value)?),
         None => site.replace(&format!("{name}={value}")),
@@ -180,10 +180,10 @@ fn replace_variable(
 }
 
 /// Adds a secret to the `secrets` of a service.
-fn list_secret(service: &Named<Service>, secret: &str, found: &Findings) -> Option<Patch> {
-    let site = found.site(service.name.span())?;
+fn list_secret(service: &Named<Service>, secret: &str, context: &RuleContext) -> Option<Patch> {
+    let site = context.site(service.name.span())?;
     match site.child("secrets") {
-        Some(list) => list.append(New::text(secret)),
-        None => site.insert(&["secrets"], New::List(vec![New::text(secret)])),
+        Some(list) => list.append(YamlFragment::text(secret)),
+        None => site.insert(&["secrets"], YamlFragment::List(vec![YamlFragment::text(secret)])),
     }
 }

@@ -39,7 +39,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::exposure::{Exposure, Section};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::secrets::leak::{CREATE_SECRET, report};
 
 pub(crate) const RULE: Rule = Rule {
@@ -53,11 +53,11 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
+fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
     if exposure.section != Section::Healthcheck {
         return;
     }
     let help =
         format!("{CREATE_SECRET}\nwrite `$$(cat /run/secrets/NAME)` for it, in a `CMD-SHELL` test");
-    report(exposure, stack, &help, found);
+    report(exposure, stack, &help, context);
 }

@@ -43,7 +43,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::exposure::{Exposure, Section};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::secrets::leak::{out_of_git, report};
 
 pub(crate) const RULE: Rule = Rule {
@@ -58,7 +58,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
+fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
     if exposure.section != Section::Label {
         return;
     }
@@ -71,7 +71,7 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
             out_of_git(exposure)
         )
     };
-    report(exposure, stack, &help, found);
+    report(exposure, stack, &help, context);
 }
 
 /// Returns the name of the label that contains the secret.

@@ -35,7 +35,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::exposure::{Exposure, Section};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::secrets::leak::report;
 
 pub(crate) const RULE: Rule = Rule {
@@ -49,7 +49,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
+fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
     if !matches!(exposure.section, Section::Other | Section::Comment) {
         return;
     }
@@ -57,5 +57,5 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
         Section::Comment => "remove the line",
         _ => "use a Docker secret instead",
     };
-    report(exposure, stack, help, found);
+    report(exposure, stack, help, context);
 }

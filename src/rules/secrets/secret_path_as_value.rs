@@ -63,7 +63,7 @@ use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::built::{is_built, unchanged_copy};
 use crate::rules::shared::fixes::rename_variable;
 
@@ -78,7 +78,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let image = image(service).map_or("", |it| it.value.as_str());
     for (name, value) in secret_paths(service) {
         let support = file_variable(image, name);
@@ -92,13 +92,13 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             && !name.to_uppercase().contains("FILE")
             && let Some(file) = &variable_for_path
         {
-            report_known_image(service, name, value, file, found);
+            report_known_image(service, name, value, file, context);
         } else if takes_value(name)
             && !is_read_by_command(name, service)
             && let Some(doubt) = doubt(service, stack)
         {
             let file = variable_for_path.unwrap_or_else(|| format!("{name}_FILE"));
-            report_other_image(name, value, &file, doubt, found);
+            report_other_image(name, value, &file, doubt, context);
         }
     }
 }
@@ -109,16 +109,16 @@ fn report_known_image(
     name: &str,
     value: &Text,
     file: &str,
-    found: &mut Findings,
+    context: &mut RuleContext,
 ) {
     let product = known(service).map_or("", |it| it.product.speaks);
     let product = if product.is_empty() { "the image" } else { product };
     let what = kind_of_value(name);
     let message =
         format!("{} is set to a path, and {product} uses the path as the {what}", code(name));
-    let patch = rename_variable(found, service, name, file);
+    let patch = rename_variable(context, service, name, file);
 
-    found
+    context
         .draft()
         .assuming(unchanged_copy(service))
         .report(value, message)
@@ -132,14 +132,14 @@ fn report_other_image(
     value: &Text,
     file: &str,
     doubt: Assumption,
-    found: &mut Findings,
+    context: &mut RuleContext,
 ) {
     let file = code(file);
     let what = kind_of_value(name);
     let message =
         format!("{} is set to a path, which most applications use as the {what}", code(name));
 
-    found.draft().assuming(doubt).report(value, message).help(format!(
+    context.draft().assuming(doubt).report(value, message).help(format!(
         "use {file} if the image supports it\nor read the file in an entrypoint script"
     ));
 }

@@ -42,9 +42,9 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::edit::{New, Patch};
+use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-unreadable-by-user",
@@ -69,7 +69,7 @@ struct User<'a> {
     is_number: bool,
 }
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(user) = unprivileged_user(service, stack) else { return };
 
     for file in service.secrets.iter().chain(&service.configs) {
@@ -78,7 +78,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             continue;
         }
 
-        let finding = report(&user, file, mode, found);
+        let finding = report(&user, file, mode, context);
         if service.user.is_none() {
             finding.note("The `USER` of the image sets this user.");
         }
@@ -133,7 +133,7 @@ fn report<'f>(
     user: &User,
     file: &FileReference,
     mode: &Spanned<u32>,
-    found: &'f mut Findings,
+    context: &'f mut RuleContext,
 ) -> &'f mut Finding {
     let name = user.name;
     let shown = if user.is_number { name.to_owned() } else { code(name) };
@@ -147,13 +147,13 @@ fn report<'f>(
     };
     // `uid` only takes a number, and owning the file only helps if the mode lets the owner read.
     let patch = if user.is_number && file.uid.is_none() && mode.value & OWNER_READS != 0 {
-        let uid = New::Inline(format!("\"{name}\""));
-        found.site(mode.span()).and_then(|it| it.up()?.insert(&["uid"], uid))
+        let uid = YamlFragment::Inline(format!("\"{name}\""));
+        context.site(mode.span()).and_then(|it| it.up()?.insert(&["uid"], uid))
     } else {
         None
     };
 
-    found
+    context
         .report(mode, format!("user {shown} cannot read {source}, which belongs to user {owner}"))
         .help(help)
         .fix(Patch::risky(patch, "set the owner of the file"))

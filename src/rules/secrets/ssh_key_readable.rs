@@ -43,7 +43,7 @@ use crate::models::files::{config_path, secret_path};
 use crate::models::services::command_line;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "ssh-key-readable",
@@ -58,7 +58,7 @@ pub(crate) const RULE: Rule = Rule {
 /// The permissions of the group and of others.
 const NOT_OWNER: u32 = 0o077;
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let secrets = service.secrets.iter().map(|it| (it, secret_path(it)));
     let configs = service.configs.iter().map(|it| (it, config_path(it)));
     for (reference, path) in secrets.chain(configs) {
@@ -70,7 +70,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             let name = code(text(reference.source.as_ref()));
             let message =
                 format!("SSH will reject the private key {name}, because others can read it");
-            found.report(reference.place, message).help("set `mode: 0400` for it");
+            context.report(reference.place, message).help("set `mode: 0400` for it");
         }
     }
 }

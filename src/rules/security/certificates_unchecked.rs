@@ -38,14 +38,14 @@
 //! Traefik's manual, `serversTransport.insecureSkipVerify`; the manuals of Node.js, Git and Grafana.
 
 use swarm_plan_core::image::accepts_any_certificate;
-use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::traefik::options;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::texts;
 
 pub(crate) const RULE: Rule = Rule {
@@ -58,11 +58,11 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for (option, written) in &options(service, stack) {
         let (name, value) = option.split_once('=').unwrap_or((option, "true"));
         if accepts_any_certificate(name, value) {
-            report(texts::word(written, found), name, found);
+            report(texts::word(written, context), name, context);
         }
     }
 
@@ -71,13 +71,13 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             continue;
         };
         if accepts_any_certificate(&variable.name.value, &value.value) {
-            report(value.place, &variable.name.value, found);
+            report(value.place, &variable.name.value, context);
         }
     }
 }
 
-fn report(at: Place, setting: &str, found: &mut Findings) {
-    found
+fn report(at: ValueLocation, setting: &str, context: &mut RuleContext) {
+    context
         .report(at, format!("the application accepts any certificate because of {}", code(setting)))
         .help(
             "make the application trust the certificates of its servers, or its connections \

@@ -36,7 +36,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::execution::commands;
 use crate::models::services::{command_line, named};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "curl-pipe-shell",
@@ -48,7 +48,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let line = commands(service);
     let mut downloads = FxHashMap::default();
 
@@ -61,7 +61,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         {
             let message =
                 format!("{} downloads a script and runs it at each start", named(service));
-            found.report(script, message).help("install the software in the image instead");
+            context.report(script, message).help("install the software in the image instead");
             return;
         }
     }

@@ -41,7 +41,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::named;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 /// Dangerous capabilities, each with a description of what it allows.
 const CAPABILITIES: &[(&str, &str)] = &[
@@ -65,14 +65,14 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for capability in &service.cap_add {
         let name = capability.value.to_ascii_uppercase();
         let name = name.strip_prefix("CAP_").unwrap_or(&name);
         if let Some((_, what)) = CAPABILITIES.iter().find(|(dangerous, _)| *dangerous == name) {
             let service = named(service);
             let finding =
-                found.report(capability, format!("with {}, {service} can {what}", code(name)));
+                context.report(capability, format!("with {}, {service} can {what}", code(name)));
             if name == "ALL" {
                 finding.help(format!("replace `ALL` with the capabilities that {service} needs"));
                 finding.at_least(Severity::Warning);

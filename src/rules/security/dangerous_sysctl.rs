@@ -35,7 +35,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::named;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "dangerous-sysctl",
@@ -48,7 +48,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for sysctl in &service.sysctls {
         let name = sysctl.name.value.as_str();
         let effect = match sysctl.value.value.as_str() {
@@ -62,7 +62,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         };
 
         let service = named(service);
-        found
+        context
             .report(sysctl.name.place, format!("with {}, {service} {effect}", code(name)))
             .help(format!("remove {}, unless {service} is a router", code(name)));
     }

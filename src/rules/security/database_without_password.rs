@@ -46,7 +46,7 @@
 //! The images' pages on Docker Hub. Redis: "if you expose the port outside of your host, it will be
 //! open without a password to anyone".
 
-use swarm_plan_core::image::{Known, is_open, version};
+use swarm_plan_core::image::{RecognizedImage, is_open, version};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -57,7 +57,7 @@ use crate::models::services::{
 };
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::built::unchanged_copy;
 
 pub(crate) const RULE: Rule = Rule {
@@ -74,7 +74,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports each published data port of a database that asks for no password, judging by its command and its
 /// variables.
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some((image, known)) = image(service).zip(known(service)) else { return };
     let command = service.command.iter().flatten().map(|it| it.value.as_str());
     let variables = service.environment.iter().map(|it| it.name.value.as_str());
@@ -97,14 +97,14 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for port in
         service.ports.iter().filter(|port| port.target.as_ref().is_some_and(|it| serves(it.value)))
     {
-        let help = SuggestedAction::ClosePort(port, found)
+        let help = SuggestedAction::ClosePort(port, context)
             .in_help("remove the port")
             .or(&password_advice(&known));
         let message = format!(
             "anyone who can reach a node can read and delete the data of {}",
             known.product.speaks
         );
-        found
+        context
             .draft()
             .assuming(unchanged_copy(service))
             .report(published_at(port), message)
@@ -117,7 +117,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 }
 
 /// Whether Redis has `--protected-mode yes`, with which it accepts only local clients until it has a password.
-fn is_in_protected_mode(service: &Service, known: &Known) -> bool {
+fn is_in_protected_mode(service: &Service, known: &RecognizedImage) -> bool {
     let line = commands(service);
     let words: Vec<_> = line.words().flat_map(|it| it.text.split_whitespace()).collect();
     let setting = words.windows(2).rfind(|it| it[0] == "--protected-mode");
@@ -129,7 +129,7 @@ fn is_in_protected_mode(service: &Service, known: &Known) -> bool {
 }
 
 /// Says how to give a database a password. Redis ignores variables such as `REDIS_PASSWORD`, which people try first.
-fn password_advice(known: &Known) -> String {
+fn password_advice(known: &RecognizedImage) -> String {
     let with_option = |server: &str| {
         format!(
             "read a password from a Docker secret with `command: sh -c 'exec docker-entrypoint.sh {server} \

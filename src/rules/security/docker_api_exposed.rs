@@ -39,7 +39,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 /// The port of the Docker API without TLS.
 const API: u32 = 2375;
@@ -54,13 +54,13 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for port in &service.ports {
         let mut numbers = [&port.published, &port.target].into_iter().flatten();
         let Some(place) = numbers.find(|it| it.value == API).map(|it| it.place) else { continue };
 
-        let help = SuggestedAction::ClosePort(port, found).in_help("remove the port");
-        found
+        let help = SuggestedAction::ClosePort(port, context).in_help("remove the port");
+        context
             .report(place, "port 2375 opens the Docker API to anyone who can reach a node")
             .note(
                 "The API does not ask for a password. Full access to it is root access to the \

@@ -50,7 +50,7 @@ use crate::models::mounts::bind_source;
 use crate::models::services::named;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 /// The sockets of container engines, and the directories that they are in.
 const SOCKETS: &[&str] = &[
@@ -75,7 +75,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for source in service.volumes.iter().filter_map(bind_source) {
         let path = source.value.trim_end_matches('/');
         if SOCKETS.contains(&path) {
@@ -86,7 +86,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 _ => "Docker",
             };
             let message = format!("{service} can control {engine} through {}", code(&source.value));
-            found
+            context
                 .report(source, message)
                 .note(
                     "A process that can use the socket has root access to the node. `:ro` does \

@@ -48,7 +48,7 @@
 
 use swarm_plan_core::image::program::{AdminOption, Role};
 use swarm_plan_core::image::{has_role, is_node_agent, page_port, program, tag, version};
-use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -58,7 +58,7 @@ use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Help};
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::security::routed_without_login::has_no_login;
 use crate::rules::shared::texts;
 
@@ -97,14 +97,14 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    check_variables(service, stack, found);
-    check_apis(service, found);
-    check_options(service, stack, found);
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+    check_variables(service, stack, context);
+    check_apis(service, context);
+    check_options(service, stack, context);
 }
 
 /// Reports the variables that turn off a login.
-fn check_variables(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check_variables(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for variable in service.environment.iter().filter(|it| it.env_file.is_none()) {
         let FieldValue::Known(value) = FieldValue::of(&variable.value) else { continue };
         let given = value.value.to_ascii_lowercase();
@@ -118,7 +118,13 @@ fn check_variables(service: &Named<Service>, stack: &Stack, found: &mut Findings
         let help = SuggestedAction::RequireLogin.in_help(format!(
             "remove {setting}, and require a password from a Docker secret{also}"
         ));
-        report(value.place, &format!("{setting} {what}"), help, is_internal(service, stack), found);
+        report(
+            value.place,
+            &format!("{setting} {what}"),
+            help,
+            is_internal(service, stack),
+            context,
+        );
     }
 }
 
@@ -136,7 +142,7 @@ fn further_step(name: &str) -> &'static str {
 }
 
 /// Reports the APIs that listen on a published port.
-fn check_apis(service: &Named<Service>, found: &mut Findings) {
+fn check_apis(service: &Named<Service>, context: &mut RuleContext) {
     for (name, ports) in APIS {
         let variable = service.environment.iter().find(|it| it.name.value == *name);
         let Some(address) = variable.and_then(|it| it.value.as_ref()) else { continue };
@@ -148,9 +154,9 @@ fn check_apis(service: &Named<Service>, found: &mut Findings) {
             && let Some(published) =
                 service.ports.iter().find(|entry| FieldValue::of(&entry.target).is(|it| it == port))
         {
-            let help = SuggestedAction::ClosePort(published, found)
+            let help = SuggestedAction::ClosePort(published, context)
                 .in_help(format!("remove port {port} from `ports`"));
-            found
+            context
                 .report(address, format!("anyone can use the admin API on port {port}"))
                 .help(help)
                 .at_least(Severity::Error);
@@ -166,7 +172,7 @@ fn is_inner(address: &str) -> bool {
 }
 
 /// Reports the options that open a page or an API without a login, such as `--api.insecure` of Traefik.
-fn check_options(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check_options(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for (option, written) in &options(service, stack) {
         let (name, value) = option.split_once('=').unwrap_or((option, "true"));
         if value != "true" {
@@ -188,14 +194,14 @@ fn check_options(service: &Named<Service>, stack: &Stack, found: &mut Findings) 
             continue;
         };
 
-        let place = texts::word(written, found);
+        let place = texts::word(written, context);
         // `TRAEFIK` is the port of the dashboard. Outsiders reach it only if it is published, or if a router leads
         // to it.
         let is_closed = is_dashboard
             && !is_published(service, TRAEFIK)
             && !is_routed_to(service, TRAEFIK, stack);
         let is_internal = is_closed || is_internal(service, stack);
-        let finding = report(place, &format!("{setting} {what}"), help, is_internal, found);
+        let finding = report(place, &format!("{setting} {what}"), help, is_internal, context);
         if is_dashboard && is_published(service, TRAEFIK) {
             finding.at_least(Severity::Error);
         }
@@ -269,7 +275,7 @@ fn is_routed_to(service: &Named<Service>, port: u32, stack: &Stack) -> bool {
 }
 
 /// Reports a published page or API that has no login.
-fn check_published_page(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check_published_page(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     if service.ports.is_empty() {
         return;
     }
@@ -288,11 +294,11 @@ fn check_published_page(service: &Named<Service>, _: &Stack, found: &mut Finding
     // Metrics are published so that a program outside the swarm can read them.
     let reads_node = false;
     let is_metrics = is_node_agent(&image.value, reads_node) || has_role(image, Role::Metrics);
-    let help = SuggestedAction::ClosePort(port, found)
+    let help = SuggestedAction::ClosePort(port, context)
         .in_help("require authentication for all its clients\nor remove the port");
     let message =
         format!("anyone who can reach a node can use {} without authentication", named(service));
-    found
+    context
         .draft()
         .milder_if(is_metrics, Severity::Info)
         .report(published_at(port), message)
@@ -322,13 +328,13 @@ fn opening(service: &Service, option: &str) -> Option<&'static AdminOption> {
 }
 
 fn report<'a>(
-    place: Place,
+    place: ValueLocation,
     message: &str,
     help: impl Into<Help>,
     is_internal: bool,
-    found: &'a mut Findings,
+    context: &'a mut RuleContext,
 ) -> &'a mut Finding {
-    found.draft().milder_if(is_internal, Severity::Info).report(place, message).help(help)
+    context.draft().milder_if(is_internal, Severity::Info).report(place, message).help(help)
 }
 
 /// Returns whether a service is reachable only from its own networks: it has no published port and

@@ -37,7 +37,7 @@ use swarm_plan_core::value::capability::normalize;
 
 use crate::models::services::{head, named};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-cap-drop",
@@ -69,7 +69,7 @@ const DEFAULT_CAPABILITIES: &[&str] = &[
     "CAP_SYS_CHROOT",
 ];
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     if has_unknown(service.cap_add.iter().chain(&service.cap_drop)) {
         return;
     }
@@ -81,7 +81,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         None => "all Linux capabilities".to_owned(),
     };
     let message = format!("{} has {count}, and most applications need none", named(service));
-    found
+    context
         .report(head(service), message)
         .help("add `cap_drop: [ALL]`, and add the needed ones with `cap_add`");
 }

@@ -34,7 +34,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{head, named};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "not-read-only",
@@ -48,10 +48,10 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     if !service.read_only().may_be(|it| *it) {
         let message = format!("{} can change the files of its own image", named(service));
-        found
+        context
             .report(head(service), message)
             .help("add `read_only: true`, and mount a `tmpfs` where the application must write");
     }

@@ -45,7 +45,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::traefik::{TraefikProtocol, TraefikSection, labels_of, table};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "plain-http-router",
@@ -59,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(labels) = labels_of(service, stack) else { return };
     for router in labels.of_protocol(TraefikProtocol::Http, TraefikSection::Routers) {
         let Some(list) = router.node.child("entrypoints") else { continue };
@@ -74,7 +74,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         if matches!(list.written(), "web" | "http") && !is_handled {
             let message =
                 format!("Traefik does not encrypt requests to the router {}", code(router.name()));
-            found
+            context
                 .report(list.value_at.place, message)
                 .help("use the entry point with TLS, such as `websecure`, or redirect to it; check its name in Traefik's options");
         }

@@ -71,7 +71,7 @@ use crate::models::subject::FindingSubject;
 use crate::models::traefik::route_change::{RouteChange, RouteEvent};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::shared::traefik::outage::{subject, unexplained};
 
 pub(crate) const RULE: Rule = Rule {
@@ -87,8 +87,8 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports the routes that lose their authentication, their IP address filter or TLS in a change, unless another
 /// finding already explains that.
-fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
-    let change = found.change();
+fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
+    let change = context.change();
     for routes in unexplained(&change.routes, |it| it != RouteEvent::Goes) {
         if routes.iter().all(|it| it.rests_on_unknown(diff.name, deployment.stack)) {
             continue;
@@ -97,7 +97,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let first = routes[0];
         let Some(span) = first.span(diff, deployment.stack) else { continue };
 
-        let draft = found
+        let draft = context
             .draft()
             .about(FindingSubject::named(&first.name))
             .giving_up(routes.iter().map(|it| it.loss()));

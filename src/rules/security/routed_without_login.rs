@@ -66,7 +66,7 @@ use crate::models::traefik::{
 };
 use crate::models::words::{advice, code};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "routed-without-login",
@@ -117,7 +117,7 @@ const PRIVATE_LABELS: &[&str] = &[
     "vpn",
 ];
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     for service in &stack.services {
         let Some(view) = table(stack).view_of(&service.name) else { continue };
         let routers = view
@@ -125,7 +125,7 @@ fn check(stack: &Stack, found: &mut Findings) {
             .into_iter()
             .flat_map(|it| it.definitions(TraefikSection::Routers));
         for router in routers.filter(|it| it.object.protocol == TraefikProtocol::Http) {
-            check_router(router, service, view, found);
+            check_router(router, service, view, context);
         }
     }
 }
@@ -135,7 +135,7 @@ fn check_router(
     router: TraefikDefinition,
     service: &Named<Service>,
     view: &ProxyView,
-    found: &mut Findings,
+    context: &mut RuleContext,
 ) {
     let Some(rule) = router.object.node.child("rule").filter(|it| !it.is_unknown()) else { return };
     let Some(page) = open_page(router, service, view) else { return };
@@ -143,8 +143,8 @@ fn check_router(
         return;
     }
 
-    let finding =
-        found.report(rule.value_at.place, format!("anyone can use {page} without authentication"));
+    let finding = context
+        .report(rule.value_at.place, format!("anyone can use {page} without authentication"));
     finding.service = Some(service.name.value.clone());
     let name = router.object.name();
     let label =

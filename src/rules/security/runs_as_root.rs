@@ -35,7 +35,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{head, named};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "runs-as-root",
@@ -49,14 +49,14 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let (user, place) = match (service.user(), stack.images.config(service)) {
         (FieldValue::Known(user), _) => (&user.value, user.place),
         (FieldValue::Absent, Some(config)) => (&config.user, head(service)),
         _ => return,
     };
     if matches!(user.split(':').next(), Some("root" | "0")) {
-        found
+        context
             .report(place, format!("{} runs as root", named(service)))
             .note("An attacker who can run code in the application is root in the container.")
             .help("use another user that the image supports, such as `user: \"1000\"`");

@@ -38,7 +38,7 @@ use crate::models::mounts::{holds, host_path, is_read_only, is_writable};
 use crate::models::services::named;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 /// The directories of a node's system.
 const PATHS: &[&str] = &[
@@ -95,13 +95,13 @@ fn is_dangerous_to_write(path: &str) -> bool {
     is_system(path) || RUN.iter().any(|it| holds(it, path))
 }
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for mount in service.volumes.iter().filter(|it| is_writable(it) && !is_read_only(it, stack)) {
         if let Some(source) = host_path(mount, stack).filter(|it| is_dangerous_to_write(&it.value))
         {
             let message =
                 format!("{} can write to {} on its node", named(service), code(&source.value));
-            found
+            context
                 .report(source, message)
                 .note("An attacker in the container can get root access to the node.")
                 .help(

@@ -38,7 +38,7 @@ use crate::models::mounts::{host_path, is_read_only};
 use crate::models::services::named;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 use crate::rules::security::sensitive_host_mount::is_system;
 
 pub(crate) const RULE: Rule = Rule {
@@ -52,12 +52,12 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for mount in service.volumes.iter().filter(|it| is_read_only(it, stack)) {
         if let Some(source) = host_path(mount, stack).filter(|it| is_system(&it.value)) {
             let message =
                 format!("{} can read {} on its node", named(service), code(&source.value));
-            found
+            context
                 .report(source, message)
                 .note("These files can contain passwords, keys and the data of other containers.")
                 .help("mount only the files that the service needs");

@@ -40,7 +40,7 @@ use crate::models::services::named;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::security::sensitive_host_mount::is_system;
 
 pub(crate) const RULE: Rule = Rule {
@@ -53,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for mount in &service.volumes {
         let Some(option) = mount.bind.as_ref().and_then(Option::as_ref) else { continue };
         let is_shared = matches!(option.value.as_str(), "shared" | "rshared");
@@ -67,7 +67,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 named(service),
                 code(&source.value)
             );
-            found
+            context
                 .report(option, message)
                 .help(format!("replace {} with `rslave`", code(&option.value)))
                 .fix(Patch::risky(patch, "use `rslave`"));

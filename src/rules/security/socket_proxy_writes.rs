@@ -39,7 +39,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::image;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "socket-proxy-writes",
@@ -51,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let is_proxy = image(service).is_some_and(|it| is_socket_proxy(&it.value));
     if !is_proxy {
         return;
@@ -60,7 +60,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let is_on = |it: &str| matches!(it, "1" | "true" | "yes" | "on");
     let post = service.environment.iter().find(|it| it.name.value == "POST");
     if let Some(value) = post.and_then(|it| it.value.as_ref()).filter(|it| is_on(&it.value)) {
-        found
+        context
             .report(value, "with `POST` every service that reaches this proxy can change the swarm")
             .help(
                 "remove `POST` if its clients only read\n\

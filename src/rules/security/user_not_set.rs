@@ -34,7 +34,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{head, named};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "user-not-set",
@@ -48,7 +48,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let config = stack.images.config(service);
     if !service.user().is_absent() || config.is_some_and(|it| !it.user.is_empty()) {
         return;
@@ -59,7 +59,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     } else {
         "most images run as root"
     };
-    found
+    context
         .report(head(service), format!("{} does not set a user, and {image}", named(service)))
         .help("add `user: \"1000\"`, or another user that the image supports");
 }

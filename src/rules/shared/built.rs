@@ -1,6 +1,6 @@
 //! The images that the repository builds, and the programs in them.
 
-use swarm_plan_core::image::{self, Known};
+use swarm_plan_core::image::{self, RecognizedImage};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack, placeholder};
 
@@ -20,16 +20,16 @@ pub(crate) fn is_built(service: &Service, stack: &Stack) -> bool {
 pub(crate) fn known_or_base<'a>(
     service: &'a Named<Service>,
     stack: &'a Stack,
-) -> Option<Known<'a>> {
+) -> Option<RecognizedImage<'a>> {
     let base = stack.images.dockerfile(service).and_then(|it| it.base.as_deref());
     base.and_then(image::known)
-        .map(Known::as_base)
+        .map(RecognizedImage::as_base)
         .or_else(|| known(service))
         .or_else(|| private_database(service))
 }
 
 /// Returns the database whose variables a service has, and to whose data directory it can write.
-fn private_database(service: &Service) -> Option<Known<'static>> {
+fn private_database(service: &Service) -> Option<RecognizedImage<'static>> {
     let names = service.environment.iter().map(|it| it.name.trim_end_matches("_FILE"));
     let variables: Vec<_> = names.collect();
     if variables.is_empty() {
@@ -42,5 +42,5 @@ fn private_database(service: &Service) -> Option<Known<'static>> {
 
 /// Returns what a finding assumes if it rests on the table of programs, and the image only looks like a copy.
 pub(crate) fn unchanged_copy(service: &Service) -> Option<Assumption> {
-    known(service).filter(Known::is_copy).map(|_| Assumption::Likely)
+    known(service).filter(RecognizedImage::is_copy).map(|_| Assumption::Likely)
 }

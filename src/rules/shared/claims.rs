@@ -4,18 +4,18 @@ use crate::models::subject::FindingSubject;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Spot;
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 
 /// Reports a claim of two stacks, of which Docker refuses the second if they run in the same swarm.
 pub(crate) fn second_is_refused<'f>(
-    found: &'f mut Findings,
+    context: &'f mut RuleContext,
     subject: FindingSubject,
     is_same_swarm: bool,
     at: impl Into<Spot>,
     message: String,
 ) -> &'f mut Finding {
     let assumption = (!is_same_swarm).then_some(Assumption::SameSwarm);
-    let finding = found.draft().about(subject).assuming(assumption).report(at, message);
+    let finding = context.draft().about(subject).assuming(assumption).report(at, message);
     if is_same_swarm {
         finding.note("Docker will reject the stack that is deployed second.");
     }

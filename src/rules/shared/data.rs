@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use swarm_plan_core::cluster::running::RunningService;
 use swarm_plan_core::image::upgrade::VersionJump;
-use swarm_plan_core::image::{self, Known};
+use swarm_plan_core::image::{self, RecognizedImage};
 pub(crate) use swarm_plan_core::plan::{data_mounts, is_data_directory, is_scratch};
 use swarm_plan_core::plan::{host_directory, moved_directory};
 use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
@@ -23,7 +23,7 @@ impl<'a> DataDirectory<'a> {
     /// Returns `None` if the program or its directory is not known, or its data can be lost without harm.
     pub(crate) fn of(spec: &'a ServiceSpec) -> Option<Self> {
         let container = &spec.task_template.container_spec;
-        let known = image::known(&container.image).filter(Known::is_keeper)?;
+        let known = image::known(&container.image).filter(RecognizedImage::is_keeper)?;
         let path = moved_directory(spec, &known).or_else(|| known.data())?.trim_end_matches('/');
         let above =
             lasting(spec).filter(|it| holds(&it.target, path)).max_by_key(|it| it.target.len());

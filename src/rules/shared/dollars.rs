@@ -8,7 +8,7 @@ use swarm_plan_core::stack::{Stack, VariableUse};
 
 use crate::models::words::code;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 
 /// The minimum length in bytes of a hash whose prefix starts with a digit.
 const SHORTEST: usize = 20;
@@ -25,8 +25,8 @@ pub(crate) struct PasswordHash {
 impl PasswordHash {
     /// Returns the hash that contains `at`. It extends to the end of the word, so it covers the
     /// rest of a comma-separated list of users.
-    pub(crate) fn around(at: Span, found: &Findings) -> Option<Self> {
-        let text = found.whole_text(at);
+    pub(crate) fn around(at: Span, context: &RuleContext) -> Option<Self> {
+        let text = context.whole_text(at);
         let is_end = |c: char| c.is_whitespace() || matches!(c, '"' | '\'' | '`' | '{' | '}');
         let start = text[..at.start()].rfind(is_end).map_or(0, |it| it + 1);
         let end = text[at.start()..].find(is_end).map_or(text.len(), |it| at.start() + it);
@@ -58,8 +58,8 @@ impl PasswordHash {
 }
 
 /// Returns a patch that doubles each dollar sign in `span` that is not escaped.
-pub(crate) fn doubled(span: Span, found: &Findings) -> Option<Patch> {
-    let bytes = found.whole_text(span).as_bytes();
+pub(crate) fn doubled(span: Span, context: &RuleContext) -> Option<Patch> {
+    let bytes = context.whole_text(span).as_bytes();
     let is_odd =
         |at: usize| bytes[..=at].iter().rev().take_while(|it| **it == b'$').count() % 2 == 1;
     let alone = span.range().filter(|&at| bytes.get(at + 1) != Some(&b'$') && is_odd(at));
@@ -69,16 +69,20 @@ pub(crate) fn doubled(span: Span, found: &Findings) -> Option<Patch> {
 
 /// Returns whether an unset variable is really part of a password hash, or a variable of the
 /// container.
-pub(crate) fn is_meant_for_container(it: &VariableUse, stack: &Stack, found: &Findings) -> bool {
+pub(crate) fn is_meant_for_container(
+    it: &VariableUse,
+    stack: &Stack,
+    context: &RuleContext,
+) -> bool {
     if it.is_set || it.has_default || it.is_required {
         return false;
     }
-    PasswordHash::around(it.span, found).is_some() || is_of_container(it, stack, found)
+    PasswordHash::around(it.span, context).is_some() || is_of_container(it, stack, context)
 }
 
 /// Returns whether a command uses a variable that the container's environment or the command itself
 /// sets.
-fn is_of_container(it: &VariableUse, stack: &Stack, found: &Findings) -> bool {
+fn is_of_container(it: &VariableUse, stack: &Stack, context: &RuleContext) -> bool {
     let [section, name, rest @ ..] = it.path.as_slice() else { return false };
     let key = rest.first().map(String::as_str);
     let is_command = matches!(key, Some("command" | "entrypoint"))
@@ -91,7 +95,7 @@ fn is_of_container(it: &VariableUse, stack: &Stack, found: &Findings) -> bool {
     // If the container's value is interpolated too, the variable is expected at deploy time.
     let given = |own: &Text| !own.place.is_interpolated();
     let has = |own: &Variable| own.name.value == it.name && own.value.as_ref().is_some_and(given);
-    service.environment.iter().any(has) || sets_variable(found.text(it.place.span), &it.name)
+    service.environment.iter().any(has) || sets_variable(context.text(it.place.span), &it.name)
 }
 
 /// Whether a script assigns a variable, or fills it with `for` or `read`.

@@ -6,13 +6,13 @@ use swarm_plan_core::stack::neighborhood::NeighborKey;
 use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
 use swarm_plan_core::yaml::Value;
 
-use crate::rules::framework::edit::{New, Patch, Site};
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment};
+use crate::rules::framework::rule::RuleContext;
 
 /// Removes `version` from all files together, because their versions must match. Without it, Docker
 /// uses the newest format.
-pub(crate) fn drop_version(found: &Findings) -> Option<Patch> {
-    let versions = found.tops().filter_map(|it| it.child("version"));
+pub(crate) fn drop_version(context: &RuleContext) -> Option<Patch> {
+    let versions = context.tops().filter_map(|it| it.child("version"));
     let patches: Vec<_> = versions.map(|it| it.remove()).collect();
     let (first, others) = patches.split_first()?;
     others.iter().try_fold(first.clone()?, |all, it| all.and(it.clone()?))
@@ -21,27 +21,29 @@ pub(crate) fn drop_version(found: &Findings) -> Option<Patch> {
 /// Declares an object that a service uses at the top level of its file. Secrets, configs and
 /// [shared networks](is_shared_network) are declared as external.
 pub(crate) fn declare(
-    found: &Findings,
+    context: &RuleContext,
     source: SourceId,
     section: &str,
     name: &str,
 ) -> Option<Patch> {
-    let external = || New::Map(vec![("external".to_owned(), New::Inline("true".to_owned()))]);
+    let external = || {
+        YamlFragment::Map(vec![("external".to_owned(), YamlFragment::Inline("true".to_owned()))])
+    };
     let value = match section {
         "secrets" | "configs" => external(),
-        "networks" if is_shared_network(name, found) => external(),
-        _ => New::Inline("{}".to_owned()),
+        "networks" if is_shared_network(name, context) => external(),
+        _ => YamlFragment::Inline("{}".to_owned()),
     };
     let is_allowed = |it: char| it.is_ascii_alphanumeric() || "._-".contains(it);
     if name.is_empty() || !name.chars().all(is_allowed) {
         return None;
     }
-    found.top(source)?.insert(&[section, name], value)
+    context.top(source)?.insert(&[section, name], value)
 }
 
 /// Whether a network that the stack doesn't declare exists in the swarm, or another stack uses it under this name.
-pub(crate) fn is_shared_network(name: &str, found: &Findings) -> bool {
-    let Some(stack) = found.stack() else { return false };
+pub(crate) fn is_shared_network(name: &str, context: &RuleContext) -> bool {
+    let Some(stack) = context.stack() else { return false };
     let key = || JoinedNetwork(name.to_owned());
 
     // The missing declaration can be the only sign that two stacks share a swarm, so unrelated stacks count too.
@@ -68,11 +70,11 @@ const MOST_LABELS: usize = 100;
 ///
 /// `should_move` gets the key in a mapping, and the whole `name=value` in a list. The new labels keep that form.
 pub(crate) fn labels_to_deploy(
-    found: &Findings,
+    context: &RuleContext,
     service: &Named<Service>,
     should_move: impl Fn(&str) -> bool,
 ) -> Option<Patch> {
-    let labels = found.site(service.name.span())?.child("labels")?;
+    let labels = context.site(service.name.span())?.child("labels")?;
     let (moving, label_count) = match &labels.node().value {
         Value::Map(map) => {
             let names = map.entries.iter().filter(|it| should_move(&it.key.text));
@@ -87,16 +89,16 @@ pub(crate) fn labels_to_deploy(
         _ => return None,
     };
 
-    let can_move = moving.iter().all(Site::is_single) && !labels.as_written().contains('#');
+    let can_move = moving.iter().all(YamlCursor::is_single) && !labels.as_written().contains('#');
     if !can_move || moving.len() > MOST_LABELS {
         return None;
     }
 
-    let value = |it: &Site| New::Inline(it.as_written().to_owned());
-    let entry = |it: &Site| Some((it.key()?.text.clone(), value(it)));
+    let value = |it: &YamlCursor| YamlFragment::Inline(it.as_written().to_owned());
+    let entry = |it: &YamlCursor| Some((it.key()?.text.clone(), value(it)));
     let new = match labels.node().as_list() {
-        Some(_) => New::List(moving.iter().map(value).collect()),
-        None => New::Map(moving.iter().map(entry).collect::<Option<_>>()?),
+        Some(_) => YamlFragment::List(moving.iter().map(value).collect()),
+        None => YamlFragment::Map(moving.iter().map(entry).collect::<Option<_>>()?),
     };
 
     // If all labels move, the key goes too, or it would be left without a value.
@@ -111,11 +113,11 @@ pub(crate) fn labels_to_deploy(
 
 /// Finds a variable under a service's `environment`, which can be a mapping or a list.
 pub(crate) fn variable<'f>(
-    found: &Findings<'f>,
+    context: &RuleContext<'f>,
     service: &Named<Service>,
     name: &str,
-) -> Option<Site<'f>> {
-    let all = found.site(service.name.span())?.child("environment")?;
+) -> Option<YamlCursor<'f>> {
+    let all = context.site(service.name.span())?.child("environment")?;
     let Some(items) = all.node().as_list() else { return all.child(name) };
     let is_it = |text: &str| text.split('=').next() == Some(name);
     all.find(items.iter().find(|it| it.as_text().is_some_and(is_it))?.span())
@@ -123,12 +125,12 @@ pub(crate) fn variable<'f>(
 
 /// Returns a patch that renames an environment variable.
 pub(crate) fn rename_variable(
-    found: &Findings,
+    context: &RuleContext,
     service: &Named<Service>,
     name: &str,
     new: &str,
 ) -> Option<Patch> {
-    let site = variable(found, service, name)?;
+    let site = variable(context, service, name)?;
     if site.key().is_some() {
         return site.rename(new);
     }
@@ -137,8 +139,8 @@ pub(crate) fn rename_variable(
 }
 
 /// Returns the end of a help that advises a key of version 3.`minor`. It is empty unless the file has an older `version`.
-pub(crate) fn version_for(minor: u8, found: &Findings) -> String {
-    let own = found.stack().and_then(|it| it.version.strip_prefix("3.")?.parse::<u8>().ok());
+pub(crate) fn version_for(minor: u8, context: &RuleContext) -> String {
+    let own = context.stack().and_then(|it| it.version.strip_prefix("3.")?.parse::<u8>().ok());
     if own.is_some_and(|it| it < minor) {
         format!(", and raise `version` to 3.{minor}")
     } else {

@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use swarm_plan_core::shell::{CommandLine, ProgramInvocation, program_name};
-use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::ServiceCall;
 use crate::models::services::head;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 
 /// The command of a health check.
 pub(crate) struct HealthCommand<'a> {
@@ -35,7 +35,7 @@ impl<'a> HealthCommand<'a> {
     }
 
     /// Returns the word of `test` that contains `text`, or else the location of the image.
-    pub(crate) fn place_of(&self, text: &str) -> Place {
+    pub(crate) fn place_of(&self, text: &str) -> ValueLocation {
         let mut words = self.service.healthcheck.iter().flat_map(|it| &it.test);
         words.find(|it| it.value.contains(text)).map_or_else(|| head(self.service), |it| it.place)
     }
@@ -80,7 +80,7 @@ impl<'a> HealthCommand<'a> {
 /// Returns the addresses in the health check of a service.
 pub(crate) fn health_calls<'a>(
     service: &Named<Service>,
-    found: &Findings<'a>,
+    context: &RuleContext<'a>,
 ) -> impl Iterator<Item = &'a ServiceCall> + use<'a> {
-    found.calls_of(service).iter().filter(|it| it.source.is_health_check())
+    context.calls_of(service).iter().filter(|it| it.source.is_health_check())
 }

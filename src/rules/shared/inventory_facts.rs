@@ -3,14 +3,14 @@
 use swarm_plan_core::cluster::subnet::Subnet;
 use swarm_plan_core::cluster::{Cluster, Node};
 use swarm_plan_core::plural;
-use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Network, Service};
 use swarm_plan_core::value::constraint::Role;
 
 use crate::models::words::together;
 use crate::rules::advice::{NodeChange, SuggestedAction};
-use crate::rules::framework::rule::Deployment;
+use crate::rules::framework::rule::StackOnCluster;
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 
@@ -32,19 +32,19 @@ pub(crate) fn data_path_port(cluster: &Cluster) -> u16 {
 }
 
 /// The name that a network has in the swarm.
-pub(crate) fn real_name(network: &Named<Network>, deployment: &Deployment) -> String {
+pub(crate) fn real_name(network: &Named<Network>, deployment: &StackOnCluster) -> String {
     network.real_name(deployment.name)
 }
 
 /// Returns the locations of a service's published ports, keyed by number and protocol.
-pub(crate) fn published_places(service: &Service) -> BTreeMap<(u32, &'static str), Place> {
+pub(crate) fn published_places(service: &Service) -> BTreeMap<(u32, &'static str), ValueLocation> {
     let place =
         |it: &Port| it.published.as_ref().map(|own| ((own.value, it.transport()), own.place));
     service.ports.iter().filter_map(place).collect()
 }
 
 /// Returns the help that gives a swarm `count` more managers. It names workers only if no service needs them as such.
-pub(crate) fn more_managers(count: usize, deployment: &Deployment) -> String {
+pub(crate) fn more_managers(count: usize, deployment: &StackOnCluster) -> String {
     /// The number of choices that are tried.
     const MAX_CHOICES: usize = 8;
     let cluster = deployment.cluster;

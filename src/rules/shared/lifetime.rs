@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use swarm_plan_core::cluster::TaskState;
-use swarm_plan_core::cluster::running::{Running, RunningService, Shortfall};
+use swarm_plan_core::cluster::running::{DeployedState, RunningService, Shortfall};
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
@@ -17,24 +17,24 @@ use crate::models::calls::{CallTarget, ServiceCall, ServiceId, incoming};
 use crate::models::services::update;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Fix;
-use crate::rules::framework::edit::{New, Patch};
+use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 
 /// Returns how long a service is meant to run. The table of calls tells whether it has callers.
-pub(crate) fn of(service: &Named<Service>, stack: &Stack, found: &Findings) -> Lifetime {
-    Lifetime::of_service(service, || is_called(service, stack, found))
+pub(crate) fn of(service: &Named<Service>, stack: &Stack, context: &RuleContext) -> Lifetime {
+    Lifetime::of_service(service, || is_called(service, stack, context))
 }
 
 /// Whether another service of the swarm connects to a service.
-pub(crate) fn is_called(service: &Named<Service>, stack: &Stack, found: &Findings) -> bool {
+pub(crate) fn is_called(service: &Named<Service>, stack: &Stack, context: &RuleContext) -> bool {
     let is_it = |it: &ServiceId| {
         it.service == service.name.value && it.stack == stack.surroundings.stack_name
     };
     let reaches_it = |call: &ServiceCall| {
         !is_it(&call.caller) && call.target().into_iter().flat_map(CallTarget::owners).any(is_it)
     };
-    found.calls().iter().filter(|it| it.is_connection()).any(reaches_it)
+    context.calls().iter().filter(|it| it.is_connection()).any(reaches_it)
         || incoming::to_service(stack, service).any(|it| reaches_it(&it))
 }
 
@@ -60,10 +60,12 @@ pub(crate) fn ended_server(service: &RunningService, diff: &Diff) -> Option<Shor
     if service.spec.mode.is_job() || !tasks.any(|it| it.state == TaskState::Complete) {
         return None;
     }
-    let among =
-        |callers: &Running| service.shortfall_among(None, Some(callers)).filter(|it| it.has_ended);
+    let among = |callers: &DeployedState| {
+        service.shortfall_among(None, Some(callers)).filter(|it| it.has_ended)
+    };
     // A snapshot has only the hashes of variables, so the files may show more callers.
-    among(diff.running).or_else(|| among(&Running::of_specs(diff.name, diff.specs, &|_| false)))
+    among(diff.running)
+        .or_else(|| among(&DeployedState::of_specs(diff.name, diff.specs, &|_| false)))
 }
 
 /// Returns `deploy.restart_policy`.
@@ -87,7 +89,7 @@ pub(crate) struct JobRecipe {
 }
 
 impl JobRecipe {
-    pub(crate) fn new(service: &Named<Service>, found: &Findings) -> Self {
+    pub(crate) fn new(service: &Named<Service>, context: &RuleContext) -> Self {
         let job =
             if service.is_global() { ServiceMode::GlobalJob } else { ServiceMode::ReplicatedJob };
         let job = job.as_str();
@@ -98,10 +100,10 @@ impl JobRecipe {
         }
 
         let patch = match service.deploy.as_ref().and_then(|it| it.mode.as_ref()) {
-            Some(written) => found.site(written.span()).and_then(|it| it.replace(job)),
-            None => found
+            Some(written) => context.site(written.span()).and_then(|it| it.replace(job)),
+            None => context
                 .site(service.name.span())
-                .and_then(|it| it.insert(&["deploy", "mode"], New::text(job))),
+                .and_then(|it| it.insert(&["deploy", "mode"], YamlFragment::text(job))),
         };
         Self { help, fix: Patch::risky(patch, "make it a job") }
     }

@@ -1,12 +1,12 @@
 //! Visits the keys and strings of the stack files as they are written.
 
-use swarm_plan_core::source::Place;
+use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::value::interpolation::{VariableUse, substitute};
 use swarm_plan_core::yaml::{Entry, Node, Value};
 
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 
 /// The maximum nesting depth that is visited.
 const DEPTH: usize = 64;
@@ -49,23 +49,23 @@ pub(crate) fn of_services<'a>(
 
 /// A fast pre-check: returns whether a stack file contains the byte `sign`, or a backslash that
 /// could be an escape for it.
-pub(crate) fn hold(stack: &Stack, sign: u8, found: &Findings) -> bool {
-    is_any(stack, found, |it| memchr::memchr2(sign, b'\\', it.as_bytes()).is_some())
+pub(crate) fn hold(stack: &Stack, sign: u8, context: &RuleContext) -> bool {
+    is_any(stack, context, |it| memchr::memchr2(sign, b'\\', it.as_bytes()).is_some())
 }
 
 /// Returns whether the text of any stack file satisfies a predicate.
-pub(crate) fn is_any(stack: &Stack, found: &Findings, is_so: impl Fn(&str) -> bool) -> bool {
-    stack.files.iter().any(|it| is_so(found.whole_text(it.document.root.span())))
+pub(crate) fn is_any(stack: &Stack, context: &RuleContext, is_so: impl Fn(&str) -> bool) -> bool {
+    stack.files.iter().any(|it| is_so(context.whole_text(it.document.root.span())))
 }
 
 /// Calls `each` for every variable in a string that may contain a default or an error message. It
 /// receives the variable, the string and the string's location.
 pub(crate) fn each_variable(
     stack: &Stack,
-    found: &mut Findings,
-    each: impl Fn(&VariableUse, &str, Place, &mut Findings),
+    context: &mut RuleContext,
+    each: impl Fn(&VariableUse, &str, ValueLocation, &mut RuleContext),
 ) {
-    if !hold(stack, b'$', found) {
+    if !hold(stack, b'$', context) {
         return;
     }
     self::each(stack, &mut |_, item| {
@@ -74,15 +74,15 @@ pub(crate) fn each_variable(
             return;
         }
         for it in &substitute(text, &|_| None).uses {
-            each(it, text, node.place, found);
+            each(it, text, node.place, context);
         }
     });
 }
 
 /// Returns the location of one word of a command. Words that were split from a string all have the
 /// string's span, so this narrows it if the word occurs exactly once.
-pub(crate) fn word(word: &Text, found: &Findings) -> Place {
-    let written = found.text(word.place.span);
+pub(crate) fn word(word: &Text, context: &RuleContext) -> ValueLocation {
+    let written = context.text(word.place.span);
     let text = word.value.trim();
     let is_edge = |it: Option<char>| it.is_none_or(|c| c.is_whitespace() || "\"'\\".contains(c));
     let mut all = written.match_indices(text).filter(|(at, _)| {
@@ -92,7 +92,7 @@ pub(crate) fn word(word: &Text, found: &Findings) -> Place {
 
     match (all.next(), all.next()) {
         (Some((at, it)), None) if !it.is_empty() && written.contains(char::is_whitespace) => {
-            Place { span: word.place.span.part(at, at + it.len()), ..word.place }
+            ValueLocation { span: word.place.span.part(at, at + it.len()), ..word.place }
         }
         _ => word.place,
     }

@@ -3,11 +3,11 @@
 use swarm_plan_core::value::keyword::MountType;
 use swarm_plan_core::value::size;
 
-use crate::rules::framework::edit::{New, Patch, Site};
+use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment};
 
 /// Replaces `tmpfs` with a mount for each path. Returns `None` if a path has an option that such a
 /// mount cannot have, such as `exec` or `uid=1000`.
-pub(crate) fn replace_tmpfs(tmpfs: &Site) -> Option<Patch> {
+pub(crate) fn replace_tmpfs(tmpfs: &YamlCursor) -> Option<Patch> {
     let node = tmpfs.node();
     let items = node.as_list().unwrap_or(std::slice::from_ref(node));
     let mounts = items.iter().map(|item| parse_mount(item.as_text()?));
@@ -16,7 +16,7 @@ pub(crate) fn replace_tmpfs(tmpfs: &Site) -> Option<Patch> {
 
 /// Replaces `shm_size` with a mount of that size. Returns `None` if the size has a variable, or if the
 /// service has such a mount.
-pub(crate) fn replace_shm_size(shm_size: &Site) -> Option<Patch> {
+pub(crate) fn replace_shm_size(shm_size: &YamlCursor) -> Option<Patch> {
     let bytes = size::read(shm_size.as_written().trim_matches(['"', '\''])).ok()?;
     if shm_size.up()?.child("volumes").is_some_and(|it| it.as_written().contains("/dev/shm")) {
         return None;
@@ -25,7 +25,7 @@ pub(crate) fn replace_shm_size(shm_size: &Site) -> Option<Patch> {
 }
 
 /// Returns the mount that replaces `shm_size`, on one line.
-pub(crate) fn for_shm_size(shm_size: &Site) -> Option<String> {
+pub(crate) fn for_shm_size(shm_size: &YamlCursor) -> Option<String> {
     let bytes = size::read(shm_size.as_written().trim_matches(['"', '\''])).ok()?;
     Some(mount("/dev/shm", Some(bytes)).flow())
 }
@@ -37,7 +37,7 @@ pub(crate) fn for_item(text: &str) -> String {
 }
 
 /// Converts an item such as `/run:noexec,size=64m`.
-fn parse_mount(text: &str) -> Option<New> {
+fn parse_mount(text: &str) -> Option<YamlFragment> {
     // A variable could contain further options.
     if text.contains('$') {
         return None;
@@ -52,21 +52,24 @@ fn parse_mount(text: &str) -> Option<New> {
     Some(mount(target, bytes))
 }
 
-fn mount(target: &str, bytes: Option<i64>) -> New {
-    let entry = |key: &str, value: New| (key.to_owned(), value);
+fn mount(target: &str, bytes: Option<i64>) -> YamlFragment {
+    let entry = |key: &str, value: YamlFragment| (key.to_owned(), value);
     let mut entries = vec![
-        entry("type", New::text(MountType::Tmpfs.as_str())),
-        entry("target", New::text(target)),
+        entry("type", YamlFragment::text(MountType::Tmpfs.as_str())),
+        entry("target", YamlFragment::text(target)),
     ];
     if let Some(bytes) = bytes {
-        entries.push(entry("tmpfs", New::Map(vec![entry("size", New::Inline(bytes.to_string()))])));
+        entries.push(entry(
+            "tmpfs",
+            YamlFragment::Map(vec![entry("size", YamlFragment::Inline(bytes.to_string()))]),
+        ));
     }
-    New::Map(entries)
+    YamlFragment::Map(entries)
 }
 
-fn replace_with_mounts(key: &Site, mounts: Vec<New>) -> Option<Patch> {
+fn replace_with_mounts(key: &YamlCursor, mounts: Vec<YamlFragment>) -> Option<Patch> {
     match key.up()?.child("volumes") {
         Some(volumes) => key.remove()?.and(volumes.append_all(mounts)?),
-        None => key.move_as(&["volumes"], New::List(mounts)),
+        None => key.move_as(&["volumes"], YamlFragment::List(mounts)),
     }
 }

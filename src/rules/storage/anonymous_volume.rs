@@ -40,7 +40,7 @@
 //!
 //! Docker's manual, "Volumes": named and anonymous volumes.
 
-use swarm_plan_core::image::Known;
+use swarm_plan_core::image::RecognizedImage;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{Mount, is_true, text};
@@ -54,7 +54,7 @@ use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::data::{is_data_directory, is_scratch};
 use crate::rules::storage::windows_path::may_be_for_windows;
 
@@ -77,11 +77,11 @@ pub(crate) const RULE: Rule = Rule {
 const TRANSIENT: &[&str] = &["/run", "/tmp", "/var/cache", "/var/log", "/var/run", "/var/tmp"];
 
 /// Reports the `VOLUME` paths of the image at which the service mounts nothing.
-fn check_image(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check_image(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(config) = stack.images.config(service) else { return };
     let targets = || service.volumes.iter().filter_map(|it| it.target.as_ref());
     // `data-outside-volume` reports the data directory of a known product.
-    let data = known(service).filter(Known::is_keeper).and_then(|it| it.data());
+    let data = known(service).filter(RecognizedImage::is_keeper).and_then(|it| it.data());
 
     for path in config.volumes.iter().map(|it| it.trim_end_matches('/')) {
         let is_mounted = could_mount(service, path) || targets().any(|it| holds(path, it));
@@ -91,7 +91,7 @@ fn check_image(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
         let parent = targets().find(|it| holds(&it.value, path));
         let place = parent.map_or_else(|| head(service), |it| it.place);
-        let finding = found
+        let finding = context
             .draft()
             .assuming_if(parent.is_none(), Assumption::Possible)
             .report(place, format!("each new task will start with an empty {}", code(path)));
@@ -109,7 +109,7 @@ fn check_image(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 }
 
 /// Reports a volume without a name, such as `- /data`, unless its path suggests temporary files.
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for mount in &service.volumes {
         let is_unnamed = !FieldValue::of(&mount.source).may_be(|it| !it.is_empty());
         let is_volume = mount.has_type(MountType::Volume);
@@ -123,7 +123,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             // `windows-path` reports this for declared volumes, and on Linux.
             let drive = &target[..1];
             if volume(stack, drive).is_none() && may_be_for_windows(service) {
-                report_drive(mount, drive, found);
+                report_drive(mount, drive, context);
             }
             continue;
         }
@@ -136,17 +136,17 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             continue;
         }
 
-        found
+        context
             .report(mount.place, format!("each new task will start with an empty {}", code(target)))
             .note("The mount has no volume name, so Docker creates a new volume for each task.")
             .help(help(service, target, stack));
     }
 }
 
-fn report_drive(mount: &Mount, drive: &str, found: &mut Findings) {
+fn report_drive(mount: &Mount, drive: &str, context: &mut RuleContext) {
     let message =
         format!("Docker reads {} as a Windows drive, not as a volume", code(&format!("{drive}:")));
-    found
+    context
         .report(mount.place, message)
         .help("give the volume a name with 2 or more letters")
         .note("Docker mounts a new volume without a name at this path.");

@@ -51,7 +51,7 @@ use crate::models::mounts::{holds, host_path};
 use crate::models::services::{may_be_global, named};
 use crate::models::words::path;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 /// Paths that every node has.
 const SYSTEM: &[&str] = &[
@@ -90,16 +90,16 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// Reports the host directories that a service needs although it can move to a node that lacks them.
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let can_move = stack.surroundings.nodes.let_move(service);
     if can_move == HoldsOnNodes::No || may_be_global(service) {
         return;
     }
 
     let mut host_directories: Vec<(&Text, &str)> =
-        service.volumes.iter().filter_map(|it| in_variable(it, stack, found)).collect();
+        service.volumes.iter().filter_map(|it| in_variable(it, stack, context)).collect();
     for source in service.volumes.iter().filter_map(|it| host_path(it, stack)) {
-        let written = found.text(source.span()).trim_start_matches(['"', '\'']);
+        let written = context.text(source.span()).trim_start_matches(['"', '\'']);
         let is_system = SYSTEM.iter().any(|it| holds(it, &source.value)) || source.value == "/";
         let is_shared = stack.surroundings.shared_paths.holds(&source.value);
         // The source text decides, because `./data` is absolute too once it is loaded. `relative-bind-mount`
@@ -112,7 +112,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for (source, directory) in host_directories {
         let message =
             format!("every node that can run {} must have {}", named(service), path(directory));
-        found
+        context
             .given(can_move)
             .report_known_part(source, message)
             .note("Swarm does not create or copy it. Without it, the node will reject the task.")
@@ -130,12 +130,12 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 fn in_variable<'a>(
     mount: &'a Mount,
     stack: &Stack,
-    found: &Findings<'a>,
+    context: &RuleContext<'a>,
 ) -> Option<(&'a Text, &'a str)> {
     let source = mount.source.as_ref().filter(|it| FieldValue::of(*it).is_unknown())?;
-    let written = found.text(source.span()).trim_start_matches(['"', '\'', '-', ' ']);
+    let written = context.text(source.span()).trim_start_matches(['"', '\'', '-', ' ']);
     let uses = stack.variables.iter().filter(|it| it.place.span.contains(source.span()));
-    let variable = uses.map(|it| found.text(it.span)).find(|it| written.starts_with(it))?;
+    let variable = uses.map(|it| context.text(it.span)).find(|it| written.starts_with(it))?;
     let rest = written.get(variable.len()..).filter(|it| it.starts_with('/'))?;
     let length = rest.find(['"', '\'', ':']).unwrap_or(rest.len());
     mount.has_type(MountType::Bind).then_some((source, &written[..variable.len() + length]))

@@ -47,7 +47,7 @@ use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::mounts::volume;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
 pub(crate) const RULE: Rule = Rule {
     id: "cluster-volume-not-created",
@@ -64,7 +64,7 @@ fn declared_volume<'a>(mount: &Mount, stack: &'a Stack) -> Option<&'a Named<Volu
     volume(stack, &mount.source.as_ref()?.value)
 }
 
-fn own(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn own(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for mount in service.volumes.iter().filter(|it| it.has_type(MountType::Cluster)) {
         let Some(volume) = declared_volume(mount, stack).filter(|it| !is_true(&it.external)) else {
             continue;
@@ -75,13 +75,13 @@ fn own(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             Some(_) => known_items(&volume.value.name).next().map_or("NAME", |it| &it.value),
             None => &volume.name.value,
         };
-        let create = SuggestedCommand::create(&found.swarm(), Object::Volume)
+        let create = SuggestedCommand::create(&context.swarm(), Object::Volume)
             .option("--driver", driver)
             .argument(name);
 
         let message =
             format!("Docker will not create the cluster volume {}", code(&volume.name.value));
-        found
+        context
             .report(mount.place, message)
             .related(volume.name.span(), "declared here")
             .help(format!("run `{create}`, and replace `driver` with `external: true`"));
@@ -89,7 +89,7 @@ fn own(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 }
 
 /// Reports `type: volume` mounts of volumes that the inventory lists as cluster volumes.
-fn external(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
+fn external(service: &Named<Service>, deployment: &StackOnCluster, context: &mut RuleContext) {
     for mount in service.volumes.iter().filter(|it| it.has_type(MountType::Volume)) {
         let external = declared_volume(mount, deployment.stack).filter(|it| is_true(&it.external));
         let Some(volume) = external else { continue };
@@ -102,7 +102,7 @@ fn external(service: &Named<Service>, deployment: &Deployment, found: &mut Findi
 
         let message =
             format!("each node will create an empty volume instead of using {}", code(name));
-        found
+        context
             .report(mount.place, message)
             .note("This is a cluster volume. Only a mount of the type `cluster` can use it.")
             .help("write the mount in the long form with `type: cluster`");

@@ -42,7 +42,7 @@ use crate::models::mounts::{bind_source, ending};
 use crate::models::services::named;
 use crate::models::words::path;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 /// The extensions of configuration files.
 const FILES: &[&str] = &["cfg", "conf", "ini", "json", "properties", "toml", "xml", "yaml", "yml"];
@@ -64,7 +64,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for mount in service.volumes.iter().filter(|it| is_true(&it.read_only)) {
         let (Some(source), Some(target)) = (bind_source(mount), &mount.target) else { continue };
         let kind = ending(&target.value);
@@ -73,13 +73,13 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let is_rewritten = REWRITTEN.iter().any(|it| source.ends_with(it));
 
         if is_file && !is_rewritten && !is_shared {
-            report(source, service, stack, found);
+            report(source, service, stack, context);
         }
     }
 }
 
 /// Reports the `source` of a bind mount that should be a config or a secret.
-fn report(source: &Text, service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn report(source: &Text, service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let message = if stack.surroundings.nodes.let_move(service) == HoldsOnNodes::Yes {
         format!(
             "every node that can run {} must have the same {}",
@@ -97,5 +97,5 @@ fn report(source: &Text, service: &Named<Service>, stack: &Stack, found: &mut Fi
     let help = format!(
         "use {key} instead, so that Swarm sends the file to the nodes; each edit then needs a new name"
     );
-    found.report(source, message).help(help);
+    context.report(source, message).help(help);
 }

@@ -47,7 +47,7 @@
 //! The `VOLUME` lines of the images. A volume at a parent directory does not contain the data,
 //! because Docker creates a separate volume for the path in the image.
 
-use swarm_plan_core::image::{Kind, Known};
+use swarm_plan_core::image::{Kind, RecognizedImage};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
@@ -58,7 +58,7 @@ use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "data-outside-volume",
@@ -76,29 +76,29 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let Some(known) = known(service).filter(Known::is_keeper) else { return };
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+    let Some(known) = known(service).filter(RecognizedImage::is_keeper) else { return };
 
     // If the data directory is configurable, we can report only a service with no volumes at all.
     if known.product.kind == Kind::Quorum
         && known.product.data.is_empty()
         && service.volumes.is_empty()
     {
-        report_without_volumes(service, stack, found);
+        report_without_volumes(service, stack, context);
     } else if let Some(path) = known.data()
         && !declares_other_version(service, &known, path, stack)
         && !may_keep_data_elsewhere(service, &known, path)
     {
-        check_directories(service, &known, path, stack, found);
+        check_directories(service, &known, path, stack, context);
     }
 }
 
-fn report_without_volumes(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn report_without_volumes(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let message = format!(
         "the data of {} is not on a volume, so each new task will start without it",
         named(service)
     );
-    found.report(head(service), message).help(
+    context.report(head(service), message).help(
         SuggestedAction::AddVolume(service, stack)
             .in_help("mount a named volume at its data directory"),
     );
@@ -107,7 +107,7 @@ fn report_without_volumes(service: &Named<Service>, stack: &Stack, found: &mut F
 /// Whether the image declares the data directory of another version, which `anonymous-volume` checks.
 fn declares_other_version(
     service: &Named<Service>,
-    known: &Known,
+    known: &RecognizedImage,
     path: &str,
     stack: &Stack,
 ) -> bool {
@@ -117,7 +117,7 @@ fn declares_other_version(
 }
 
 /// Whether a command, a variable or a config file may put the data elsewhere than in `path`.
-fn may_keep_data_elsewhere(service: &Service, known: &Known, path: &str) -> bool {
+fn may_keep_data_elsewhere(service: &Service, known: &RecognizedImage, path: &str) -> bool {
     let moved = has_unknown_option(service)
         || has_unknown_variable(service)
         || service.command.iter().flatten().any(|it| may_move(&it.value, path))
@@ -134,10 +134,10 @@ fn may_keep_data_elsewhere(service: &Service, known: &Known, path: &str) -> bool
 /// Reports the data directory `path`, and the further ones of the program, if no mount keeps them.
 fn check_directories(
     service: &Named<Service>,
-    known: &Known,
+    known: &RecognizedImage,
     path: &str,
     stack: &Stack,
-    found: &mut Findings,
+    context: &mut RuleContext,
 ) {
     let program = known.program();
     let Some(data) = program.data.iter().find(|it| it.path == path) else { return };
@@ -160,7 +160,7 @@ fn check_directories(
     let places: Vec<_> = lost.iter().map(|it| code(it)).collect();
     let message =
         format!("{} is not on a volume, so each new task will start without the data", code(path));
-    found.draft().assuming_if(may_need_no_data, Assumption::Possible).report(at, message).help(
+    context.draft().assuming_if(may_need_no_data, Assumption::Possible).report(at, message).help(
         SuggestedAction::AddVolume(service, stack)
             .in_help(format!("mount a named volume at {}", places.join(", and one at "))),
     );
@@ -176,7 +176,7 @@ fn mount_above<'a>(service: &'a Service, path: &str) -> Option<&'a Text> {
 }
 
 /// Whether the program may get files from which it creates its data at each start.
-fn is_provisioned(service: &Service, known: &Known) -> bool {
+fn is_provisioned(service: &Service, known: &RecognizedImage) -> bool {
     let Some(directory) = &known.program().provisioning else { return false };
     if known.is_copy() {
         return true;

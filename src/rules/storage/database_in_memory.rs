@@ -40,7 +40,7 @@
 //!
 //! Docker's manual, "tmpfs mounts".
 
-use swarm_plan_core::image::Known;
+use swarm_plan_core::image::RecognizedImage;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Mount;
 use swarm_plan_core::stack::{Service, Stack};
@@ -51,7 +51,7 @@ use crate::models::services::known;
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "database-in-memory",
@@ -64,8 +64,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let Some(known) = known(service).filter(Known::is_keeper) else { return };
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+    let Some(known) = known(service).filter(RecognizedImage::is_keeper) else { return };
     let Some(data) = known.data() else { return };
     for mount in service.volumes.iter().filter(|it| is_in_memory(it, stack)) {
         let Some(target) = mount.target.as_ref().filter(|it| holds(&it.value, data)) else {
@@ -73,7 +73,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         };
         let message =
             format!("the data in {} will be lost when the task stops", code(&target.value));
-        found
+        context
             .report(target, message)
             .note("A `tmpfs` is stored in the node's memory. It is empty at each start.")
             .help(SuggestedAction::AddVolume(service, stack).in_help("use a volume on disk"));

@@ -43,7 +43,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::{has_unknown_variable, head, image, known};
 use crate::models::words::advice;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "database-never-starts",
@@ -59,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports a database whose image refuses its first start without a variable such as `POSTGRES_PASSWORD`. With
 /// another entrypoint or command, the image's check might not run, so those are skipped.
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(image) = image(service) else { return };
     let Some(known) = known(service).filter(|it| !it.is_copy()) else { return };
     let Some(NeededPassword { server, variable, enough }) = &known.program().needs_password else {
@@ -88,7 +88,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 
     let product = known.title();
     let secret = variable.trim_end_matches("_FILE").to_ascii_lowercase();
-    found
+    context
         .report(head(service), format!("{product} will not start without a password"))
         .note(
             "The image needs it to create the data directory. Swarm will keep restarting the \

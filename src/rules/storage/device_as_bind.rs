@@ -44,7 +44,7 @@ use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 /// Entries of `/dev` that every container may use, or that are not devices.
 const ALLOWED: &[&str] = &[
@@ -84,12 +84,12 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for source in service.volumes.iter().filter_map(bind_source) {
         if is_device(&source.value) {
             let message =
                 format!("{} cannot open the device {}", named(service), code(&source.value));
-            found
+            context
                 .report(source, message)
                 .note("A mount does not give the permission to use a device.")
                 .help(help(&source.value));

@@ -58,7 +58,7 @@ use crate::models::services::may_be_on_windows;
 use crate::models::words::path;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "file-on-mount-target",
@@ -72,7 +72,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports a config or a secret whose path is also needed as a directory, such as `target: /etc/app` next to a
 /// volume at `/etc/app` or `/etc/app/data`.
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     if service.volumes.is_empty() || may_be_on_windows(service) {
         return;
     }
@@ -104,7 +104,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             );
         let message =
             format!("the {object} is the file {}, where the service has a mount", path(&file));
-        let finding = found
+        let finding = context
             .draft()
             .assuming_if(may_be_file, Assumption::Likely)
             .report(written, message)
@@ -119,7 +119,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 }
 
 /// Reports a mount whose mount point a read-only directory of the repository lacks.
-fn check_read_only(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check_read_only(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let missing = &stack.surroundings.missing_mount_points;
     if missing.is_empty() {
         return;
@@ -130,7 +130,7 @@ fn check_read_only(service: &Named<Service>, stack: &Stack, found: &mut Findings
     {
         let target = path(text(inner.target.as_ref()));
         // The node may have a directory that the repository lacks.
-        found
+        context
             .draft()
             .assuming(Assumption::Likely)
             .report(inner.place, format!("Docker cannot create {target} inside a read-only mount"))

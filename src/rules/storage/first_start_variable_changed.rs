@@ -72,7 +72,7 @@ use crate::models::mounts::data_mount;
 use crate::models::services::named;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::shared::built::known_or_base;
 
 pub(crate) const RULE: Rule = Rule {
@@ -87,7 +87,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports a change to a variable such as `POSTGRES_PASSWORD`, which the image only reads to set up an empty data
 /// directory.
-fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     for change in diff.changes().filter(|it| !it.fields.is_empty()) {
         let Some(service) = change.key.as_ref().and_then(|it| deployment.stack.service(it)) else {
             continue;
@@ -116,7 +116,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
                 code(name),
                 known.title()
             );
-            let finding = found.report(span, message);
+            let finding = context.report(span, message);
             finding.service = Some(service.name.value.clone());
             finding.help("make the same change in the running application before you deploy");
         }

@@ -57,7 +57,7 @@ use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::storage::local_volume_unpinned::single_node_choice;
 use crate::rules::storage::single_writer_many_replicas::second_writer;
 
@@ -75,7 +75,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// Reports replicas that seem to share a local volume, although each node has its own.
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(count) = replicas(service).filter(|it| *it > 1) else { return };
     let has_one_per_node = may_have_one_per_node(service);
     let can_move = stack.surroundings.nodes.let_move(service);
@@ -103,7 +103,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             named(service),
             code(&volume.value)
         );
-        found.given(can_move).report(volume, message).help(help);
+        context.given(can_move).report(volume, message).help(help);
     }
 }
 

@@ -53,7 +53,7 @@ use crate::models::services::{known, named, replicas};
 use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use swarm_plan_core::stack::model::{Mount, Text, is_true, text};
 
 pub(crate) const RULE: Rule = Rule {
@@ -72,7 +72,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// Reports a service that keeps data in a local volume, although Swarm can start its next task on another node.
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let nodes = &stack.surroundings.nodes;
     let can_move = nodes.let_move(service);
     // `local-volume-on-several-nodes` names the nodes that constraints allow.
@@ -93,7 +93,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         code(&volume.value)
     );
     // For an unknown image, the volume may hold only files that can be recreated.
-    let finding = found
+    let finding = context
         .given(can_move)
         .assuming(assumption)
         .assuming_if(data.is_none(), Assumption::Possible)

@@ -45,7 +45,7 @@ use crate::models::services::named;
 use crate::models::words::{advice, code};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "mount-target-relative",
@@ -57,7 +57,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let has_known_path =
         |mount: &&Mount| !mount.has_type(MountType::NamedPipe) && !mount.place.is_unset();
     for mount in service.volumes.iter().filter(has_known_path) {
@@ -77,7 +77,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             named(service),
             code(path)
         );
-        found
+        context
             .report(target, message)
             .help(format!("write {}", advice(&absolute)))
             .fix(Patch::risky(fix, "write an absolute path"));

@@ -40,7 +40,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::node::is_root;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "mount-target-root",
@@ -52,7 +52,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for mount in &service.volumes {
         let FieldValue::Known(target) = FieldValue::of(&mount.target) else {
             continue;
@@ -60,7 +60,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         if !is_root(&target.value) {
             continue;
         }
-        found
+        context
             .report(target, "nodes will reject the task because the target of this mount is `/`")
             .help("add the directory in the container, such as `:/data`");
     }

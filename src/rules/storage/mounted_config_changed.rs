@@ -78,7 +78,7 @@ use crate::models::traefik::proxy_of;
 use crate::models::words::{path, together};
 use crate::rules::advice::{SuggestedAction, Workload, stack_placeholder_hint};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::shared::built::{is_built, known_or_base};
 
 pub(crate) const RULE: Rule = Rule {
@@ -101,9 +101,9 @@ const DATA: [&str; 8] = ["config", "env", "json", "template", "toml", "xml", "ya
 
 /// Reports the services whose bind-mounted configuration files have changed. The spec only has the path of such a
 /// file, so editing it restarts nothing.
-fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
-    let swarm = found.swarm();
-    let change = found.change();
+fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
+    let swarm = context.swarm();
+    let change = context.change();
     for (key, files) in &change.stale_configs {
         let Some(service) = deployment.stack.service(key) else { continue };
         let (subject, noun) = match &files[..] {
@@ -115,8 +115,8 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             named(service)
         );
 
-        let finding =
-            found.report_known_part(service.key("volumes").unwrap_or(service.name.place), message);
+        let finding = context
+            .report_known_part(service.key("volumes").unwrap_or(service.name.place), message);
         finding.service = Some(key.clone());
         if files.iter().any(|it| is_mounted_alone(it, service)) {
             finding

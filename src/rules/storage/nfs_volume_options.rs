@@ -65,7 +65,7 @@ use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::framework::shared_cause::SharedCause;
 
 pub(crate) const RULE: Rule = Rule {
@@ -79,7 +79,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     for volume in stack.volumes.iter().filter(|it| is_local(it)) {
         let Some(options) = &volume.driver_opts else { continue };
         let option =
@@ -94,33 +94,33 @@ fn check(stack: &Stack, found: &mut Findings) {
         if option("device").is_none() {
             let message =
                 format!("no node can mount the volume {name}, because `device` is missing");
-            found.report(kind.place, message).help(
+            context.report(kind.place, message).help(
                 SuggestedAction::EditVolume.in_help("add `device`, such as `device: \":/data\"`"),
             );
         }
 
         if is_nfs {
-            check_nfs(kind, option("o"), &name, found);
+            check_nfs(kind, option("o"), &name, context);
             if let Some(options) = option("o") {
-                check_soft(options, &volume.name, stack, found);
+                check_soft(options, &volume.name, stack, context);
             }
         } else if let Some(options) = option("o")
             && !FieldValue::of(options).is_unknown()
         {
-            check_credentials_file(options, &name, found);
+            check_credentials_file(options, &name, context);
         }
     }
 }
 
 /// Checks the `o` of the NFS volume `name`. If there is none, the finding is at its `type`, which is `kind`.
-fn check_nfs(kind: &Text, options: Option<&Text>, name: &str, found: &mut Findings) {
+fn check_nfs(kind: &Text, options: Option<&Text>, name: &str, context: &mut RuleContext) {
     let no_server =
         || format!("no node can mount the volume {name}, because it has no server address");
     let resolves_names = kind.value == "nfs";
     let server = if resolves_names { "SERVER" } else { "IP_ADDRESS" };
     let Some(options) = options else {
         let help = format!("add `o: addr={server},nfsvers=4.2`");
-        found.report(kind.place, no_server()).help(SuggestedAction::EditVolume.in_help(help));
+        context.report(kind.place, no_server()).help(SuggestedAction::EditVolume.in_help(help));
         return;
     };
     if FieldValue::of(options).is_unknown() {
@@ -130,7 +130,7 @@ fn check_nfs(kind: &Text, options: Option<&Text>, name: &str, found: &mut Findin
     match options.value.split(',').find_map(|it| it.strip_prefix("addr=")) {
         None => {
             let help = format!("add `addr={server}` to `o`");
-            found
+            context
                 .report(options.place, no_server())
                 .help(SuggestedAction::EditVolume.in_help(help));
         }
@@ -141,7 +141,7 @@ fn check_nfs(kind: &Text, options: Option<&Text>, name: &str, found: &mut Findin
                 "no node can mount the volume {name}, because Docker does not look up {} for `nfs4`",
                 code(address)
             );
-            found
+            context
                 .report(kind.place, message)
                 .help(SuggestedAction::EditVolume.in_help(format!("use `type: nfs`{version}")));
         }
@@ -155,7 +155,7 @@ fn is_host_name(address: &str) -> bool {
 }
 
 /// Reports `soft` among the `options` of an NFS volume.
-fn check_soft(options: &Text, volume: &str, stack: &Stack, found: &mut Findings) {
+fn check_soft(options: &Text, volume: &str, stack: &Stack, context: &mut RuleContext) {
     if !options.value.split(',').any(|it| it == "soft") {
         return;
     }
@@ -174,7 +174,7 @@ fn check_soft(options: &Text, volume: &str, stack: &Stack, found: &mut Findings)
         )
     };
 
-    found
+    context
         .draft()
         .milder(severity)
         .caused_by(SharedCause {
@@ -208,7 +208,7 @@ fn with_hard(options: &Text) -> Option<Patch> {
 }
 
 /// Reports the options of a CIFS volume if their only login is in a file.
-fn check_credentials_file(options: &Text, volume: &str, found: &mut Findings) {
+fn check_credentials_file(options: &Text, volume: &str, context: &mut RuleContext) {
     let has = |names: &[&str]| {
         let mut written = options.value.split(',').filter_map(|it| it.split('=').next());
         written.any(|it| names.contains(&it.trim()))
@@ -218,7 +218,7 @@ fn check_credentials_file(options: &Text, volume: &str, found: &mut Findings) {
     }
 
     let message = format!("no node can mount the volume {volume} with a credentials file");
-    found
+    context
         .report(options, message)
         .note("Only `mount.cifs` reads that file, and Docker does not run it.")
         .help(SuggestedAction::EditVolume.in_help(

@@ -44,8 +44,8 @@ use crate::models::mounts::data_mount;
 use crate::models::services::{known, named};
 use crate::models::words::advice;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::edit::{New, Patch};
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::edit::{Patch, YamlFragment};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 /// Variables that set the name of RabbitMQ's data directory.
 const NAMES: &[&str] = &["RABBITMQ_MNESIA_DIR", "RABBITMQ_NODENAME"];
@@ -61,7 +61,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(known) = known(service).filter(|it| it.program().is(Role::DataByHostname)) else {
         return;
     };
@@ -71,13 +71,14 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         return;
     }
 
-    let site = found.site(service.name.span());
-    let patch = site.and_then(|it| it.insert(&["hostname"], New::text(&service.name.value)));
+    let site = context.site(service.name.span());
+    let patch =
+        site.and_then(|it| it.insert(&["hostname"], YamlFragment::text(&service.name.value)));
     let message = format!(
         "{} will start without its data after each update, because it has no `hostname`",
         named(service)
     );
-    found
+    context
         .report(mount.place, message)
         .note(
             "RabbitMQ names its data directory after the host name, and each new container has a \

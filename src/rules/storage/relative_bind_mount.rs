@@ -58,7 +58,7 @@ use crate::models::words::path;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::fixes::version_for;
 
 /// The minor version of the file format 3 that added `configs`.
@@ -80,7 +80,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for mount in &service.volumes {
         let is_bind = mount.has_type(MountType::Bind);
         let source = if is_bind { mount.source.as_ref() } else { None };
@@ -89,10 +89,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             continue;
         }
 
-        let written = source_part(found.text(source.span()));
+        let written = source_part(context.text(source.span()));
         let is_relative_bind = is_bind && is_relative(written, source, stack);
         if is_relative_bind || is_of_shell(written) {
-            report(service, mount, source, stack, found);
+            report(service, mount, source, stack, context);
         }
     }
 }
@@ -103,12 +103,12 @@ fn report(
     mount: &Mount,
     source: &Text,
     stack: &Stack,
-    found: &mut Findings,
+    context: &mut RuleContext,
 ) {
     // The deploy can run on another machine than this check, so the absolute path is unknown.
     let message = format!(
         "{} is a path on the machine that deploys, but every node must have it",
-        path(source_part(found.text(source.span())))
+        path(source_part(context.text(source.span())))
     );
 
     // `./data` works as long as the task runs on the machine that deploys, so the level depends on how likely it is
@@ -118,8 +118,8 @@ fn report(
     let can_move = if must_leave { HoldsOnNodes::Yes } else { nodes.let_move(service) };
     let may_stay = !must_leave
         && matches!(nodes, SwarmNodes::Assumed(it) if it.is_sign_elsewhere && it.is_complete);
-    let help = help(service, mount, can_move, found);
-    let finding = found
+    let help = help(service, mount, can_move, context);
+    let finding = context
         .given(can_move)
         .mild_unless_added_if(may_stay)
         .milder_if(can_move == HoldsOnNodes::No, Severity::Info)
@@ -129,7 +129,7 @@ fn report(
 }
 
 /// Returns the help for a mount. `moves` says whether its service can change nodes.
-fn help(service: &Service, mount: &Mount, moves: HoldsOnNodes, found: &Findings) -> Help {
+fn help(service: &Service, mount: &Mount, moves: HoldsOnNodes, context: &RuleContext) -> Help {
     let source = text(mount.source.as_ref());
     let kind = ending(source).filter(|it| *it != "d");
     if is_settings(mount) {
@@ -140,7 +140,7 @@ fn help(service: &Service, mount: &Mount, moves: HoldsOnNodes, found: &Findings)
         };
         return format!(
             "use {section}, so that Swarm sends the file to the nodes{}; each later edit needs a new name",
-            version_for(CONFIGS_SINCE, found)).into();
+            version_for(CONFIGS_SINCE, context)).into();
     }
 
     let pin = if moves == HoldsOnNodes::No {

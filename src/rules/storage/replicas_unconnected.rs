@@ -42,7 +42,7 @@ use crate::models::services::{
 };
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::storage::single_writer_many_replicas::second_writer;
 
 pub(crate) const RULE: Rule = Rule {
@@ -77,7 +77,7 @@ const LINKS: &[(&str, &[&str])] = &[
 /// Substrings that suggest that settings come from a file, a script or a template.
 const UNSEEN: &[&str] = &["conf", "etc/", ".sh", "{{"];
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(speaks) = known(service).and_then(|it| database(it.product)) else { return };
     if may_be_cluster(service, speaks) || second_writer(service, stack).is_some() {
         return;
@@ -96,7 +96,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         return;
     };
 
-    found
+    context
         .report(place.unwrap_or_else(|| head(service)), message)
         .note(
             "Swarm spreads connections over all replicas, so a client finds its data only \

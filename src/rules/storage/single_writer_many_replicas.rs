@@ -40,7 +40,7 @@
 //! The databases' manuals: the lock files `postmaster.pid`, `ibdata1`, `mongod.lock`. Reported in
 //! docker-library/postgres#171.
 
-use swarm_plan_core::image::{Kind, Known, Product, keeping};
+use swarm_plan_core::image::{Kind, Product, RecognizedImage, keeping};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::could_be_anything;
 use swarm_plan_core::stack::model::Mount;
@@ -53,8 +53,8 @@ use crate::models::services::{known, may_have_one_per_node, named, replicas};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::edit::{New, Patch};
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::edit::{Patch, YamlFragment};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::fixes::version_for;
 use crate::rules::storage::replicas_unconnected::has_links;
 
@@ -76,7 +76,7 @@ pub(crate) const RULE: Rule = Rule {
 ///
 /// A single server should run 1 replica. The members of a cluster need separate nodes if each node has its own
 /// storage, and separate directories otherwise.
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(SecondWriter { count, mount, product }) = second_writer(service, stack) else {
         return;
     };
@@ -92,7 +92,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let run_one = SuggestedAction::RunOne(service, stack);
         let patch = match written_count {
             Some(written) if is_known_image && !written.place.is_interpolated() => {
-                found.site(written.span()).and_then(|site| run_one.offer(site.write("1")?))
+                context.site(written.span()).and_then(|site| run_one.offer(site.write("1")?))
             }
             _ => None,
         };
@@ -100,11 +100,11 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     } else if is_separate_per_node {
         let help = format!(
             "add `max_replicas_per_node: 1`{}; that needs {count} nodes",
-            version_for(MAX_REPLICAS_SINCE, found)
+            version_for(MAX_REPLICAS_SINCE, context)
         );
         (
             help.into(),
-            Patch::risky(one_per_node(service, found), "run at most 1 replica on each node"),
+            Patch::risky(one_per_node(service, context), "run at most 1 replica on each node"),
         )
     } else {
         (SuggestedAction::ReplaceMount.in_help("give each member its own data directory"), None)
@@ -114,7 +114,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         "{count} replicas of {} will write to the same data directory{condition}",
         named(service)
     );
-    let finding = found
+    let finding = context
         .draft()
         .assuming_if(!is_known_image, Assumption::Likely)
         .report(written_count.map_or(mount.place, |it| it.place), message);
@@ -125,9 +125,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         .fix(fix);
 }
 
-fn one_per_node(service: &Named<Service>, found: &Findings) -> Option<Patch> {
+fn one_per_node(service: &Named<Service>, context: &RuleContext) -> Option<Patch> {
     let keys = ["deploy", "placement", "max_replicas_per_node"];
-    found.site(service.name.span())?.insert(&keys, New::Inline("1".to_owned()))
+    context.site(service.name.span())?.insert(&keys, YamlFragment::Inline("1".to_owned()))
 }
 
 /// Returns whether the replicas may be members of a cluster, which 1 replica cannot replace.
@@ -161,7 +161,7 @@ pub(super) fn second_writer<'a>(service: &'a Service, stack: &Stack) -> Option<S
 }
 
 /// Recognizes the database in a custom image by the path of its data directory.
-fn built_on(service: &Service) -> Option<Known<'_>> {
+fn built_on(service: &Service) -> Option<RecognizedImage<'_>> {
     let written = service.volumes.iter().filter(|it| is_writable(it));
     let mut targets = written.filter_map(|it| it.target.as_ref());
     targets.find_map(|it| keeping(it.value.trim_end_matches('/')))

@@ -51,7 +51,7 @@ use crate::models::mounts::{builtin_sqlite_path, innermost_mount, is_writable, v
 use crate::models::services::named;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "sqlite-on-network-volume",
@@ -64,7 +64,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     if !service.volumes.iter().any(|it| file_system(it, stack).is_some()) {
         return;
     }
@@ -79,7 +79,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
         if let Some(file_system) = file_system(mount, stack) {
             let message = format!("the SQLite database of {} is on {file_system}", named(service));
-            found
+            context
                 .report(mount.place, message)
                 .note("File locks are not reliable there, so the database might become corrupt.")
                 .help(

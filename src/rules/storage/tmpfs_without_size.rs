@@ -36,7 +36,7 @@ use swarm_plan_core::value::keyword::MountType;
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "tmpfs-without-size",
@@ -49,14 +49,14 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for mount in service.volumes.iter().filter(|it| it.has_type(MountType::Tmpfs)) {
         if mount.tmpfs.unwrap_or_default() == 0 {
             let message = format!(
                 "the `tmpfs` at {} can use half of the memory of its node",
                 code(text(mount.target.as_ref()))
             );
-            found
+            context
                 .report(mount.place, message)
                 .help("add a size in bytes, such as `tmpfs: {size: 67108864}`");
         }

@@ -56,7 +56,7 @@ use crate::models::mounts::{volume, volume_source};
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
 pub(crate) const RULE: Rule = Rule {
     id: "volume-options-frozen",
@@ -70,7 +70,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports each volume whose options change, once for all its services. Docker only applies the options when it
 /// creates the volume on a node.
-fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let mut reported = FxHashSet::default();
     for change in diff.changes() {
         let kept = change.fields.iter().filter(|it| it.note == Some(FieldNote::VolumeKept));
@@ -92,7 +92,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
                 let name = code(&source.value);
                 let message =
                     format!("nodes that already have the volume {name} will keep its old options");
-                found.report(volume.name.place, message).help(
+                context.report(volume.name.place, message).help(
                     SuggestedAction::RecreateVolume(mount, deployment.stack)
                         .in_help("keep the old options, or give the volume a new name"),
                 );

@@ -48,7 +48,7 @@ use swarm_plan_core::stack::{Stack, Volume};
 use crate::models::words::{code, did_you_mean};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "volume-options-refused",
@@ -69,12 +69,12 @@ const KNOWN: &[&str] = &["device", "o", "size", "type"];
 const NEEDS: &[(&str, &[&str])] =
     &[("o", &["type", "device"]), ("device", &["type"]), ("type", &["device"])];
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     for volume in stack.volumes.iter().filter(|it| is_local(it)) {
         let options = volume.driver_opts.as_deref().unwrap_or_default();
-        check_unknown(options, found);
-        check_missing(options, found);
-        check_cifs_port(options, found);
+        check_unknown(options, context);
+        check_missing(options, context);
+        check_cifs_port(options, context);
     }
 }
 
@@ -82,18 +82,18 @@ fn option<'a>(options: &'a [Named<Text>], name: &str) -> Option<&'a Named<Text>>
     options.iter().find(|it| it.name.value == name)
 }
 
-fn check_unknown(options: &[Named<Text>], found: &mut Findings) {
+fn check_unknown(options: &[Named<Text>], context: &mut RuleContext) {
     for unknown in options.iter().filter(|it| !KNOWN.contains(&it.name.value.as_str())) {
         let help = did_you_mean(&unknown.name.value, KNOWN.iter().copied());
         let message = format!("the `local` driver has no option {}", code(&unknown.name.value));
-        found.report(unknown.name.place, message).help(SuggestedAction::EditVolume.in_help(
+        context.report(unknown.name.place, message).help(SuggestedAction::EditVolume.in_help(
             help.unwrap_or_else(|| "remove it, or specify the `driver` that has it".into()),
         ));
     }
 }
 
 /// Reports the first option that lacks another one.
-fn check_missing(options: &[Named<Text>], found: &mut Findings) {
+fn check_missing(options: &[Named<Text>], context: &mut RuleContext) {
     let missing = NEEDS.iter().find_map(|(name, needed)| {
         let written = option(options, name)?;
         let missing = needed.iter().find(|it| option(options, it).is_none())?;
@@ -110,7 +110,7 @@ fn check_missing(options: &[Named<Text>], found: &mut Findings) {
 
     let own = &written.name.value;
     let message = format!("nodes will reject the volume option {} without `{missing}`", code(own));
-    found.report(written.name.place, message).help(SuggestedAction::EditVolume.in_help(
+    context.report(written.name.place, message).help(SuggestedAction::EditVolume.in_help(
         match missing {
             "type" => "add `type`, which is `none` for a directory of the node",
             _ => "add `device`, the directory or the address to mount",
@@ -118,7 +118,7 @@ fn check_missing(options: &[Named<Text>], found: &mut Findings) {
     ));
 }
 
-fn check_cifs_port(options: &[Named<Text>], found: &mut Findings) {
+fn check_cifs_port(options: &[Named<Text>], context: &mut RuleContext) {
     let is_cifs = option(options, "type").is_some_and(|it| it.value.value == "cifs");
     if is_cifs
         && let Some(share) = option(options, "device")
@@ -126,7 +126,7 @@ fn check_cifs_port(options: &[Named<Text>], found: &mut Findings) {
     {
         let message =
             format!("nodes will reject a port in the address of a CIFS volume, here {port}");
-        found.report(share.value.place, message).help(
+        context.report(share.value.place, message).help(
             SuggestedAction::EditVolume.in_help(format!("write the port in `o`: `port={port}`")),
         );
     }

@@ -56,7 +56,7 @@ use crate::models::services::may_be_global;
 use crate::models::words::{code, together};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use std::collections::BTreeMap;
 
 pub(crate) const RULE: Rule = Rule {
@@ -87,11 +87,11 @@ impl VolumeUser<'_> {
     }
 }
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     for (volume, users) in users_by_volume(stack) {
         let is_written = users.iter().any(|it| is_writable(it.mount));
         if users.len() > 1 && is_written && !are_meant_to_meet(&users, stack) {
-            report(volume, &users, stack, found);
+            report(volume, &users, stack, context);
         }
     }
 }
@@ -138,7 +138,7 @@ fn pin_together(pinned: Option<&VolumeUser>) -> String {
 }
 
 /// Reports a shared volume at the mount of a service that can move away from another user.
-fn report(volume: &str, users: &[VolumeUser], stack: &Stack, found: &mut Findings) {
+fn report(volume: &str, users: &[VolumeUser], stack: &Stack, context: &mut RuleContext) {
     let (pinned, movable): (Vec<&VolumeUser>, Vec<&VolumeUser>) =
         users.iter().partition(|it| it.moves(stack) == HoldsOnNodes::No);
     let (mount, other) = match (pinned.as_slice(), movable.as_slice()) {
@@ -156,7 +156,7 @@ fn report(volume: &str, users: &[VolumeUser], stack: &Stack, found: &mut Finding
         format!("{}\nor {SHARE}", pin_together(pinned.first().copied()))
     };
 
-    found
+    context
         .given(users.iter().map(|it| it.moves(stack)).max().unwrap_or(HoldsOnNodes::No))
         .report(mount.source.as_ref().map_or(mount.place, |it| it.place), message)
         .related(other.place.span, "also mounted here")

@@ -37,7 +37,7 @@ use swarm_plan_core::stack::Stack;
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 /// The conventional order of the top-level keys.
 const ORDER: &[&str] = &["version", "services", "networks", "volumes", "configs", "secrets"];
@@ -53,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     for file in &stack.files {
         let Some(map) = file.document.root.as_map() else { continue };
         let rank = |key: &str| ORDER.iter().position(|it| *it == key);
@@ -65,7 +65,7 @@ fn check(stack: &Stack, found: &mut Findings) {
                 && rank < highest_rank
             {
                 let message = format!("{} usually comes before {}", code(&key.text), code(before));
-                found
+                context
                     .report(key.span, message)
                     .help(format!("use this order: {}", ORDER[1..].join(", ")));
                 break;

@@ -42,7 +42,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::named;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "missing-label",
@@ -55,8 +55,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    for name in found.required() {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
+    for name in context.required() {
         let mut labels = service.deploy.iter().flat_map(|it| &it.labels);
         let may_have_label = labels.any(|label| {
             label.name.value == *name && !label.value.is_empty()
@@ -64,7 +64,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         });
         if !may_have_label {
             let message = format!("{} does not have the label {}", named(service), code(name));
-            found
+            context
                 .report(service.name.place, message)
                 .help(format!("add {} to `deploy.labels`", code(name)));
         }

@@ -37,7 +37,7 @@
 use swarm_plan_core::stack::Stack;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "mixed-port-syntax",
@@ -50,11 +50,11 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     let mut ports = stack.services.iter().flat_map(|it| &it.ports);
     let Some(first) = ports.next() else { return };
     if let Some(other) = ports.find(|it| it.short != first.short) {
-        found
+        context
             .report(other.place, "this file uses both the short and the long form of ports")
             .related(first.place.span, "the other form")
             .help("use the same form for all ports");

@@ -36,7 +36,7 @@ use crate::models::words::code;
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "port-without-quotes",
@@ -49,10 +49,10 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let mut last = None;
     for port in service.ports.iter().filter(|it| it.short) {
-        let written = found.text(port.place.span);
+        let written = context.text(port.place.span);
         let is_plain = !written.starts_with(['"', '\'', '*', '|', '>']);
         // A range gives several ports with the same place.
         let is_reported = last == Some(port.place.span);
@@ -63,7 +63,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 
         let needs_escapes = written.contains(['"', '\\', '\n']);
         let patch = (!needs_escapes).then(|| Patch::raw(port.place.span, format!("\"{written}\"")));
-        found
+        context
             .report(port.place, format!("the port {} is not in quotes", code(written)))
             .note("Some YAML parsers read a port such as `22:22` as a number.")
             .help("put the port in quotes")

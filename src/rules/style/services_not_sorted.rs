@@ -36,7 +36,7 @@ use swarm_plan_core::stack::Stack;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "services-not-sorted",
@@ -49,7 +49,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     // Merging several files sorts the services, so their original order is lost.
     if stack.files.len() != 1 {
         return;
@@ -59,9 +59,9 @@ fn check(stack: &Stack, found: &mut Findings) {
         if pair[0].name.value > pair[1].name.value {
             let before = code(&pair[0].name.value);
             let after = code(&pair[1].name.value);
-            let services = found.site(pair[1].name.span()).and_then(|it| it.up());
+            let services = context.site(pair[1].name.span()).and_then(|it| it.up());
             let patch = services.and_then(|it| it.sort_entries());
-            found
+            context
                 .report(pair[1].name.place, format!("{after} comes after {before}"))
                 .help("sort the services by name")
                 .fix(Patch::safe(patch, "sort the services by name").map(Fix::without_effect));

@@ -34,7 +34,7 @@ use swarm_plan_core::stack::Stack;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::{Patch, quoted};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::texts::{self, KeyOrText};
 
 pub(crate) const RULE: Rule = Rule {
@@ -48,17 +48,17 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     texts::each(stack, &mut |path, item| {
         let KeyOrText::Text(text, node) = item else { return };
         let ["services", _, "volumes", "[]"] = path else { return };
-        let has_quotes = found.text(node.span()).starts_with(['"', '\'']);
+        let has_quotes = context.text(node.span()).starts_with(['"', '\'']);
         if !has_quotes || quoted(text) != text {
             return;
         }
 
-        let patch = found.site(node.span()).and_then(|it| it.write(text));
-        found
+        let patch = context.site(node.span()).and_then(|it| it.write(text));
+        context
             .report(node.place, format!("{} does not need quotes", code(text)))
             .help("remove the quotes")
             .fix(Patch::safe(patch, "remove the quotes").map(Fix::without_effect));

@@ -28,7 +28,7 @@
 //! "Ignoring findings" in the swarm-plan manual.
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 use crate::rules::framework::suppression::Directive;
 
 pub(crate) const RULE: Rule = Rule {
@@ -42,9 +42,9 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(directive: &Directive, found: &mut Findings) {
-    if directive.malformed.is_none() && found.text(directive.reason).trim().is_empty() {
-        found
+fn check(directive: &Directive, context: &mut RuleContext) {
+    if directive.malformed.is_none() && context.text(directive.reason).trim().is_empty() {
+        context
             .report(directive.span, "the ignore comment does not give a reason")
             .help("write the reason after the bracket");
     }

@@ -34,7 +34,7 @@
 use crate::models::words::nearest;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::framework::suppression::{Directive, Malformed};
 
 pub(crate) const RULE: Rule = Rule {
@@ -47,7 +47,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(directive: &Directive, found: &mut Findings) {
+fn check(directive: &Directive, context: &mut RuleContext) {
     let Some(malformed) = directive.malformed else { return };
     let (message, help) = match malformed {
         Malformed::Verb => (
@@ -62,17 +62,17 @@ fn check(directive: &Directive, found: &mut Findings) {
             "move the comment to the top of the file\nor use `ignore[…]` for the next block",
         ),
     };
-    let patch = if malformed == Malformed::Verb { verb(directive, found) } else { None };
+    let patch = if malformed == Malformed::Verb { verb(directive, context) } else { None };
 
-    found
+    context
         .report(directive.span, message)
         .help(help)
         .fix(Patch::risky(patch, "correct the word before the bracket"));
 }
 
 /// Returns a patch that corrects a misspelled `ignore` or `ignore-file`.
-fn verb(directive: &Directive, found: &Findings) -> Option<Patch> {
-    let text = found.text(directive.span);
+fn verb(directive: &Directive, context: &RuleContext) -> Option<Patch> {
+    let text = context.text(directive.span);
     let (_, rest) = text.split_once("swarm-plan:")?;
     let (word, _) = rest.split_once('[')?;
     let meant = nearest(word.trim(), ["ignore", "ignore-file"])?;

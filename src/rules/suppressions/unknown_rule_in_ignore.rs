@@ -30,8 +30,8 @@ use crate::models::words::{change_to, code, guess};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
-use crate::rules::framework::suppression::{Directive, Standing};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::suppression::{Directive, SuppressionUsage};
 
 pub(crate) const RULE: Rule = Rule {
     id: "unknown-rule-in-ignore",
@@ -44,13 +44,13 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(directive: &Directive, found: &mut Findings) {
-    for name in directive.names.iter().filter(|it| it.standing == Standing::Unknown) {
+fn check(directive: &Directive, context: &mut RuleContext) {
+    for name in directive.names.iter().filter(|it| it.standing == SuppressionUsage::Unknown) {
         let (rule, _) = name.rule_and_losses();
         let meant = rules::nearest(rule);
         let patch = meant.map(|it| Patch::raw(name.span.part(0, rule.len()), it));
         let help = meant.map(guess);
-        found
+        context
             .draft()
             .of_typo_if(patch.is_some())
             .report(name.span, format!("there is no rule {}", code(rule)))

@@ -39,8 +39,8 @@ use swarm_plan_core::source::Span;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Mark, Rule, RuleImpact};
-use crate::rules::framework::suppression::{Directive, Name, Standing};
+use crate::rules::framework::rule::{Check, Group, Mark, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::suppression::{Directive, Name, SuppressionUsage};
 
 pub(crate) const RULE: Rule = Rule {
     id: "unused-ignore",
@@ -55,21 +55,21 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Returns whether a rule name in a comment has no effect.
 fn is_idle(name: &Name) -> bool {
-    matches!(name.standing, Standing::Unused | Standing::Powerless)
+    matches!(name.standing, SuppressionUsage::Unused | SuppressionUsage::Powerless)
 }
 
-fn check(directive: &Directive, found: &mut Findings) {
+fn check(directive: &Directive, context: &mut RuleContext) {
     for name in directive.names.iter().filter(|it| is_idle(it)) {
         let what = if directive.names.len() == 1 {
             "remove the comment".to_owned()
         } else {
             format!("remove {} from the comment", code(&name.id))
         };
-        let patch = without(name, directive, found.whole_text(name.span));
+        let patch = without(name, directive, context.whole_text(name.span));
         let fix = Patch::safe(patch, what.as_str());
 
         let message = match name.standing {
-            Standing::Powerless => {
+            SuppressionUsage::Powerless => {
                 format!(
                     "a comment cannot turn off {}: Docker will reject the deploy",
                     code(&name.id)
@@ -77,7 +77,7 @@ fn check(directive: &Directive, found: &mut Findings) {
             }
             _ => format!("there is no finding of {} to ignore here", code(&name.id)),
         };
-        found.report(name.span, message).help(what).fix(fix.map(Fix::without_effect));
+        context.report(name.span, message).help(what).fix(fix.map(Fix::without_effect));
     }
 }
 

@@ -58,7 +58,7 @@ use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
 
 use crate::models::words::{code, together};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
 pub(crate) const RULE: Rule = Rule {
     id: "change-ignored",
@@ -70,7 +70,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
+fn check(diff: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
     // `network-change-ignored` reports networks.
     for change in diff.changes().filter(|it| it.object != Object::Network) {
         let fields: Vec<_> =
@@ -81,7 +81,7 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
         let keys = together(fields.iter().map(|it| it.name.as_str()));
         let message =
             format!("Docker will ignore the change to {keys} in the {kind} {}", code(&change.name));
-        let finding = found.report(span, message);
+        let finding = context.report(span, message);
         if change.object == Object::Service {
             finding.help("undo the edit, because it has no effect").service.clone_from(&change.key);
         } else {

@@ -45,14 +45,14 @@
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::neighborhood::NeighborKey;
-use swarm_plan_core::stack::neighbors::{NeighborStack, Tie, created};
+use swarm_plan_core::stack::neighbors::{NeighborStack, SameSwarmEvidence, created};
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::subject::FindingSubject;
 use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact, Stops};
+use crate::rules::framework::rule::{Check, FailureScope, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::claims::second_is_refused;
 use std::collections::BTreeSet;
 
@@ -93,8 +93,8 @@ impl NeighborKey for Use {
     }
 }
 
-fn check(stack: &Stack, found: &mut Findings) {
-    check_prefixes(stack, found);
+fn check(stack: &Stack, context: &mut RuleContext) {
+    check_prefixes(stack, context);
     for name in created(stack) {
         let mut creators = stack.neighborhood().stacks(Use::Creates(name.value.clone()));
         let Some((other, tie)) = creators.next() else { continue };
@@ -103,10 +103,11 @@ fn check(stack: &Stack, found: &mut Findings) {
         let subject = FindingSubject::shared(name.value.clone(), stacks);
         let message =
             format!("{} also creates the network {}", code(&other.file), code(&name.value));
-        let finding = second_is_refused(found, subject, tie > Tie::Named, name, message);
+        let finding =
+            second_is_refused(context, subject, tie > SameSwarmEvidence::Named, name, message);
         finding.help("add `external: true` in the stack that is deployed second, and keep only `name` next to it");
 
-        found.quote_docker(format!(
+        context.quote_docker(format!(
             "failed to create network {0}: Error response from daemon: network with name \
              {0} already exists",
             name.value
@@ -115,7 +116,7 @@ fn check(stack: &Stack, found: &mut Findings) {
 }
 
 /// Reports an external network that no stack creates, while one creates it with its own prefix.
-fn check_prefixes(stack: &Stack, found: &mut Findings) {
+fn check_prefixes(stack: &Stack, context: &mut RuleContext) {
     let first = |key: Use| stack.neighborhood().stacks(key).next().map(|(other, _)| other);
     for network in
         stack.networks.iter().filter(|it| FieldValue::of(it.external.as_ref()).is(|it| *it))
@@ -129,7 +130,7 @@ fn check_prefixes(stack: &Stack, found: &mut Findings) {
 
         let file = code(&other.file);
         let real = Namespace(&other.name).name_of(&name.value);
-        found.draft().stopping(Stops::Deploy).assuming(Assumption::Likely).report(network.name.place, format!("{file} creates {}, not {}", code(&real), code(name)))
+        context.draft().stopping(FailureScope::Deploy).assuming(Assumption::Likely).report(network.name.place, format!("{file} creates {}, not {}", code(&real), code(name)))
             .note("Docker puts the name of the stack before the name of each network that it creates.")
             .help(format!("add `name: {real}`"));
     }

@@ -7,15 +7,20 @@ use swarm_plan_core::yaml::Node;
 use crate::models::words::code;
 use crate::rules::advice::ObjectRename;
 use crate::rules::framework::diagnostic::Fix;
-use crate::rules::framework::edit::{New, Patch, Site, quoted};
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment, quoted};
+use crate::rules::framework::rule::RuleContext;
 
 /// Returns a fix that gives the object an unused name. Containers keep the path of its file.
-pub(super) fn rename(change: &Change, diff: &Diff, stack: &Stack, found: &Findings) -> Option<Fix> {
+pub(super) fn rename(
+    change: &Change,
+    diff: &Diff,
+    stack: &Stack,
+    context: &RuleContext,
+) -> Option<Fix> {
     let kind = change.object.word();
     let section = format!("{kind}s");
     let key = change.key.as_deref()?;
-    let root = found.top(change.span?.source)?;
+    let root = context.top(change.span?.source)?;
     let declaration = root.child(&section)?.child(key)?;
 
     let (patch, new) = match ObjectRename::of(change, diff, stack.may_share_files()) {
@@ -27,17 +32,17 @@ pub(super) fn rename(change: &Change, diff: &Diff, stack: &Stack, found: &Findin
     Patch::risky(patch, format!("rename the {kind} to {}", code(&new)))
 }
 
-fn set_name(declaration: &Site, old: &str, new: &str) -> Option<Patch> {
+fn set_name(declaration: &YamlCursor, old: &str, new: &str) -> Option<Patch> {
     match declaration.child("name") {
         Some(name) if name.node().as_text() == Some(old) => name.replace(new),
         // For `name: site_${VERSION}`, the variable has to change instead.
         Some(_) => None,
-        None => declaration.insert(&["name"], New::text(new)),
+        None => declaration.insert(&["name"], YamlFragment::text(new)),
     }
 }
 
 /// Renames the key of an object, and each reference to it.
-fn rename_key(root: &Site, section: &str, old: &str, new: &str) -> Option<Patch> {
+fn rename_key(root: &YamlCursor, section: &str, old: &str, new: &str) -> Option<Patch> {
     let declaration = root.child(section)?.child(old)?;
     if declaration.node().get("name").is_some() {
         return None;
@@ -57,7 +62,7 @@ fn rename_key(root: &Site, section: &str, old: &str, new: &str) -> Option<Patch>
 }
 
 /// Points a reference at the `new` key. Its target defaults to the key, so the old one is written out.
-fn redirect(reference: &Site, old: &str, new: &str) -> Option<Patch> {
+fn redirect(reference: &YamlCursor, old: &str, new: &str) -> Option<Patch> {
     let Some(source) = reference.child("source") else {
         return reference.write(&format!("{{source: {}, target: {}}}", quoted(new), quoted(old)));
     };
@@ -66,5 +71,5 @@ fn redirect(reference: &Site, old: &str, new: &str) -> Option<Patch> {
     if reference.node().get("target").is_some() {
         return Some(patch);
     }
-    patch.and(reference.insert(&["target"], New::text(old))?)
+    patch.and(reference.insert(&["target"], YamlFragment::text(old))?)
 }

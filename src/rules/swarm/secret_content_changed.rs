@@ -57,7 +57,7 @@
 use swarm_plan_core::plan::diff::{Diff, Object};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::swarm::content;
 
 pub(crate) const RULE: Rule = Rule {
@@ -71,6 +71,6 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
-    content::report(Object::Secret, diff, deployment, found);
+fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
+    content::report(Object::Secret, diff, deployment, context);
 }

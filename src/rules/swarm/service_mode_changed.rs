@@ -48,7 +48,7 @@ use crate::models::words::code;
 use crate::rules::advice::{SuggestedAction, stack_placeholder_hint};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
 pub(crate) const RULE: Rule = Rule {
     id: "service-mode-changed",
@@ -63,7 +63,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Checks against the services that an inventory lists. If the running state is known, `check`
 /// compares the full specs instead.
-fn listed(deployment: &Deployment, found: &mut Findings) {
+fn listed(deployment: &StackOnCluster, context: &mut RuleContext) {
     if deployment.cluster.running.is_some() {
         return;
     }
@@ -75,15 +75,15 @@ fn listed(deployment: &Deployment, found: &mut Findings) {
         let mode = service.deploy.as_ref().and_then(|it| it.mode.as_ref());
         let at = mode.map_or(service.name.place, |it| it.place);
         let text = format!("the running service {} has another mode", code(&spec.name));
-        let swarm = found.swarm();
-        let finding = found.report(at, text);
+        let swarm = context.swarm();
+        let finding = context.report(at, text);
         finding.service = Some(service.name.value.clone());
         finding.help(help(&swarm, spec, None));
-        found.quote_docker(message);
+        context.quote_docker(message);
     }
 }
 
-fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     for change in diff.changes() {
         let Some(field) = change.fields.iter().find(|it| it.path == "Mode") else { continue };
         let Some(span) = field.span.or(change.span) else { continue };
@@ -98,12 +98,12 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let new = word(&field.new);
         let message = format!("Swarm cannot change {} from {old} to {new}", code(&change.name));
 
-        let swarm = found.swarm();
-        let finding = found.report(span, message);
+        let swarm = context.swarm();
+        let finding = context.report(span, message);
         finding.service.clone_from(&change.key);
         finding.help(help(&swarm, spec, guessed_stack(diff, deployment.stack)));
         if let Some(error) = change.message() {
-            found.quote_docker(error);
+            context.quote_docker(error);
         }
     }
 }

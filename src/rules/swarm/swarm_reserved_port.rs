@@ -35,7 +35,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 /// The ports of a swarm with the default data path port.
 const RESERVED: &[(u32, &str, &str)] = &[
@@ -58,7 +58,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for port in &service.ports {
         let Some(published) = &port.published else { continue };
         let protocol = port.transport();
@@ -76,6 +76,6 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let Some((_, _, purpose)) = known else { continue };
 
         let message = format!("Swarm itself uses port {number}/{protocol} for {purpose}");
-        found.report(published.place, message).help("publish a different port");
+        context.report(published.place, message).help("publish a different port");
     }
 }

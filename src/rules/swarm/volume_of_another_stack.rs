@@ -60,7 +60,7 @@ use swarm_plan_core::value::namespace::Namespace;
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "volume-of-another-stack",
@@ -96,7 +96,7 @@ impl NeighborKey for Use {
 }
 
 /// Reports an external volume `uploads` if another stack, such as `blog`, creates it as `blog_uploads`.
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     let stack_that = |key: Use| stack.neighborhood().stacks(key).next().map(|(other, _)| other);
     for volume in
         stack.volumes.iter().filter(|it| FieldValue::of(it.external.as_ref()).is(|it| *it))
@@ -123,7 +123,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         let file = code(&other.file);
         let prefixed_name = Namespace(&other.name).name_of(name);
         let message = format!("{file} creates {}, not {}", code(&prefixed_name), code(name));
-        found
+        context
             .report(volume.name.place, message)
             .note("Docker does not check this. A node without the volume creates an empty one.")
             .help(SuggestedAction::SwitchVolume.in_help(format!("use `name: {prefixed_name}`")));

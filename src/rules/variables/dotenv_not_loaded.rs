@@ -36,12 +36,12 @@
 
 use std::collections::BTreeSet;
 
-use swarm_plan_core::source::Place;
+use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::{Stack, VariableUse};
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "dotenv-not-loaded",
@@ -59,7 +59,7 @@ const IN_SHELL: &str = "set -a; . ./.env; set +a";
 const IN_POWERSHELL: &str =
     r#"switch -Regex -File .env { '^(\w+)=(.*)' { Set-Item "env:$($Matches[1])" $Matches[2] } }"#;
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     let is_lost = |variable: &&VariableUse| {
         stack.assumed.contains(&variable.name)
             || !variable.is_set && stack.beside.dotenv.contains(&variable.name)
@@ -75,7 +75,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     };
     let message = format!("{names} set only in `.env`, which `docker stack deploy` does not read");
     let load = if stack.surroundings.is_deployed_by_powershell { IN_POWERSHELL } else { IN_SHELL };
-    found.report(Place { span: first.span, ..first.place }, message).help(format!(
+    context.report(ValueLocation { span: first.span, ..first.place }, message).help(format!(
         "run `{load}` before the deploy\n\
          pass `--env-file .env` to swarm-plan to check with these values"
     ));

@@ -41,14 +41,14 @@
 
 use std::collections::BTreeSet;
 
-use swarm_plan_core::source::{Named, Written};
+use swarm_plan_core::source::{Named, SourceMapping};
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::words::code;
 use crate::rules::compose::quotes_in_value::{inside, is_for_shell};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "env-file-literal",
@@ -60,20 +60,20 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    check_carriage_returns(service, found);
-    check_env_files(service, found);
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
+    check_carriage_returns(service, context);
+    check_env_files(service, context);
 }
 
 /// Reports the values that the deploy fills in with the end of a Windows line.
-fn check_carriage_returns(service: &Service, found: &mut Findings) {
+fn check_carriage_returns(service: &Service, context: &mut RuleContext) {
     for variable in &service.environment {
         let Some(value) = &variable.value else { continue };
-        let is_filled_in =
-            variable.from_shell || matches!(value.place.written, Written::Interpolated { .. });
+        let is_filled_in = variable.from_shell
+            || matches!(value.place.written, SourceMapping::Interpolated { .. });
         if is_filled_in && value.value.contains('\r') && !value.value.contains('\n') {
             let name = code(&variable.name.value);
-            found
+            context
                 .report(value, format!("a carriage return is part of the value of {name}"))
                 .help("save the env file that the deploy sources with LF line endings");
         }
@@ -81,7 +81,7 @@ fn check_carriage_returns(service: &Service, found: &mut Findings) {
 }
 
 /// Reports the variables, quotes and comments that stay in values from `env_file`.
-fn check_env_files(service: &Service, found: &mut Findings) {
+fn check_env_files(service: &Service, context: &mut RuleContext) {
     let names: BTreeSet<_> = service.environment.iter().map(|it| it.name.value.as_str()).collect();
     for variable in service.environment.iter().filter(|it| it.env_file.is_some()) {
         let name = variable.name.value.as_str();
@@ -91,15 +91,15 @@ fn check_env_files(service: &Service, found: &mut Findings) {
         }
 
         if let Some(used) = used(&value.value, &names) {
-            found
+            context
                 .report(value, format!("Docker does not replace {} in {}", code(used), code(name)))
                 .help("write the value itself\nor set the variable under `environment`");
         } else if inside(&value.value).is_some_and(|it| !it.is_empty()) {
-            found
+            context
                 .report(value, format!("the quotes are part of the value of {}", code(name)))
                 .help("remove the quotes");
         } else if has_comment(&value.value) {
-            found
+            context
                 .report(value, format!("the comment is part of the value of {}", code(name)))
                 .help("move the comment to a separate line");
         }

@@ -57,7 +57,7 @@ use crate::models::subject::FindingSubject;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::{Edit, Severity};
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "env-line-misread",
@@ -77,7 +77,7 @@ const SOURCE: &str =
 
 /// Reports the lines of an env file that the deploy script reads differently than they look, if that affects a
 /// variable of the stack or can stop the script.
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     if stack.tool.misread_lines.is_empty() {
         return;
     }
@@ -110,7 +110,7 @@ fn check(stack: &Stack, found: &mut Findings) {
             .map(|(span, text)| Edit { span: *span, replacement: text.clone() })
             .collect();
         let patch = (!edits.is_empty()).then(|| Patch { edits, changes: Vec::new() });
-        found
+        context
             .draft()
             .about(FindingSubject::named(&line.name))
             .mild_unless_added_if(is_unused)

@@ -42,7 +42,7 @@ use swarm_plan_core::value::interpolation::{ErrorKind, substitute};
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::texts::{self, KeyOrText};
 
 pub(crate) const RULE: Rule = Rule {
@@ -57,8 +57,8 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports an invalid expression that Docker accepts, because a later variable in the same value makes it discard
 /// the error. `${SITE:+https://${SITE:-example.org}}` then becomes `{SITE:+https://example.org}`.
-fn check(stack: &Stack, found: &mut Findings) {
-    if !texts::hold(stack, b'$', found) {
+fn check(stack: &Stack, context: &mut RuleContext) {
+    if !texts::hold(stack, b'$', context) {
         return;
     }
 
@@ -82,12 +82,12 @@ fn check(stack: &Stack, found: &mut Findings) {
             .next()
             .unwrap_or_default();
         let span =
-            found.part(text, &(discarded_error.range.start..name_start + name.len()), node.place);
+            context.part(text, &(discarded_error.range.start..name_start + name.len()), node.place);
         let message = format!(
             "Docker does not know this expression, so the value has the text {}",
             code(&format!("{{{name}…}}"))
         );
-        found.report(span, message).help(
+        context.report(span, message).help(
             "set the whole value before the deploy\nor write `$$` for a shell in the container",
         );
     });

@@ -36,7 +36,7 @@ use swarm_plan_core::stack::Stack;
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::texts::{self, KeyOrText};
 
 pub(crate) const RULE: Rule = Rule {
@@ -49,7 +49,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     if !stack.tool.interpolates_twice {
         return;
     }
@@ -58,8 +58,8 @@ fn check(stack: &Stack, found: &mut Findings) {
         let KeyOrText::Text(text, node) = item else { return };
         // Four dollar signs survive both rounds.
         let Some(at) = text.replace("$$$$", "....").find("$$") else { return };
-        let span = found.part(text, &(at..at + 2), node.place);
-        found
+        let span = context.part(text, &(at..at + 2), node.place);
+        context
             .report(span, format!("the deploy replaces variables twice, so {} does not reach the container as `$`", code("$$")))
             .help("add `--skip-interpolation` to `docker stack config`");
     });

@@ -42,13 +42,13 @@
 //! Docker CLI 28.2.2, `cli/compose/template/template.go`. The error of each variable replaces the
 //! error of the one before.
 
-use swarm_plan_core::source::Place;
+use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::interpolation::{ErrorKind, substitute};
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::fixes::version_for;
 use crate::rules::shared::texts::{self, KeyOrText};
 
@@ -65,9 +65,9 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     // Compose checks every variable.
-    if stack.tool.is_merged || !texts::hold(stack, b'?', found) {
+    if stack.tool.is_merged || !texts::hold(stack, b'?', context) {
         return;
     }
 
@@ -76,13 +76,13 @@ fn check(stack: &Stack, found: &mut Findings) {
             && text.contains('?')
             && text.contains('$')
         {
-            check_value(text, node.place, found);
+            check_value(text, node.place, context);
         }
     });
 }
 
 /// Reports the required variables in a value whose errors Docker discards.
-fn check_value(text: &str, place: Place, found: &mut Findings) {
+fn check_value(text: &str, place: ValueLocation, context: &mut RuleContext) {
     // If a later required variable fails, the deploy stops anyway.
     let substitution = substitute(text, &|_| None);
     if substitution.result.is_err() {
@@ -91,16 +91,16 @@ fn check_value(text: &str, place: Place, found: &mut Findings) {
 
     for error in &substitution.lost {
         let ErrorKind::Required { name, .. } = &error.kind else { continue };
-        let span = found.part(text, &error.range, place);
+        let span = context.part(text, &error.range, place);
         let help = format!(
             "write `${{{name}}}` here, and `x-required: [\"${{{name}:?}}\"]` at the top level{}",
-            version_for(EXTENSIONS_SINCE, found)
+            version_for(EXTENSIONS_SINCE, context)
         );
         let message = format!(
             "Docker does not check that {} is set, because another variable follows it",
             code(name)
         );
-        found
+        context
             .report(span, message)
             .note("If the variable is missing, Docker uses an empty string and prints no error.")
             .help(help);

@@ -37,13 +37,13 @@
 
 use rustc_hash::FxHashSet;
 use swarm_plan_core::source::Span;
-use swarm_plan_core::stack::{Fact, Stack, VariableUse};
+use swarm_plan_core::stack::{Stack, StackProblemDetails, VariableUse};
 use swarm_plan_core::value::interpolation::substitute;
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::dollars::{PasswordHash, doubled, is_meant_for_container};
 
 pub(crate) const RULE: Rule = Rule {
@@ -57,41 +57,41 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// Reports a `$` that Docker reads as a variable, although it is part of a password or is meant for the container.
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     // A hash such as `$apr1$salt$digest` looks like several variables, and both loops can find it.
     let mut reported = FxHashSet::default();
     for exposure in &stack.exposures {
-        let stray = exposure.stray_variables(found.whole_text(exposure.span));
+        let stray = exposure.stray_variables(context.whole_text(exposure.span));
         let Some(first) = stray.first() else { continue };
-        let hash = PasswordHash::around(*first, found);
+        let hash = PasswordHash::around(*first, context);
         let span = hash.as_ref().map_or(exposure.span, |it| it.span);
         if reported.insert(span) {
-            report_secret(span, hash, stack, found);
+            report_secret(span, hash, stack, context);
         }
     }
 
     for variable in &stack.variables {
-        if !is_meant_for_container(variable, stack, found) {
+        if !is_meant_for_container(variable, stack, context) {
             continue;
         }
-        if let Some(hash) = PasswordHash::around(variable.span, found) {
+        if let Some(hash) = PasswordHash::around(variable.span, context) {
             if reported.insert(hash.span) {
-                report_secret(hash.span, Some(hash), stack, found);
+                report_secret(hash.span, Some(hash), stack, context);
             }
         } else {
-            report_variable(variable, found);
+            report_variable(variable, context);
         }
     }
 }
 
-fn report_variable(variable: &VariableUse, found: &mut Findings) {
+fn report_variable(variable: &VariableUse, context: &mut RuleContext) {
     let dollar = variable.span.part(0, 1);
-    let patch = (found.text(dollar) == "$").then(|| Patch::raw(dollar, "$$"));
+    let patch = (context.text(dollar) == "$").then(|| Patch::raw(dollar, "$$"));
     let message = format!(
         "Docker replaces {} before the container can read it",
         code(&format!("${}", variable.name))
     );
-    found
+    context
         .report(variable.span, message)
         .note("The variable is not set for the deploy, so Docker will use an empty string.")
         .help(format!("double the dollar sign: {}", code(&format!("$${}", variable.name))))
@@ -99,13 +99,13 @@ fn report_variable(variable: &VariableUse, found: &mut Findings) {
 }
 
 /// Reports a password or a hash with dollar signs, without showing any part of it.
-fn report_secret(span: Span, hash: Option<PasswordHash>, stack: &Stack, found: &mut Findings) {
+fn report_secret(span: Span, hash: Option<PasswordHash>, stack: &Stack, context: &mut RuleContext) {
     // `invalid-interpolation` reports those that Docker refuses.
     if refused(stack, span) {
         return;
     }
 
-    let written = found.text(span);
+    let written = context.text(span);
     let length = written.replace("$$", "$").chars().count();
     let note = match substitute(written, &|_| None).result {
         Ok(rest) => format!(
@@ -122,9 +122,9 @@ fn report_secret(span: Span, hash: Option<PasswordHash>, stack: &Stack, found: &
         None => "Docker reads parts of a password as variables, and deploys it without them",
     };
     let help = hash.map_or_else(|| "write `$$` for each dollar sign; a database that was set up with the shorter password still expects that".to_owned(), |it| it.help());
-    let patch = doubled(span, found);
+    let patch = doubled(span, context);
 
-    found
+    context
         .report(span, message)
         .note(note)
         .help(help)
@@ -137,5 +137,5 @@ fn refused(stack: &Stack, text: Span) -> bool {
         span.source == text.source && text.start() <= span.start() && span.start() < text.end()
     };
     let mut all = stack.problems.iter();
-    all.any(|it| matches!(it.fact, Fact::Interpolation { .. }) && inside(it.span))
+    all.any(|it| matches!(it.fact, StackProblemDetails::Interpolation { .. }) && inside(it.span))
 }

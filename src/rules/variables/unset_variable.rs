@@ -46,14 +46,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::secret::is_secret_name;
 use swarm_plan_core::sentence::Sentence;
-use swarm_plan_core::source::{Place, Span};
-use swarm_plan_core::stack::{Fact, Stack, VariableUse};
+use swarm_plan_core::source::{Span, ValueLocation};
+use swarm_plan_core::stack::{Stack, StackProblemDetails, VariableUse};
 
 use crate::models::subject::FindingSubject;
 use crate::models::words::{change_to, code, guess, is_misspelling};
 use crate::rules::framework::diagnostic::{ALSO_HERE, Severity};
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::dollars::is_meant_for_container;
 
 pub(crate) const RULE: Rule = Rule {
@@ -71,23 +71,26 @@ pub(crate) const RULE: Rule = Rule {
 /// The note for variables that are set outside the repository.
 const GIVEN: &str = "If the deploy sets it, add it to `given` in swarm-plan.toml.";
 
-fn check(stack: &Stack, found: &mut Findings) {
-    let uses = unset_uses(stack, found);
+fn check(stack: &Stack, context: &mut RuleContext) {
+    let uses = unset_uses(stack, context);
     if stack.unknown.variables {
-        return report_misspelled(&uses, stack, found);
+        return report_misspelled(&uses, stack, context);
     }
 
     for (name, uses) in uses {
-        report(name, &uses, stack, found);
+        report(name, &uses, stack, context);
     }
 }
 
 /// Returns the uses of each variable that Docker replaces with an empty string.
-fn unset_uses<'a>(stack: &'a Stack, found: &Findings) -> BTreeMap<&'a str, Vec<&'a VariableUse>> {
+fn unset_uses<'a>(
+    stack: &'a Stack,
+    context: &RuleContext,
+) -> BTreeMap<&'a str, Vec<&'a VariableUse>> {
     let casts: Vec<Span> = stack
         .problems
         .iter()
-        .filter(|it| matches!(it.fact, Fact::Cast { .. }))
+        .filter(|it| matches!(it.fact, StackProblemDetails::Cast { .. }))
         .map(|it| it.span)
         .collect();
 
@@ -96,30 +99,31 @@ fn unset_uses<'a>(stack: &'a Stack, found: &Findings) -> BTreeMap<&'a str, Vec<&
         stack.variables.iter().filter(|it| !it.is_set && !it.has_default && !it.is_required)
     {
         // Other rules report variables in typed fields and dollar signs that should be doubled.
-        if casts.contains(&variable.place.span) || is_meant_for_container(variable, stack, found) {
+        if casts.contains(&variable.place.span) || is_meant_for_container(variable, stack, context)
+        {
             continue;
         }
         uses.entry(&variable.name).or_default().push(variable);
     }
 
-    uses.retain(|name, _| !found.allows(name));
+    uses.retain(|name, _| !context.allows(name));
     uses
 }
 
 /// Reports an unset variable once, with all its `uses`.
-fn report(name: &str, uses: &[&VariableUse], stack: &Stack, found: &mut Findings) {
+fn report(name: &str, uses: &[&VariableUse], stack: &Stack, context: &mut RuleContext) {
     // Point at a use that makes Docker refuse the stack, or else at the first use.
     let refused = uses.iter().find_map(|used| Some((*used, refusal(stack, used)?)));
     let (refused_use, docker_error) = refused.unzip();
     let shown_use = refused_use.unwrap_or(uses[0]);
-    let place = Place { span: shown_use.span, ..shown_use.place };
+    let place = ValueLocation { span: shown_use.span, ..shown_use.place };
 
     let meant = meant(name, stack);
-    let patch = meant.and_then(|it| found.corrected(shown_use.place.span, name, it));
-    let is_secret = uses.iter().any(|it| may_be_secret(it, found));
+    let patch = meant.and_then(|it| context.corrected(shown_use.place.span, name, it));
+    let is_secret = uses.iter().any(|it| may_be_secret(it, context));
     let help = meant.map_or_else(|| how_to_set(name, is_secret).into(), guess);
 
-    let finding = found
+    let finding = context
         .draft()
         .about(FindingSubject::named(name))
         .of_typo_if(meant.is_some())
@@ -137,7 +141,7 @@ fn report(name: &str, uses: &[&VariableUse], stack: &Stack, found: &mut Findings
         finding.related(other, ALSO_HERE);
     }
     if let Some(error) = docker_error {
-        found.quote_docker(error.in_one_line().shortened());
+        context.quote_docker(error.in_one_line().shortened());
     }
 }
 
@@ -152,11 +156,11 @@ fn how_to_set(name: &str, is_secret: bool) -> String {
 
 /// Whether a default for a variable could put a secret into the file: its name says so, or that of its key or option
 /// does, or it is the password of a URL.
-pub(super) fn may_be_secret(variable: &VariableUse, found: &Findings) -> bool {
-    let before = found.whole_text(variable.span).get(..variable.span.start()).unwrap_or_default();
+pub(super) fn may_be_secret(variable: &VariableUse, context: &RuleContext) -> bool {
+    let before = context.whole_text(variable.span).get(..variable.span.start()).unwrap_or_default();
     let mut words =
         before.rsplit(|it: char| !it.is_alphanumeric() && it != '_').filter(|it| !it.is_empty());
-    let after = found.whole_text(variable.span).get(variable.span.end()..).unwrap_or_default();
+    let after = context.whole_text(variable.span).get(variable.span.end()..).unwrap_or_default();
 
     // Options such as `-p` and `-a` do not say what they take.
     let is_argument =
@@ -173,7 +177,7 @@ pub(super) fn may_be_secret(variable: &VariableUse, found: &Findings) -> bool {
 fn report_misspelled(
     uses: &BTreeMap<&str, Vec<&VariableUse>>,
     stack: &Stack,
-    found: &mut Findings,
+    context: &mut RuleContext,
 ) {
     let mut misspelled =
         uses.iter().filter_map(|(name, uses)| Some((*uses.first()?, meant(name, stack)?)));
@@ -181,11 +185,11 @@ fn report_misspelled(
 
     let name = &variable.name;
     let message = format!("nothing sets variable {}, but {} is set", code(name), code(meant));
-    found
+    context
         .draft()
         .about(FindingSubject::named(name))
         .milder(Severity::Warning)
-        .report(Place { span: variable.span, ..variable.place }, message)
+        .report(ValueLocation { span: variable.span, ..variable.place }, message)
         .note(GIVEN)
         .help(if stack.variables.iter().any(|it| it.name == meant) {
             guess(meant)

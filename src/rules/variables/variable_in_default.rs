@@ -35,13 +35,13 @@
 //!
 //! Docker CLI 28.2.2, `cli/compose/template/template.go`.
 
-use swarm_plan_core::source::Place;
+use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::interpolation::{Operator, VariableUse};
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::texts;
 
 pub(crate) const RULE: Rule = Rule {
@@ -55,12 +55,17 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
-    texts::each_variable(stack, found, check_variable);
+fn check(stack: &Stack, context: &mut RuleContext) {
+    texts::each_variable(stack, context, check_variable);
 }
 
 /// Reports a variable in a default, as in `${A:-${B}}`, which Docker doesn't expand. `text` is the whole value.
-fn check_variable(variable: &VariableUse, text: &str, place: Place, found: &mut Findings) {
+fn check_variable(
+    variable: &VariableUse,
+    text: &str,
+    place: ValueLocation,
+    context: &mut RuleContext,
+) {
     let is_default =
         matches!(variable.operator, Some(Operator::DefaultIfEmpty | Operator::DefaultIfUnset));
     let after_dollar = variable.argument.find('$').and_then(|at| variable.argument.get(at + 1..));
@@ -71,9 +76,9 @@ fn check_variable(variable: &VariableUse, text: &str, place: Place, found: &mut 
         return;
     }
 
-    let span = found.part(text, &variable.range, place);
+    let span = context.part(text, &variable.range, place);
     let name = code(&variable.written);
-    let finding = found
+    let finding = context
         .report(span, format!("Docker does not replace the variable in the default of {name}"));
     if variable.argument.contains("${") {
         finding.note(format!(

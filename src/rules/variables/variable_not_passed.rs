@@ -52,13 +52,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::plural::count;
-use swarm_plan_core::source::Place;
+use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 use swarm_plan_core::stack::{Stack, VariableUse};
 
 use crate::models::words::{code, listed};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::framework::shared_cause::SharedCause;
 use crate::rules::variables::unset_variable::may_be_secret;
 
@@ -74,7 +74,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     // A line that the shell misreads has its own finding.
     let mut reported: BTreeSet<&str> =
         stack.tool.misread_lines.iter().map(|it| it.name.as_str()).collect();
@@ -87,20 +87,20 @@ fn check(stack: &Stack, found: &mut Findings) {
         let Some(used) = stack.variables.iter().find(|it| it.name == lost.name) else { continue };
 
         match lost.cause {
-            VariableLoss::NotExported => not_exported(lost, used, found),
+            VariableLoss::NotExported => not_exported(lost, used, context),
             VariableLoss::Sudo => dropped.push((lost, used)),
             VariableLoss::SudoRs => at_risk.push((lost, used)),
-            VariableLoss::Forgotten => forgotten(&lost.name, &location(lost), stack, found),
+            VariableLoss::Forgotten => forgotten(&lost.name, &location(lost), stack, context),
             VariableLoss::NotLoaded { .. } => {}
         }
     }
 
-    dropped_by_sudo(&dropped, found);
-    dropped_by_sudo_rs(&at_risk, found);
-    report_skipped_env_files(stack, &reported, found);
+    dropped_by_sudo(&dropped, context);
+    dropped_by_sudo_rs(&at_risk, context);
+    report_skipped_env_files(stack, &reported, context);
 }
 
-fn not_exported(lost: &LostVariable, used: &VariableUse, found: &mut Findings) {
+fn not_exported(lost: &LostVariable, used: &VariableUse, context: &mut RuleContext) {
     let cause = SharedCause {
         key: format!("export {}", location(lost)),
         affected: lost.name.clone(),
@@ -108,15 +108,15 @@ fn not_exported(lost: &LostVariable, used: &VariableUse, found: &mut Findings) {
     };
     let message =
         format!("variable {} is set but not exported, so Docker does not see it", code(&lost.name));
-    found
+    context
         .draft()
         .caused_by(cause)
-        .report(Place { span: used.span, ..used.place }, message)
+        .report(ValueLocation { span: used.span, ..used.place }, message)
         .note(consequence(lost))
         .help("add `export`\nor run `set -a` before the assignment or `source`");
 }
 
-fn dropped_by_sudo(dropped: &[(&LostVariable, &VariableUse)], found: &mut Findings) {
+fn dropped_by_sudo(dropped: &[(&LostVariable, &VariableUse)], context: &mut RuleContext) {
     let names: Vec<_> = dropped.iter().map(|(lost, _)| lost.name.as_str()).collect();
     for (lost, used) in dropped {
         let cause = SharedCause {
@@ -125,10 +125,10 @@ fn dropped_by_sudo(dropped: &[(&LostVariable, &VariableUse)], found: &mut Findin
             message: |names| format!("`sudo` does not pass variables {names} to Docker"),
         };
         let message = format!("`sudo` does not pass variable {} to Docker", code(&lost.name));
-        found
+        context
             .draft()
             .caused_by(cause)
-            .report(Place { span: used.span, ..used.place }, message)
+            .report(ValueLocation { span: used.span, ..used.place }, message)
             .note(consequence(lost))
             .note(NEEDS_SETENV)
             .help(format!("add `--preserve-env={}` after `sudo`", names.join(",")));
@@ -140,14 +140,14 @@ const NEEDS_SETENV: &str = "Unless sudoers allows you `ALL` commands, `--preserv
                             `SETENV:` in the rule for `docker`.";
 
 /// Reports the variables that only `sudo -E` passes on, at the first of them.
-fn dropped_by_sudo_rs(at_risk: &[(&LostVariable, &VariableUse)], found: &mut Findings) {
+fn dropped_by_sudo_rs(at_risk: &[(&LostVariable, &VariableUse)], context: &mut RuleContext) {
     let Some((lost, used)) = at_risk.first() else { return };
     let names: Vec<_> = at_risk.iter().map(|(lost, _)| lost.name.as_str()).collect();
     let message = format!("`sudo -E` might not pass {} to Docker", listed(names.iter().copied()));
-    found
+    context
         .draft()
         .milder(Severity::Info)
-        .report(Place { span: used.span, ..used.place }, message)
+        .report(ValueLocation { span: used.span, ..used.place }, message)
         .note("sudo-rs, the default since Ubuntu 25.10, ignores `-E`.")
         .help(format!(
             "replace `-E` with `--preserve-env={}` at {}",
@@ -206,7 +206,7 @@ fn skipping_commands<'a>(
 }
 
 /// Reports the commands that skip the env file of another, at the first variable that they lose.
-fn report_skipped_env_files(stack: &Stack, reported: &BTreeSet<&str>, found: &mut Findings) {
+fn report_skipped_env_files(stack: &Stack, reported: &BTreeSet<&str>, context: &mut RuleContext) {
     for SkippingCommands { first, others, commands } in
         skipping_commands(stack, reported).into_values()
     {
@@ -224,8 +224,8 @@ fn report_skipped_env_files(stack: &Stack, reported: &BTreeSet<&str>, found: &mu
         };
 
         let message = format!("{commands} {verb} this stack without variable {name}{more}");
-        found
-            .report(Place { span: first.span, ..first.place }, message)
+        context
+            .report(ValueLocation { span: first.span, ..first.place }, message)
             .note("Another command for this stack loads an env file first.")
             .help(format!(
                 "export {name}{more} before each deploy, from the env file that the other deploy command loads"
@@ -234,17 +234,17 @@ fn report_skipped_env_files(stack: &Stack, reported: &BTreeSet<&str>, found: &mu
 }
 
 /// Reports a variable that only the env file of another environment sets, at the place `other`.
-fn forgotten(name: &str, other: &str, stack: &Stack, found: &mut Findings) {
+fn forgotten(name: &str, other: &str, stack: &Stack, context: &mut RuleContext) {
     let Some(used) =
         stack.variables.iter().find(|it| it.name == name && !it.is_set && !it.has_default)
     else {
         return;
     };
 
-    let or_default = if may_be_secret(used, found) { "" } else { ", or write a default" };
+    let or_default = if may_be_secret(used, context) { "" } else { ", or write a default" };
     let message = format!("the env file of this deploy does not set variable {}", code(name));
-    found
-        .report(Place { span: used.span, ..used.place }, message)
+    context
+        .report(ValueLocation { span: used.span, ..used.place }, message)
         .note(format!("Another deploy of these files gets it from {other}."))
         .help(format!("set it in each environment{or_default}"));
 }

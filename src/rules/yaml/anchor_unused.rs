@@ -34,7 +34,7 @@ use swarm_plan_core::stack::Stack;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Mark, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "anchor-unused",
@@ -48,14 +48,14 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     let anchors = stack.files.iter().flat_map(|it| &it.document.anchors);
     for anchor in anchors.filter(|it| it.uses.is_empty()) {
-        let behind = &found.whole_text(anchor.span)[anchor.span.end()..];
+        let behind = &context.whole_text(anchor.span)[anchor.span.end()..];
         let spaces = behind.len() - behind.trim_start_matches(' ').len();
         let span = Span::new(anchor.span.source, anchor.span.start(), anchor.span.end() + spaces);
         let title = format!("remove {}", code(&format!("&{}", anchor.name)));
-        found
+        context
             .report(anchor.span, format!("the anchor {} is not used", code(&anchor.name)))
             .help(title.as_str())
             .fix(Patch::safe(Some(Patch::raw(span, "")), title.as_str()));

@@ -48,7 +48,7 @@ use swarm_plan_core::yaml::{Map, Node, Value};
 
 use crate::models::words::{code, together};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "merged-mapping-replaced",
@@ -65,7 +65,7 @@ pub(crate) const RULE: Rule = Rule {
 const DEPTH: usize = 64;
 const MOST_KEYS: usize = 100;
 
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     for document in stack.files.iter().map(|it| &it.document) {
         for anchor in &document.anchors {
             let Some(base) = anchored(&document.root, anchor.span).and_then(Node::as_map) else {
@@ -77,9 +77,9 @@ fn check(stack: &Stack, found: &mut Findings) {
 
             for alias in &anchor.uses {
                 if let Some(map) = around(&document.root, *alias)
-                    && is_merged(*alias, found)
+                    && is_merged(*alias, context)
                 {
-                    compare(map, base, found);
+                    compare(map, base, context);
                 }
             }
         }
@@ -87,10 +87,10 @@ fn check(stack: &Stack, found: &mut Findings) {
 }
 
 /// Returns whether an alias is the value of a merge key, or an item of its list.
-fn is_merged(alias: Span, found: &Findings) -> bool {
+fn is_merged(alias: Span, context: &RuleContext) -> bool {
     // A list of aliases is short, so looking back 200 bytes is enough.
     let start = alias.start().saturating_sub(200);
-    let before = found.whole_text(alias).get(start..alias.start()).unwrap_or_default();
+    let before = context.whole_text(alias).get(start..alias.start()).unwrap_or_default();
     let between = |c: char| c.is_alphanumeric() || " ,*[_-.\n".contains(c);
     before.trim_end_matches(between).ends_with("<<:")
 }
@@ -140,7 +140,7 @@ fn child(node: &Node, span: Span) -> Option<&Node> {
     }
 }
 
-fn compare(map: &Map, base: &Map, found: &mut Findings) {
+fn compare(map: &Map, base: &Map, context: &mut RuleContext) {
     for theirs in &base.entries {
         let Some(entry) = map.entry(&theirs.key.text).filter(|it| it.key.via.is_none()) else {
             continue;
@@ -156,7 +156,7 @@ fn compare(map: &Map, base: &Map, found: &mut Findings) {
             let are = if lost.len() == 1 { "is" } else { "are" };
             let message =
                 format!("{key} replaces the merged {key}, so {} {are} missing", together(lost));
-            found
+            context
                 .report(entry.key.span, message)
                 .related(theirs.key.span, "this value is not used")
                 .help("add an anchor to the merged mapping, and merge it here with `<<`");

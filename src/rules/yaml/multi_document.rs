@@ -33,12 +33,12 @@
 //!
 //! `gopkg.in/yaml.v3` 3.0.1, which Docker CLI 28.2.2 reads files with.
 
-use swarm_plan_core::stack::fact::Fact;
+use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::problem::Problem;
 
 use crate::rules::compose::not_a_stack_file::program_of;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "multi-document",
@@ -50,17 +50,17 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(problem: &Problem, found: &mut Findings) {
-    if !matches!(problem.fact, Fact::SecondDocument) {
+fn check(problem: &Problem, context: &mut RuleContext) {
+    if !matches!(problem.fact, StackProblemDetails::SecondDocument) {
         return;
     }
     // The manifests of Kubernetes have several documents, and get one error as a whole.
-    let mut files = found.stack().into_iter().flat_map(|it| &it.files);
+    let mut files = context.stack().into_iter().flat_map(|it| &it.files);
     if files.any(|it| it.source == problem.span.source && program_of(it).is_some()) {
         return;
     }
 
-    found
+    context
         .report(
             problem,
             "Docker ignores everything after this `---`, because it reads only the first document",

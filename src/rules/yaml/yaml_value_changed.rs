@@ -40,7 +40,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "yaml-value-changed",
@@ -52,11 +52,11 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let written = |it: &&Variable| !it.from_shell && it.env_file.is_none();
     for variable in service.environment.iter().filter(written) {
         if let Some(text) = &variable.value {
-            check_value(&variable.name.value, text, found);
+            check_value(&variable.name.value, text, context);
         }
     }
 
@@ -64,12 +64,12 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let logging = service.logging.iter().flat_map(|it| &it.options);
     let all = labels.chain(&service.labels).chain(&service.sysctls);
     for entry in all.chain(logging.flat_map(|it: &Labels| it)) {
-        check_value(&entry.name.value, &entry.value, found);
+        check_value(&entry.name.value, &entry.value, context);
     }
 }
 
-fn check_value(name: &str, text: &Text, found: &mut Findings) {
-    let written = found.text(text.span());
+fn check_value(name: &str, text: &Text, context: &mut RuleContext) {
+    let written = context.text(text.span());
     let number = written.starts_with(|c: char| c.is_ascii_digit() || "+-.".contains(c))
         && written.contains(|c: char| c.is_ascii_digit());
     let is_same = written == text.value || written.contains(['\n', '\r', '"', '\'', '$']);
@@ -77,14 +77,14 @@ fn check_value(name: &str, text: &Text, found: &mut Findings) {
         return;
     }
 
-    let site = found.site(text.span());
+    let site = context.site(text.span());
     let quoted = site.and_then(|it| it.write(&format!("\"{written}\"")));
     let message = if in_variable(name, "Kx9-vTq27LmW").is_empty() {
         format!("Docker changes {} to {}", code(written), code(&text.value))
     } else {
         format!("Docker changes the value of {}, because it is not in quotes", code(name))
     };
-    found
+    context
         .report(text, message)
         .help("put the value in quotes")
         .fix(Patch::risky(quoted, "put the value in quotes"));

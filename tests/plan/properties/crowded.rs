@@ -6,7 +6,7 @@ use swarm_plan::plan::{Assumptions, Fix, Plan, usual};
 use swarm_plan::rollout::{
     self, Behaviour, Containers, Fault, FaultKind, Scenario, Settled, Timeline,
 };
-use swarm_plan::scheduler::{Choice, Demand, Deploy, Live, Options, State, schedule};
+use swarm_plan::scheduler::{Demand, Deploy, Live, Options, State, TieBreaker, schedule};
 use swarm_plan::source::SourceId;
 use swarm_plan::swarm::spec::{ServiceSpec, Specs};
 
@@ -116,7 +116,7 @@ fn pending_services_take_freed_capacity_as_in_a_full_simulation() {
                 let course = timeline.course(service.name).unwrap();
                 (course.initial_running, course.end_running, course.min_running, course.done_at)
             };
-            for choice in [Choice::ByName, Choice::Reverse] {
+            for choice in [TieBreaker::ByName, TieBreaker::Reverse] {
                 let predicted = end(settled.update(&next, usual(), choice.clone()));
                 assert_eq!(
                     predicted,
@@ -152,7 +152,7 @@ fn deferred_retries_match_retrying_after_each_service() {
             while std::mem::take(&mut moves) {
                 for (demand, live, left, words) in plain.iter_mut().filter(|it| it.2 > 0) {
                     let pass =
-                        state.pass(demand, live, &[].into(), *left as u64, &mut Choice::ByName);
+                        state.pass(demand, live, &[].into(), *left as u64, &mut TieBreaker::ByName);
                     *left -= pass.placed.len();
                     *words = (*left > 0).then(|| pass.sentence().to_string());
                     moves |= !pass.placed.is_empty();

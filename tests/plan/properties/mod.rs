@@ -9,7 +9,7 @@ use swarm_plan::output::PlanFormat;
 use swarm_plan::plan::{
     self, Assumptions, Lost, Outcome, Plan, Policy, Request, WhatIf, is_running,
 };
-use swarm_plan::scheduler::{self, Fate, Options, Schedule, schedule};
+use swarm_plan::scheduler::{self, Options, Schedule, TaskDisposition, schedule};
 use swarm_plan::source::{Named, Span};
 use swarm_plan::swarm::spec::{Mode, ServiceSpec, Specs};
 use termcolor::NoColor;
@@ -136,7 +136,9 @@ fn redeploying_an_unchanged_stack_moves_no_task() {
         with_plan(&specs, &later, |plan| {
             assert_eq!(before, facts(plan), "seed {seed}");
             let tasks = plan.services.iter().flat_map(|it| &it.tasks);
-            let moved = tasks.filter(|it| !matches!(it.fate, Fate::Kept | Fate::Pending(_)));
+            let moved = tasks.filter(|it| {
+                !matches!(it.fate, TaskDisposition::Kept | TaskDisposition::Pending(_))
+            });
             assert_eq!(moved.count(), 0, "seed {seed}");
         });
     }
@@ -228,8 +230,9 @@ fn node_loss_matches_scheduling_from_scratch() {
                         continue;
                     };
                     let mut tasks = schedule.services[moved_task.service].tasks.iter();
-                    let next = tasks
-                        .find(|next| next.slot == moved_task.slot && next.fate == Fate::Placed);
+                    let next = tasks.find(|next| {
+                        next.slot == moved_task.slot && next.fate == TaskDisposition::Placed
+                    });
                     let next = next.and_then(|it| it.node);
                     let predicted =
                         if let Outcome::To(node) = moved_task.outcome { Some(node) } else { None };
@@ -349,24 +352,38 @@ fn a_deploy_replaces_only_changed_tasks() {
                 assert!(!plan.succeeds(), "seed {seed}");
             }
             for service in plan.services.iter().filter(|it| !it.spec.mode.is_job()) {
-                let count =
-                    |fate: &Fate| service.tasks.iter().filter(|it| it.fate == *fate).count();
+                let count = |fate: &TaskDisposition| {
+                    service.tasks.iter().filter(|it| it.fate == *fate).count()
+                };
                 let Some(change) = &service.change else {
-                    assert_eq!(count(&Fate::Replaced), 0, "seed {seed}: {}", service.name);
+                    assert_eq!(
+                        count(&TaskDisposition::Replaced),
+                        0,
+                        "seed {seed}: {}",
+                        service.name
+                    );
                     continue;
                 };
                 replaced += change.replaced;
                 let is_only_scaled = change.fields.iter().all(|it| *it == "replicas");
                 if is_only_scaled && service.waiting() == 0 {
-                    kept += count(&Fate::Kept);
+                    kept += count(&TaskDisposition::Kept);
                     assert_eq!(change.replaced, 0, "seed {seed}: {}", service.name);
-                    assert!(count(&Fate::Removed) == 0 || count(&Fate::Placed) == 0, "seed {seed}");
+                    assert!(
+                        count(&TaskDisposition::Removed) == 0
+                            || count(&TaskDisposition::Placed) == 0,
+                        "seed {seed}"
+                    );
                 }
                 if change.fields.contains(&"image") {
                     let ended = plan.updates.iter().any(|update| {
                         plan.services[update.service].name == service.name && !update.never_ends()
                     });
-                    assert!(!ended || count(&Fate::Kept) == 0, "seed {seed}: {}", service.name);
+                    assert!(
+                        !ended || count(&TaskDisposition::Kept) == 0,
+                        "seed {seed}: {}",
+                        service.name
+                    );
                 }
             }
         });

@@ -2,7 +2,7 @@
 
 use swarm_plan::cluster::{Availability, Cluster, Node, NodeStatus};
 use swarm_plan::plan::{Plan, is_running};
-use swarm_plan::scheduler::{Fate, Schedule, Task};
+use swarm_plan::scheduler::{Schedule, Task, TaskDisposition};
 use swarm_plan::source::Named;
 use swarm_plan::swarm::spec::{Mode, ServiceSpec};
 
@@ -130,8 +130,8 @@ pub fn of_schedule<'s>(schedule: &'s Schedule) -> Vec<ServiceTasks<'s>> {
 /// Checks every task. Returns the numbers of placed and pending tasks.
 pub fn check(services: &[ServiceTasks], cluster: &Cluster, seed: u64) -> (usize, usize) {
     // A task that is shutting down still holds its resources.
-    let ends = |it: &&Task| matches!(it.fate, Fate::Leaving | Fate::Removed);
-    let stays = |it: &&Task| matches!(it.fate, Fate::Kept | Fate::Placed);
+    let ends = |it: &&Task| matches!(it.fate, TaskDisposition::Leaving | TaskDisposition::Removed);
+    let stays = |it: &&Task| matches!(it.fate, TaskDisposition::Kept | TaskDisposition::Placed);
     let all = |which: &dyn Fn(&&Task) -> bool| -> Placed {
         let of = |service: &ServiceTasks<'_>| -> Vec<_> {
             service.tasks.iter().filter(which).map(|task| task.node.unwrap()).collect()
@@ -144,7 +144,7 @@ pub fn check(services: &[ServiceTasks], cluster: &Cluster, seed: u64) -> (usize,
         let name = &service.spec.name;
         for task in service.tasks {
             match &task.fate {
-                Fate::Placed => {
+                TaskDisposition::Placed => {
                     placed += 1;
                     let at = task.node.unwrap();
                     let is_eligible = is_eligible(service.spec, &cluster.nodes[at as usize]);
@@ -155,12 +155,12 @@ pub fn check(services: &[ServiceTasks], cluster: &Cluster, seed: u64) -> (usize,
                     let has_room = has_room(service.spec, at, cluster, &others);
                     assert!(has_room, "seed {seed}: {name} on n{at}, which is full");
                 }
-                Fate::Kept => {
+                TaskDisposition::Kept => {
                     let node = &cluster.nodes[task.node.unwrap() as usize];
                     let is_job = service.spec.mode.is_job();
                     assert!(is_job || !node.is_lost(), "seed {seed}: {name} stays on a lost node");
                 }
-                Fate::Pending(own) => {
+                TaskDisposition::Pending(own) => {
                     waiting += 1;
                     let message = own.as_deref().or(service.message).unwrap_or_default();
                     assert!(
@@ -177,7 +177,10 @@ pub fn check(services: &[ServiceTasks], cluster: &Cluster, seed: u64) -> (usize,
                         assert!(!takes || own, "seed {seed}: {name} waits; n{at} would take it");
                     }
                 }
-                Fate::Leaving | Fate::Removed | Fate::Replaced | Fate::Ended => {}
+                TaskDisposition::Leaving
+                | TaskDisposition::Removed
+                | TaskDisposition::Replaced
+                | TaskDisposition::Ended => {}
             }
         }
         count(service, cluster, seed);
@@ -188,13 +191,18 @@ pub fn check(services: &[ServiceTasks], cluster: &Cluster, seed: u64) -> (usize,
 /// Checks that a service has the desired number of running and pending tasks.
 fn count(service: &ServiceTasks, cluster: &Cluster, seed: u64) {
     let name = &service.spec.name;
-    let is_wanted = |it: &&Task| matches!(it.fate, Fate::Kept | Fate::Placed | Fate::Pending(_));
+    let is_wanted = |it: &&Task| {
+        matches!(
+            it.fate,
+            TaskDisposition::Kept | TaskDisposition::Placed | TaskDisposition::Pending(_)
+        )
+    };
     let counted = service.tasks.iter().filter(is_wanted).count();
     match &service.spec.mode {
         Mode::Replicated(mode) if mode.replicas.unwrap_or(1) != counted as u64 => {
             // With `condition: none`, a task on a lost node is not replaced.
             let policy = service.spec.task_template.restart_policy.as_ref();
-            let is_lost = service.tasks.iter().any(|it| it.fate == Fate::Leaving);
+            let is_lost = service.tasks.iter().any(|it| it.fate == TaskDisposition::Leaving);
             let stays = policy.is_some_and(|it| it.condition == "none") && is_lost;
             assert!(stays, "seed {seed}: {name} has {counted} of {:?}", mode.replicas);
         }
@@ -204,11 +212,13 @@ fn count(service: &ServiceTasks, cluster: &Cluster, seed: u64) {
                 is_active(node) && node.state.value != NodeStatus::Down && meets(service.spec, node)
             };
             let wanted = cluster.nodes.iter().filter(wants).count();
-            let paused = service.tasks.iter().filter(|it| it.fate == Fate::Kept).filter(|task| {
-                let node = &cluster.nodes[task.node.unwrap() as usize];
-                node.availability.value == Availability::Pause
-            });
-            let not_restarted = service.tasks.iter().filter(|it| it.fate == Fate::Ended).count();
+            let paused =
+                service.tasks.iter().filter(|it| it.fate == TaskDisposition::Kept).filter(|task| {
+                    let node = &cluster.nodes[task.node.unwrap() as usize];
+                    node.availability.value == Availability::Pause
+                });
+            let not_restarted =
+                service.tasks.iter().filter(|it| it.fate == TaskDisposition::Ended).count();
             assert_eq!(counted - paused.count() + not_restarted, wanted, "seed {seed}: {name}");
         }
         _ => {}

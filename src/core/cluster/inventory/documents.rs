@@ -6,7 +6,7 @@
 use serde::de::IgnoredAny;
 
 use crate::cluster::{Kind, Problem};
-use crate::source::{Place, SourceId, Span, Written};
+use crate::source::{SourceId, SourceMapping, Span, ValueLocation};
 use crate::yaml::{self, Key, Map, Node, Value};
 use rustc_hash::FxHashMap;
 
@@ -152,11 +152,11 @@ fn shifted(span: Span, offset: usize) -> Span {
 
 /// Moves all spans of a tree by `offset` bytes.
 fn shift(node: &mut Node, offset: usize) {
-    let Place { span, via, written } = &mut node.place;
+    let ValueLocation { span, via, written } = &mut node.place;
     *span = shifted(*span, offset);
     *via = via.map(|it| shifted(it, offset));
-    if let Written::Verbatim(at) = *written {
-        *written = Written::verbatim(at as usize + offset);
+    if let SourceMapping::Verbatim(at) = *written {
+        *written = SourceMapping::verbatim(at as usize + offset);
     }
 
     match &mut node.value {

@@ -27,7 +27,7 @@ pub use spelling::reported_architecture;
 
 use crate::cluster::inventory::documents::InventoryDocuments;
 use crate::cluster::inventory::reader::{InventoryReader, InventoryRecord};
-use crate::cluster::running::Running;
+use crate::cluster::running::DeployedState;
 use crate::cluster::snapshot::Snapshot;
 use crate::cluster::{
     Cluster, Defaults, Firewall, Kind, NodeStatus, Problem, Settings, Twice, inspect,
@@ -94,7 +94,7 @@ fn any_format(
         let (mut cluster, problems) = snapshot::cluster(tree);
         // Without its list of services, a snapshot has no state to compare a deploy with.
         let read = Snapshot::read(reader.text).ok().filter(|it| it.services.is_some());
-        cluster.running = read.map(|it| Box::new(Running::of_snapshot(&it)));
+        cluster.running = read.map(|it| Box::new(DeployedState::of_snapshot(&it)));
         reader.problems.extend(problems);
         return cluster;
     }

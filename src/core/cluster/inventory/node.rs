@@ -6,7 +6,7 @@ use crate::cluster::inventory::{firewall, spelling};
 use crate::cluster::{
     Amount, Availability, Csi, Defaults, Generic, Kind, Node, NodeStatus, Platform, Plugin,
 };
-use crate::source::{Named, Place, Spanned};
+use crate::source::{Named, Spanned, ValueLocation};
 use crate::value::constraint::Role;
 use crate::yaml::{self, Entry, Value};
 use std::collections::BTreeMap;
@@ -66,7 +66,7 @@ fn of_entry(reader: &mut InventoryReader, entry: &Entry, defaults: &Defaults) ->
 
 /// Reads a name with the mapping of its node, or with only its role.
 fn keyed(reader: &mut InventoryReader, entry: &Entry, defaults: &Defaults) -> Named<Node> {
-    let name = Spanned::new(entry.key.text.clone(), Place::at(entry.key.span));
+    let name = Spanned::new(entry.key.text.clone(), ValueLocation::at(entry.key.span));
     if entry.node.as_text().is_none() {
         let record = reader.record(&name.value, &entry.node, &NODE);
         return read_node(reader, name, record, defaults);
@@ -113,7 +113,7 @@ fn read_list_item(
 }
 
 pub(super) fn named<T>(entry: &Entry, value: T) -> Named<T> {
-    let name = Spanned::new(entry.key.text.clone(), Place::at(entry.key.span));
+    let name = Spanned::new(entry.key.text.clone(), ValueLocation::at(entry.key.span));
     Named { name, value }
 }
 
@@ -287,6 +287,8 @@ fn driver(reader: &mut InventoryReader, node: &yaml::Node) -> Csi {
     }
 }
 
-pub(super) fn plain(labels: Vec<(Place, String, Spanned<String>)>) -> BTreeMap<String, String> {
+pub(super) fn plain(
+    labels: Vec<(ValueLocation, String, Spanned<String>)>,
+) -> BTreeMap<String, String> {
     labels.into_iter().map(|(_, name, value)| (name, value.value)).collect()
 }

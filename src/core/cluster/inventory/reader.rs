@@ -3,7 +3,7 @@
 use crate::cluster::inventory::keys::InventoryKey;
 use crate::cluster::inventory::spelling;
 use crate::cluster::{Kind, Problem};
-use crate::source::{Place, Span, Spanned};
+use crate::source::{Span, Spanned, ValueLocation};
 use crate::value::{cpus, size};
 use crate::yaml::{self, Map, Node, Value};
 use std::collections::BTreeMap;
@@ -243,7 +243,11 @@ impl InventoryReader<'_> {
 
     /// Reads labels in the order of the file. Numbers, booleans and dates keep their spelling.
     /// A list has them as `docker node update --label-add` takes them.
-    pub(super) fn labels(&mut self, key: &str, node: Option<&Node>) -> Vec<(Place, String, Label)> {
+    pub(super) fn labels(
+        &mut self,
+        key: &str,
+        node: Option<&Node>,
+    ) -> Vec<(ValueLocation, String, Label)> {
         let items = node.map_or(&[][..], |it| it.as_list().unwrap_or(std::slice::from_ref(it)));
         let mut labels = Vec::new();
         for item in items {
@@ -264,11 +268,15 @@ impl InventoryReader<'_> {
         labels
     }
 
-    fn mapped_labels(&mut self, key: &str, node: Option<&Node>) -> Vec<(Place, String, Label)> {
+    fn mapped_labels(
+        &mut self,
+        key: &str,
+        node: Option<&Node>,
+    ) -> Vec<(ValueLocation, String, Label)> {
         let mut labels = Vec::new();
         for entry in self.entries(key, node) {
             let Some(value) = self.scalar_of(&entry.key.text, &entry.node) else { continue };
-            labels.push((Place::at(entry.key.span), entry.key.text.clone(), value));
+            labels.push((ValueLocation::at(entry.key.span), entry.key.text.clone(), value));
         }
         labels
     }

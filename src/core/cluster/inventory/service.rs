@@ -5,7 +5,7 @@ use crate::cluster::inventory::keys::{PUBLISHED, RESERVATIONS, SERVICE};
 use crate::cluster::inventory::node::{cpus, generic, memory, named};
 use crate::cluster::inventory::reader::{InventoryReader, InventoryRecord};
 use crate::cluster::{Amount, Generic, Kind, Problem, Service};
-use crate::source::{Named, Place, Spanned};
+use crate::source::{Named, Spanned, ValueLocation};
 use crate::swarm::spec::{
     DiscreteResource, EndpointSpec, GenericResource, Mode, NetworkAttachment, Placement,
     PortConfig, Reservations, Resources, ServiceSpec, TaskSpec,
@@ -29,7 +29,7 @@ fn listed(reader: &mut InventoryReader, node: &Node) -> Option<Named<Service>> {
 /// Reads a service in the format of `docker service inspect`.
 pub(super) fn inspected(node: &Node) -> Result<Named<Service>, Problem> {
     let value = read(node)?;
-    let name = Spanned::new(value.spec.name.clone(), Place::at(node.span()));
+    let name = Spanned::new(value.spec.name.clone(), ValueLocation::at(node.span()));
     Ok(Named { name, value })
 }
 

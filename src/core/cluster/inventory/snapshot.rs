@@ -3,7 +3,7 @@
 use crate::cluster::inventory::service;
 use crate::cluster::snapshot::SCHEMA;
 use crate::cluster::{Cluster, Network, Problem, Service, Settings, Task, TaskState, inspect};
-use crate::source::{Named, Place, Spanned};
+use crate::source::{Named, Spanned, ValueLocation};
 use crate::yaml::{Node, Value};
 use rustc_hash::FxHashMap;
 
@@ -92,7 +92,7 @@ fn text<'n>(node: &'n Node, key: &str) -> &'n str {
 }
 
 fn named(node: &Node) -> Spanned<String> {
-    Spanned::new(node.as_text().unwrap_or_default().to_owned(), Place::at(node.span()))
+    Spanned::new(node.as_text().unwrap_or_default().to_owned(), ValueLocation::at(node.span()))
 }
 
 fn id_and_name(node: &Node) -> Option<(&str, &str)> {
@@ -100,7 +100,7 @@ fn id_and_name(node: &Node) -> Option<(&str, &str)> {
 }
 
 fn network(node: &Node) -> Option<Named<Network>> {
-    let at = |key: &str| Spanned::new(text(node, key).to_owned(), Place::at(node.span()));
+    let at = |key: &str| Spanned::new(text(node, key).to_owned(), ValueLocation::at(node.span()));
     let ranges = node.get("IPAM").and_then(|it| it.get("Config")).and_then(Node::as_list);
     let subnet = ranges.unwrap_or_default().first().and_then(|it| it.get("Subnet")).map(named);
     let value = Network {
@@ -125,7 +125,7 @@ fn task(node: &Node, ids: &FxHashMap<&str, &str>, nodes: &FxHashMap<&str, usize>
         _ => None,
     };
 
-    let place = Place::at(node.span());
+    let place = ValueLocation::at(node.span());
     Some(Task {
         service: Spanned::new((*service).to_owned(), place),
         node: named(on),

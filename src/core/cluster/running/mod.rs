@@ -1,7 +1,7 @@
 //! The state that a deploy is compared with. It comes from a live swarm, a snapshot or an earlier
 //! version of the stack file.
 //!
-//! Start with `Running`, and with `task` for its tasks. `activity` and `expectation` classify single tasks.
+//! Start with `DeployedState`, and with `task` for its tasks. `activity` and `expectation` classify single tasks.
 //! `versions` and `shortfall` draw conclusions about a service from them. `crashes` and `database_outage` mark
 //! tasks in a snapshot, using the timestamps that `times` compares.
 
@@ -37,6 +37,10 @@ use crate::swarm::newer::Api;
 use crate::swarm::spec::{Data, Driver, Map, NetworkSpec, ServiceSpec, Specs, TaskSpec};
 use crate::value::sha256::sha256;
 
+// The released API also has this name.
+#[doc(hidden)]
+pub use self::DeployedState as Running;
+
 /// The services, networks, secrets and configs that exist before a deploy, by full name.
 ///
 /// This is the old side of a diff. [`Self::of_snapshot`] reads it from a real swarm. If no swarm is read, as in
@@ -46,7 +50,7 @@ use crate::value::sha256::sha256;
 /// Unlike `Cluster`, it has no nodes. The main crate's `OldState` wraps it, and adds the files that it came
 /// from.
 #[derive(Clone, Debug, Default)]
-pub struct Running {
+pub struct DeployedState {
     /// The name to show in reports, such as a file name, a revision or a snapshot's source.
     pub name: String,
     /// Whether this covers the whole swarm instead of a single stack.
@@ -61,7 +65,7 @@ pub struct Running {
     pub unseen: Unseen,
 }
 
-/// Flags for the lists that are unknown. The corresponding maps of [`Running`] are empty.
+/// Flags for the lists that are unknown. The corresponding maps of [`DeployedState`] are empty.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Unseen {
     pub services: bool,
@@ -174,7 +178,7 @@ impl Content {
     }
 }
 
-impl Running {
+impl DeployedState {
     /// Returns the state after deploying `specs` to an empty swarm. Content for which `is_known`
     /// returns false is recorded as unknown.
     pub fn of_specs(name: &str, specs: &Specs, is_known: &dyn Fn(&Data) -> bool) -> Self {

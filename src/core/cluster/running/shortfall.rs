@@ -4,7 +4,7 @@ use std::ptr;
 
 use crate::cluster::running::activity::NO_NODE;
 use crate::cluster::running::task::most_common_error;
-use crate::cluster::running::{Running, RunningService, RunningTask, VersionState};
+use crate::cluster::running::{DeployedState, RunningService, RunningTask, VersionState};
 use crate::cluster::{Availability, Cluster, Node, TaskState};
 use crate::swarm::lifetime::{Lifetime, has_health_check};
 use crate::swarm::spec::{Mode, ServiceSpec};
@@ -51,7 +51,7 @@ impl RunningService {
     pub fn shortfall_among(
         &self,
         cluster: Option<&Cluster>,
-        swarm: Option<&Running>,
+        swarm: Option<&DeployedState>,
     ) -> Option<Shortfall> {
         let versions = self.versions();
         let mut tasks_by_slot = versions.by_slot(&self.tasks.as_ref()?.all);
@@ -85,7 +85,7 @@ impl RunningService {
         &self,
         slots: Vec<Vec<&RunningTask>>,
         desired: u64,
-        swarm: Option<&Running>,
+        swarm: Option<&DeployedState>,
     ) -> Option<Shortfall> {
         let versions = self.versions();
         let has_state = |tasks: &[&RunningTask], state| versions.state_of_tasks(tasks) == state;

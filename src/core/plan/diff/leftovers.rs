@@ -3,7 +3,7 @@
 use rustc_hash::FxHashSet;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cluster::running::{Running, is_of};
+use crate::cluster::running::{DeployedState, is_of};
 use crate::plan::diff::steps::DiffContext;
 use crate::plan::diff::users::used;
 use crate::plan::diff::{KeptVolume, Left, Object, Request, objects};
@@ -53,7 +53,7 @@ fn defined_names(specs: &Specs, object: Object) -> BTreeSet<&String> {
 }
 
 /// Returns the name and the labels of each network, secret or config of the swarm.
-fn existing_objects(running: &Running, object: Object) -> Vec<(&String, &Map)> {
+fn existing_objects(running: &DeployedState, object: Object) -> Vec<(&String, &Map)> {
     match object {
         Object::Network => {
             running.networks.iter().map(|(name, it)| (name, &it.spec.labels)).collect()

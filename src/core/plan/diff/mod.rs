@@ -40,7 +40,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use crate::cluster::Cluster;
-use crate::cluster::running::Running;
+use crate::cluster::running::DeployedState;
 use crate::plan::effect::Unit;
 use crate::sentence::Sentence;
 use crate::source::Span;
@@ -59,7 +59,7 @@ pub struct Request<'a> {
     pub stack: &'a Stack,
     /// The specs that the deploy sends, including the contents of secrets and configs.
     pub specs: &'a Specs,
-    pub running: &'a Running,
+    pub running: &'a DeployedState,
     /// Whether the deploy removes services that are no longer in the stack file.
     pub prune: bool,
     /// The nodes and their current tasks, if known.
@@ -93,7 +93,7 @@ impl Request<'_> {
 #[derive(Clone, Debug)]
 pub struct Diff<'a> {
     pub name: &'a str,
-    pub running: &'a Running,
+    pub running: &'a DeployedState,
     /// The specs that the deploy sends.
     pub specs: &'a Specs,
     /// All five steps, in Docker's order.
@@ -412,7 +412,7 @@ pub fn diff_with<'a>(request: &Request<'a>, circumstances: ExtraDiffInputs<'a>) 
 
 /// Returns the diff of a stack that needs no deploy, because `running` is what `specs` deploy.
 #[doc(hidden)]
-pub fn unchanged<'a>(name: &'a str, specs: &'a Specs, running: &'a Running) -> Diff<'a> {
+pub fn unchanged<'a>(name: &'a str, specs: &'a Specs, running: &'a DeployedState) -> Diff<'a> {
     steps::unchanged(name, specs, running)
 }
 

@@ -112,7 +112,9 @@ pub(super) fn changes(request: &Request, kind: DataKind) -> Vec<Change> {
 
     // Each object whose file cannot be read fails.
     for problem in problems(request.stack, stage) {
-        let stack::Fact::FileUnreadable { path, .. } = &problem.fact else { continue };
+        let stack::StackProblemDetails::FileUnreadable { path, .. } = &problem.fact else {
+            continue;
+        };
         for object in written.iter().filter(|it| text(it.file.as_ref()) == path) {
             let refused = Change::of(kind.object(), &name(object), Outcome::Fails);
             let refused = refused.with_message(problem.answer());

@@ -1,7 +1,7 @@
 //! Maps a field of a service spec to its location in the stack file.
 
 use crate::plan::diff::Difference;
-use crate::source::{Named, Place, Span};
+use crate::source::{Named, Span, ValueLocation};
 use crate::stack::model::{FileReference, Service, text};
 
 /// Returns the span of a changed field, or of its closest parent if the field is not in the file.
@@ -11,7 +11,7 @@ pub(super) fn of(service: &Named<Service>, it: &Difference, name: &str) -> Optio
 
 /// Returns where a changed field is written, or else its section. `name` is the field's name in a
 /// stack file, such as `environment LOG_LEVEL`.
-fn locate(service: &Named<Service>, difference: &Difference, name: &str) -> Option<Place> {
+fn locate(service: &Named<Service>, difference: &Difference, name: &str) -> Option<ValueLocation> {
     let key = difference.keys.first().map(String::as_str);
     let top = name.split([' ', '.']).next().unwrap_or_default();
     let exact = match (top, key) {
@@ -39,12 +39,12 @@ fn locate(service: &Named<Service>, difference: &Difference, name: &str) -> Opti
     exact.or_else(|| service.key(top)).or_else(|| service.key(short?))
 }
 
-fn reference(all: &[FileReference], target: &str) -> Option<Place> {
+fn reference(all: &[FileReference], target: &str) -> Option<ValueLocation> {
     let named = |it: &&FileReference| text(it.target.as_ref().or(it.source.as_ref())) == target;
     all.iter().find(named).map(|it| it.place)
 }
 
-fn port(service: &Service, key: &str) -> Option<Place> {
+fn port(service: &Service, key: &str) -> Option<ValueLocation> {
     let number = |it: &Option<crate::source::Spanned<u32>>| it.as_ref().map_or(0, |it| it.value);
     let published: u32 = key.split([':', '/']).next()?.parse().ok()?;
     let own = |it: &&crate::stack::model::Port| {
@@ -54,7 +54,7 @@ fn port(service: &Service, key: &str) -> Option<Place> {
 }
 
 /// Returns where a field such as `deploy.replicas` is written, or else the `deploy` section.
-fn deploy(service: &Service, name: &str, key: Option<&str>) -> Option<Place> {
+fn deploy(service: &Service, name: &str, key: Option<&str>) -> Option<ValueLocation> {
     let deploy = service.deploy.as_ref()?;
     let mut words = name.split([' ', '.']).skip(1);
     match words.next()? {

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use rustc_hash::FxHashMap;
 
 use crate::cluster::Node;
-use crate::cluster::running::Running;
+use crate::cluster::running::DeployedState;
 use crate::plan::diff::objects::{self, DataKind};
 use crate::plan::diff::tasks::TasksByService;
 use crate::plan::diff::{
@@ -112,7 +112,9 @@ impl<'a> DiffContext<'a> {
     fn networks(&self) -> Vec<Change> {
         let mut changes = objects::networks(&self.request);
         for problem in problems(self.request.stack, Stage::Networks) {
-            let stack::Fact::ExternalMissing { name, .. } = &problem.fact else { continue };
+            let stack::StackProblemDetails::ExternalMissing { name, .. } = &problem.fact else {
+                continue;
+            };
             let refused = Change::of(Object::Network, name, Outcome::Fails);
             let refused = refused.with_message(problem.answer());
             changes.push(Change { span: Some(problem.span), ..refused });
@@ -136,7 +138,7 @@ fn conversion_errors(stack: &stack::Stack) -> FxHashMap<&str, Sentence> {
     errors
 }
 
-fn services_by_port(running: &Running) -> FxHashMap<(u32, &'static str), Vec<&ServiceSpec>> {
+fn services_by_port(running: &DeployedState) -> FxHashMap<(u32, &'static str), Vec<&ServiceSpec>> {
     let mut ports: FxHashMap<_, Vec<&ServiceSpec>> = FxHashMap::default();
     for spec in running.services.values().map(|it| &it.spec) {
         for port in spec.endpoint_spec.iter().flat_map(|it| &it.ports) {
@@ -147,7 +149,11 @@ fn services_by_port(running: &Running) -> FxHashMap<(u32, &'static str), Vec<&Se
 }
 
 /// Returns a diff in which no object changes.
-pub(super) fn unchanged<'a>(name: &'a str, specs: &'a Specs, running: &'a Running) -> Diff<'a> {
+pub(super) fn unchanged<'a>(
+    name: &'a str,
+    specs: &'a Specs,
+    running: &'a DeployedState,
+) -> Diff<'a> {
     let same = |object, name: &String| Change::of(object, name, Outcome::None);
     let service = |(key, spec): (&String, &ServiceSpec)| Change {
         key: Some(key.clone()),

@@ -2,7 +2,7 @@
 //!
 //! `SwarmKit`: `ConstraintFilter` in `manager/scheduler/filter.go`.
 
-use crate::scheduler::filter::{Filter, Lack, count};
+use crate::scheduler::filter::{Filter, UnmetNodeRequirement, count};
 
 pub(super) const FILTER: Filter = Filter {
     name: "constraints",
@@ -14,7 +14,7 @@ pub(super) const FILTER: Filter = Filter {
     lacks: |demand, candidate| {
         let facts = candidate.node.node.facts();
         let unmet = demand.constraints.iter().filter(|it| !it.matches(&facts));
-        unmet.map(|it| Lack::Constraint { text: it.to_string() }).collect()
+        unmet.map(|it| UnmetNodeRequirement::Constraint { text: it.to_string() }).collect()
     },
     explain: |nodes| {
         let one = "scheduling constraints not satisfied on 1 node";

@@ -3,7 +3,7 @@
 //!
 //! `SwarmKit`: `HostPortFilter` in `manager/scheduler/filter.go`.
 
-use crate::scheduler::filter::{Filter, Lack, count};
+use crate::scheduler::filter::{Filter, UnmetNodeRequirement, count};
 
 pub(super) const FILTER: Filter = Filter {
     name: "host-ports",
@@ -11,7 +11,7 @@ pub(super) const FILTER: Filter = Filter {
     admits: |demand, it| demand.host_ports.iter().all(|port| !it.node.ports.contains(port)),
     lacks: |demand, candidate| {
         let taken = demand.host_ports.iter().filter(|port| candidate.node.ports.contains(port));
-        taken.map(|it| Lack::HostPort(*it)).collect()
+        taken.map(|it| UnmetNodeRequirement::HostPort(*it)).collect()
     },
     explain: |nodes| {
         let one = "host-mode port already in use on 1 node";

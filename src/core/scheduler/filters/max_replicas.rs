@@ -2,7 +2,7 @@
 //!
 //! `SwarmKit`: `MaxReplicasFilter` in `manager/scheduler/filter.go`.
 
-use crate::scheduler::filter::{Filter, Lack};
+use crate::scheduler::filter::{Filter, UnmetNodeRequirement};
 
 pub(super) const FILTER: Filter = Filter {
     name: "max-replicas",
@@ -11,7 +11,7 @@ pub(super) const FILTER: Filter = Filter {
     lacks: |demand, candidate| {
         let limit = demand.max_replicas;
         let full = u64::from(candidate.own_tasks) >= limit;
-        full.then_some(Lack::MaxReplicas { limit }).into_iter().collect()
+        full.then_some(UnmetNodeRequirement::MaxReplicas { limit }).into_iter().collect()
     },
     explain: |_| "max replicas per node limit exceed".to_owned(),
     changes: true,

@@ -3,7 +3,7 @@
 //! `SwarmKit`: `PlatformFilter` in `manager/scheduler/filter.go`.
 
 use crate::scheduler::demand::Demand;
-use crate::scheduler::filter::{Candidate, Filter, Lack, count};
+use crate::scheduler::filter::{Candidate, Filter, UnmetNodeRequirement, count};
 
 pub(super) const FILTER: Filter = Filter {
     name: "platform",
@@ -11,7 +11,7 @@ pub(super) const FILTER: Filter = Filter {
     admits,
     lacks: |demand, candidate| {
         let own = candidate.node.node.platform.clone().unwrap_or_default();
-        let lack = || Lack::Platform { os: own.os, arch: own.arch };
+        let lack = || UnmetNodeRequirement::Platform { os: own.os, arch: own.arch };
         (!admits(demand, candidate)).then(lack).into_iter().collect()
     },
     explain: |nodes| {

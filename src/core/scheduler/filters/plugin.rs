@@ -4,7 +4,7 @@
 
 use crate::cluster::Plugin;
 use crate::scheduler::demand::Demand;
-use crate::scheduler::filter::{Candidate, Filter, Lack, count};
+use crate::scheduler::filter::{Candidate, Filter, UnmetNodeRequirement, count};
 
 pub(super) const FILTER: Filter = Filter {
     name: "plugins",
@@ -15,7 +15,8 @@ pub(super) const FILTER: Filter = Filter {
     },
     admits: |demand, it| missing(demand, it).next().is_none(),
     lacks: |demand, candidate| {
-        let lack = |(kind, name): (_, &str)| Lack::Plugin { kind, name: name.to_owned() };
+        let lack =
+            |(kind, name): (_, &str)| UnmetNodeRequirement::Plugin { kind, name: name.to_owned() };
         missing(demand, candidate).map(lack).collect()
     },
     explain: |nodes| count(nodes, "missing plugin on 1 node", "missing plugin on ", " nodes"),

@@ -3,7 +3,7 @@
 //! `SwarmKit`: `ReadyFilter` in `manager/scheduler/filter.go`.
 
 use crate::cluster::{Availability, NodeStatus};
-use crate::scheduler::filter::{Filter, Lack, count};
+use crate::scheduler::filter::{Filter, UnmetNodeRequirement, count};
 
 pub(super) const FILTER: Filter = Filter {
     name: "ready",
@@ -12,9 +12,11 @@ pub(super) const FILTER: Filter = Filter {
     lacks: |_, candidate| {
         let state = candidate.node.node.state.value;
         let availability = candidate.node.node.availability.value;
-        let state = (state != NodeStatus::Ready).then(|| Lack::Ready { state: state.as_str() });
+        let state = (state != NodeStatus::Ready)
+            .then(|| UnmetNodeRequirement::Ready { state: state.as_str() });
         let active = availability == Availability::Active;
-        let availability = (!active).then(|| Lack::Active { availability: availability.as_str() });
+        let availability =
+            (!active).then(|| UnmetNodeRequirement::Active { availability: availability.as_str() });
         state.into_iter().chain(availability).collect()
     },
     explain: |nodes| {

@@ -3,7 +3,7 @@
 //! `SwarmKit`: `ResourceFilter` in `manager/scheduler/filter.go`.
 
 use crate::scheduler::demand::Demand;
-use crate::scheduler::filter::{Candidate, Filter, Lack, count};
+use crate::scheduler::filter::{Candidate, Filter, UnmetNodeRequirement, count};
 use crate::scheduler::generic;
 
 pub(super) const FILTER: Filter = Filter {
@@ -23,20 +23,20 @@ pub(super) const FILTER: Filter = Filter {
     changes: true,
 };
 
-fn lacks(demand: &Demand, candidate: &Candidate) -> Vec<Lack> {
+fn lacks(demand: &Demand, candidate: &Candidate) -> Vec<UnmetNodeRequirement> {
     let mut lacks = Vec::new();
     if let Some(free) = candidate.node.nano_cpus.filter(|free| demand.nano_cpus > *free) {
-        lacks.push(Lack::Cpus { wanted: demand.nano_cpus, free });
+        lacks.push(UnmetNodeRequirement::Cpus { wanted: demand.nano_cpus, free });
     }
     if let Some(free) = candidate.node.memory_bytes.filter(|free| demand.memory_bytes > *free) {
-        lacks.push(Lack::Memory { wanted: demand.memory_bytes, free });
+        lacks.push(UnmetNodeRequirement::Memory { wanted: demand.memory_bytes, free });
     }
 
     for want in demand.generic.iter().filter(|want| !generic::has(&candidate.node.generic, want)) {
         let pool = candidate.node.generic.iter().find(|it| it.kind == want.kind);
         let kind = want.kind.to_owned();
         let free = pool.map_or(0, |it| it.left.count());
-        lacks.push(Lack::Generic { kind, wanted: want.count, free });
+        lacks.push(UnmetNodeRequirement::Generic { kind, wanted: want.count, free });
     }
     lacks
 }

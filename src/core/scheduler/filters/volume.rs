@@ -3,7 +3,7 @@
 //! `SwarmKit`: `VolumesFilter` in `manager/scheduler/filter.go`.
 
 use crate::scheduler::demand::Demand;
-use crate::scheduler::filter::{Candidate, Filter, Lack, count};
+use crate::scheduler::filter::{Candidate, Filter, UnmetNodeRequirement, count};
 
 pub(super) const FILTER: Filter = Filter {
     name: "volumes",
@@ -11,7 +11,7 @@ pub(super) const FILTER: Filter = Filter {
     admits,
     lacks: |demand, candidate| {
         let sources = || demand.volumes.iter().map(|it| it.source.to_owned()).collect();
-        let lack = || Lack::Volumes { sources: sources() };
+        let lack = || UnmetNodeRequirement::Volumes { sources: sources() };
         (!admits(demand, candidate)).then(lack).into_iter().collect()
     },
     explain: |nodes| {

@@ -5,7 +5,7 @@
 
 use rustc_hash::FxHashSet;
 
-use crate::scheduler::choice::Choice;
+use crate::scheduler::choice::TieBreaker;
 use crate::scheduler::run::SchedulerService;
 use crate::scheduler::search::SearchSpace;
 use crate::scheduler::search::results::TrialResult;
@@ -101,7 +101,7 @@ impl<'a> ExhaustiveSearch<'_, 'a> {
         }
 
         for index in self.space.next_services(&so_far.trial) {
-            let mut next_ties = Some(Choice::first_enumerated());
+            let mut next_ties = Some(TieBreaker::first_enumerated());
             while let Some(ties) = next_ties {
                 self.steps_left = self.steps_left.checked_sub(1)?;
                 let mut state = state.clone();

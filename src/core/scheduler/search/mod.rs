@@ -17,7 +17,7 @@ pub(crate) use results::SchedulingTrial;
 pub use results::{OrderCoverage, OrderMatters, PlacementSearch, UnluckyDeploy};
 
 use crate::cluster::Cluster;
-use crate::scheduler::choice::Choice;
+use crate::scheduler::choice::TieBreaker;
 use crate::scheduler::empty_cluster::EmptyCluster;
 use crate::scheduler::round_robin::RoundRobin;
 use crate::scheduler::run::{SchedulerRun, SchedulerService};
@@ -84,7 +84,7 @@ impl<'a> SearchSpace<'a> {
     ) -> Self {
         let empty = EmptyCluster::for_services(cluster, specs, options);
         let SchedulerRun { state, mut services, .. } =
-            SchedulerRun::new(specs, empty, options, Choice::ByName).queue_tasks();
+            SchedulerRun::new(specs, empty, options, TieBreaker::ByName).queue_tasks();
         services.truncate(specs.len());
 
         let mut active: Vec<_> =
@@ -269,7 +269,7 @@ impl<'a> SearchSpace<'a> {
         &self,
         index: usize,
         state: &mut State<'a>,
-        ties: &mut Choice,
+        ties: &mut TieBreaker,
     ) -> SchedulerService<'a> {
         let mut service = self.services[index].clone();
         let counts_ties = false;
@@ -280,7 +280,7 @@ impl<'a> SearchSpace<'a> {
     /// Whether the best trial only leaves tasks pending that would not fit even if they came first.
     fn is_optimal(&self, search: &PlacementSearch) -> bool {
         search.best_pending().iter().all(|&(index, pending)| {
-            self.place(index, &mut self.state.clone(), &mut Choice::ByName).blocked() >= pending
+            self.place(index, &mut self.state.clone(), &mut TieBreaker::ByName).blocked() >= pending
         })
     }
 }

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::scheduler::choice::Choice;
+use crate::scheduler::choice::TieBreaker;
 use crate::scheduler::search::{SchedulingTrial, SearchSpace, contention};
 
 /// The largest number of services for which every permutation is tried.
@@ -45,7 +45,7 @@ impl SearchSpace<'_> {
             let seed = number << u32::BITS;
             let keeps_order = number % PROMISING_ORDER_INTERVAL == 0;
             let order = if keeps_order { promising.clone() } else { shuffled(&promising, seed) };
-            let ties = (seed + 1..).map(Choice::random);
+            let ties = (seed + 1..).map(TieBreaker::random);
             SchedulingTrial { steps: self.grouped_by_stack(order).into_iter().zip(ties).collect() }
         })
     }
@@ -108,12 +108,12 @@ impl SearchSpace<'_> {
 }
 
 fn with_ties_by_name(order: Vec<usize>) -> SchedulingTrial {
-    SchedulingTrial { steps: order.into_iter().map(|index| (index, Choice::ByName)).collect() }
+    SchedulingTrial { steps: order.into_iter().map(|index| (index, TieBreaker::ByName)).collect() }
 }
 
 fn shuffled(order: &[usize], seed: u64) -> Vec<usize> {
     let mut order = order.to_vec();
-    Choice::random(seed).arrange(&mut order);
+    TieBreaker::random(seed).arrange(&mut order);
     order
 }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::OnceLock;
 
-use crate::scheduler::choice::Choice;
+use crate::scheduler::choice::TieBreaker;
 use crate::scheduler::search::DeployPosition;
 
 /// The pending tasks as `(service index, number of tasks)`, sorted and without zero counts.
@@ -14,7 +14,7 @@ pub(crate) type PendingCounts = Vec<(usize, usize)>;
 pub(crate) struct SchedulingTrial {
     /// The indexes of the services in the order of their creation, each with the way to break its
     /// ties between nodes. Empty for [`Self::DEFAULT`].
-    pub(crate) steps: Vec<(usize, Choice)>,
+    pub(crate) steps: Vec<(usize, TieBreaker)>,
 }
 
 impl SchedulingTrial {
@@ -22,7 +22,7 @@ impl SchedulingTrial {
     pub(crate) const DEFAULT: &'static Self = &Self { steps: Vec::new() };
 
     fn breaks_ties_by_name(&self) -> bool {
-        self.steps.iter().all(|(_, ties)| matches!(ties, Choice::ByName))
+        self.steps.iter().all(|(_, ties)| matches!(ties, TieBreaker::ByName))
     }
 
     /// Returns the order of all `count` services. Those without new tasks come last.

@@ -1,13 +1,13 @@
 //! Tests that computed values, references and samples are not reported as certain credentials.
 
 use super::leaks;
-use crate::secret::{Confidence, Context, Gravity, Text, find};
+use crate::secret::{Confidence, Context, LeakSeverity, Text, find};
 
 fn in_script(line: &str) -> Vec<String> {
     leaks(Context::Config, "", &format!("#!/usr/bin/env bash\n# It's a script.\n{line}\n"))
 }
 
-fn rating(context: Context, name: &str, value: &str) -> (Gravity, Confidence) {
+fn rating(context: Context, name: &str, value: &str) -> (LeakSeverity, Confidence) {
     let found = find(&Text { name: Some(name), value, context });
     assert_eq!(found.len(), 1, "{value}");
     (found[0].gravity, found[0].confidence)
@@ -84,8 +84,8 @@ fn ignores_paths_in_secret_stores() {
 #[test]
 fn samples_and_messages_are_not_certain() {
     let of_variable = |name, value| rating(Context::Environment, name, value);
-    assert_eq!(of_variable("PASSWORD", "x").0, Gravity::Placeholder);
-    assert_eq!(of_variable("API_TOKEN", "${TOKEN:-zxqwerty0987}").0, Gravity::Minor);
+    assert_eq!(of_variable("PASSWORD", "x").0, LeakSeverity::Placeholder);
+    assert_eq!(of_variable("API_TOKEN", "${TOKEN:-zxqwerty0987}").0, LeakSeverity::Minor);
     assert_eq!(of_variable("TRUSTSTORE_PASSWORD", "changeit").1, Confidence::Low);
     assert_eq!(of_variable("DB_PASSWORD", "changeit").1, Confidence::High);
     assert_eq!(of_variable("URL", "amqp://username:password@mq").1, Confidence::Low);
@@ -98,13 +98,13 @@ fn samples_and_messages_are_not_certain() {
 #[test]
 fn a_private_key_needs_key_data() {
     let data: String = ('A'..='Z').chain('a'..='z').collect();
-    assert_eq!(rating(Context::Config, "", &pem(&data)).0, Gravity::Major);
+    assert_eq!(rating(Context::Config, "", &pem(&data)).0, LeakSeverity::Major);
     for body in ["...", "<paste it here>", &"yourkey".repeat(9), &"X".repeat(64)] {
-        assert_eq!(rating(Context::Config, "", &pem(body)).0, Gravity::Placeholder, "{body}");
+        assert_eq!(rating(Context::Config, "", &pem(body)).0, LeakSeverity::Placeholder, "{body}");
     }
     assert_eq!(leaks(Context::Config, "", &pem("${KEY}")), [""; 0]);
     let key = pem(&data);
     let header = key.lines().next().expect("a header");
-    assert_eq!(rating(Context::Other, "", header).0, Gravity::Major);
+    assert_eq!(rating(Context::Other, "", header).0, LeakSeverity::Major);
     assert_eq!(in_script(&format!("grep -q -- '{header}' key.pem")), [""; 0]);
 }

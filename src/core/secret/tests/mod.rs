@@ -5,7 +5,7 @@ mod certainty;
 mod example;
 mod punctuation;
 
-use crate::secret::leak::{Gravity, LeakKind};
+use crate::secret::leak::{LeakKind, LeakSeverity};
 use crate::secret::token::{TokenFormat, table};
 use crate::secret::{Context, Text, find, find_in_words};
 use example::example;
@@ -211,7 +211,7 @@ fn a_leak_has_a_gravity_but_not_the_value() {
     let value = "${P:-Harbor17x}";
     let found = find(&Text { name: Some("PASSWORD"), value, context: Context::Environment });
     let leak = found.first().expect("a leak");
-    assert_eq!((leak.gravity, leak.in_default, leak.length), (Gravity::Major, true, 9));
+    assert_eq!((leak.gravity, leak.in_default, leak.length), (LeakSeverity::Major, true, 9));
     assert!(!format!("{leak:?}").contains("Harbor"));
     let hash = format!("u:$$2y$$10$${}", "a".repeat(53));
     let name = Some("traefik.http.middlewares.a.basicauth.users");

@@ -3,7 +3,7 @@
 use proptest::prelude::{ProptestConfig, proptest};
 use proptest::test_runner::RngSeed;
 
-use crate::secret::{Context, Gravity, Text, find, shapes};
+use crate::secret::{Context, LeakSeverity, Text, find, shapes};
 
 const FORMS: [&str; 13] = [
     "postgres://app:PASSWORD@db/app",
@@ -34,7 +34,7 @@ fn assert_found(form: &str, password: &str) {
     let leaks =
         find(&Text { name: Some("DATABASE"), value: &escaped, context: Context::Environment });
     let gravities: Vec<_> = leaks.iter().map(|it| it.gravity).collect();
-    assert_eq!(gravities, [Gravity::Major], "{value}");
+    assert_eq!(gravities, [LeakSeverity::Major], "{value}");
 }
 
 proptest! {

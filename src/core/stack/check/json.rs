@@ -1,7 +1,7 @@
 //! Models the conversion of YAML to JSON, which Docker does before schema validation.
 
 use crate::source::Span;
-use crate::stack::fact::Fact;
+use crate::stack::fact::StackProblemDetails;
 use crate::stack::fault::Undecodable;
 use crate::yaml::{Entry, Node, Value};
 
@@ -10,7 +10,7 @@ pub(super) const TOP_LEVEL: &str = "top-level object must be a mapping";
 
 /// Returns the nodes that cannot be converted to JSON, in Docker's traversal order. Docker reports
 /// only the first.
-pub fn unprintable(root: &Node) -> Vec<(Span, Fact)> {
+pub fn unprintable(root: &Node) -> Vec<(Span, StackProblemDetails)> {
     // Sorting is only needed for two or more problems, which is rare.
     let found = find_unconvertible(root, false);
     if found.len() < 2 { found } else { find_unconvertible(root, true) }
@@ -21,7 +21,7 @@ pub fn unprintable(root: &Node) -> Vec<(Span, Fact)> {
 ///
 /// With `is_sorted`, mapping entries are visited in key order, as Docker does. That is slower, and only
 /// matters for deciding which of several errors comes first.
-fn find_unconvertible(root: &Node, is_sorted: bool) -> Vec<(Span, Fact)> {
+fn find_unconvertible(root: &Node, is_sorted: bool) -> Vec<(Span, StackProblemDetails)> {
     const AFTER_SECONDS: usize = "2001-02-03T04:05:06.".len();
 
     let mut found = Vec::new();
@@ -30,20 +30,26 @@ fn find_unconvertible(root: &Node, is_sorted: bool) -> Vec<(Span, Fact)> {
     while let Some(node) = pending.pop() {
         match &node.value {
             Value::Float(it) if !it.is_finite() => {
-                found.push((node.span(), Fact::NotFinite { number: go(*it) }));
+                found.push((node.span(), StackProblemDetails::NotFinite { number: go(*it) }));
             }
             Value::Timestamp(time)
                 if time.rfc3339.get(AFTER_SECONDS..).is_some_and(has_hour_24) =>
             {
                 let go_type = "time.Time".to_owned();
                 let fault = Undecodable::TimeZone;
-                found.push((node.span(), Fact::Undecodable { found: go_type, fault }));
+                found.push((
+                    node.span(),
+                    StackProblemDetails::Undecodable { found: go_type, fault },
+                ));
             }
             Value::List(items) => pending.extend(items.iter().rev()),
             Value::Map(map) => {
                 let non_string_keys = map.entries.iter().filter(|it| !it.key.is_text);
                 let is_top = std::ptr::eq(node, root);
-                found.extend(non_string_keys.map(|it| (it.key.span, Fact::KeyNotText { is_top })));
+                found.extend(
+                    non_string_keys
+                        .map(|it| (it.key.span, StackProblemDetails::KeyNotText { is_top })),
+                );
 
                 if is_sorted {
                     pending.extend(sorted(&map.entries).into_iter().rev().map(|it| &it.node));

@@ -9,7 +9,7 @@ mod number;
 mod tests;
 mod walk;
 
-use crate::source::{Place, Span};
+use crate::source::{Span, ValueLocation};
 use crate::stack::keys::{KeyDoc, Names, Record, Type, Usage};
 use crate::yaml::{Key, Node};
 
@@ -31,7 +31,7 @@ pub struct Formats {
 pub struct Violation {
     /// The span of the unknown key or the invalid value.
     pub span: Span,
-    pub place: Place,
+    pub place: ValueLocation,
     /// The path that Docker reports. For an unknown key, a missing key or a duplicate item, this is
     /// the enclosing mapping or list.
     pub path: Vec<Segment>,

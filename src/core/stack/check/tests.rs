@@ -2,11 +2,11 @@
 
 use serde_json::Value as Json;
 
-use crate::source::{Place, SourceId, Span};
+use crate::source::{SourceId, Span, ValueLocation};
 use crate::stack::check::{
     Formats, Segment, Violation, ViolationKind, check, dockers_choice, forbidden, unprintable,
 };
-use crate::stack::fact::Fact;
+use crate::stack::fact::StackProblemDetails;
 use crate::stack::keys::{NEWEST, json_schema};
 use crate::yaml::{Entry, Key, Map, Node, Value};
 
@@ -41,7 +41,7 @@ fn node(json: Json) -> Node {
                 .collect(),
         }),
     };
-    Node::new(value, Place::default())
+    Node::new(value, ValueLocation::default())
 }
 
 fn found(json: &str, minor: u8) -> Vec<Violation> {
@@ -244,14 +244,23 @@ fn every_mistake_is_found() {
 fn reports_values_that_json_cannot_represent() {
     let stack = r##"{"x-b": {"#1": 0}, "x-a": [{"#2": {"#3": 0}}]}"##;
     let problems = unprintable(&tree(stack));
-    let is_key = |(_, fact): &(_, Fact)| matches!(fact, Fact::KeyNotText { is_top: false });
+    let is_key = |(_, fact): &(_, StackProblemDetails)| {
+        matches!(fact, StackProblemDetails::KeyNotText { is_top: false })
+    };
     assert!(problems.len() == 3 && problems.iter().all(is_key), "{problems:?}");
 
     let problems = unprintable(&tree(r##"{"#1": 0}"##));
-    assert!(matches!(problems[0].1, Fact::KeyNotText { is_top: true }), "{problems:?}");
+    assert!(
+        matches!(problems[0].1, StackProblemDetails::KeyNotText { is_top: true }),
+        "{problems:?}"
+    );
 
-    let problems = unprintable(&Node::new(Value::Float(f64::NEG_INFINITY), Place::default()));
-    assert!(matches!(problems[0].1, Fact::NotFinite { number: "-Inf" }), "{problems:?}");
+    let problems =
+        unprintable(&Node::new(Value::Float(f64::NEG_INFINITY), ValueLocation::default()));
+    assert!(
+        matches!(problems[0].1, StackProblemDetails::NotFinite { number: "-Inf" }),
+        "{problems:?}"
+    );
 }
 
 #[test]
@@ -269,7 +278,7 @@ fn place(node: &mut Node, next: &mut usize) {
         *next += 1;
         Span::new(SourceId::default(), *next - 1, *next)
     };
-    node.place = Place::at(span());
+    node.place = ValueLocation::at(span());
     match &mut node.value {
         Value::List(items) => items.iter_mut().for_each(|it| place(it, next)),
         Value::Map(map) => {
@@ -314,9 +323,9 @@ fn violations_have_a_span_and_a_path() {
 
 #[test]
 fn handles_deep_trees_and_long_lists() {
-    let mut deep = Node::new(Value::Float(f64::NAN), Place::default());
+    let mut deep = Node::new(Value::Float(f64::NAN), ValueLocation::default());
     for _ in 0..2_000 {
-        deep = Node::new(Value::List(vec![deep]), Place::default());
+        deep = Node::new(Value::List(vec![deep]), ValueLocation::default());
     }
     assert_eq!(unprintable(&deep).len(), 1);
     let ports: Vec<_> = (0..50_000).map(|it| Json::from(it % 25_000)).collect();

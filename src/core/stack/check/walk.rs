@@ -7,7 +7,7 @@
 
 use std::collections::HashMap;
 
-use crate::source::Place;
+use crate::source::ValueLocation;
 use crate::stack::check::json::{TOP_LEVEL, canonical};
 use crate::stack::check::number::{is_whole, numerator};
 use crate::stack::check::{Formats, Segment, Violation, ViolationKind};
@@ -263,7 +263,7 @@ impl<'a> Walk<'a> {
 
     fn refused(&mut self, key: &Key, kind: ViolationKind) -> i64 {
         let text = format!("Additional property {} is not allowed", key.text);
-        let place = Place { via: key.via, ..Place::at(key.span) };
+        let place = ValueLocation { via: key.via, ..ValueLocation::at(key.span) };
         self.note(place, &text, kind)
     }
 
@@ -278,7 +278,7 @@ impl<'a> Walk<'a> {
         }
     }
 
-    fn note(&mut self, place: Place, text: &str, kind: ViolationKind) -> i64 {
+    fn note(&mut self, place: ValueLocation, text: &str, kind: ViolationKind) -> i64 {
         let path = self.path.iter().map(|it| match it {
             Step::Key(key) => Segment::Key((*key).to_owned()),
             Step::Index(index) => Segment::Index(*index),

@@ -5,10 +5,10 @@ use std::collections::HashMap;
 use std::io;
 use std::path::Path;
 
-use crate::source::{Place, SourceId, Span, Spanned, Unreadable, Written};
+use crate::source::{SourceId, SourceMapping, Span, Spanned, Unreadable, ValueLocation};
 use crate::stack::decode::fields::scalar_text;
 use crate::stack::decode::{FieldsToDecode, StackDecoder, key_text};
-use crate::stack::fact::Fact;
+use crate::stack::fact::StackProblemDetails;
 use crate::stack::marks;
 use crate::stack::model::{Text, Texts, Variable};
 use crate::stack::placeholder::is_filled_by_tool;
@@ -66,7 +66,7 @@ impl StackDecoder<'_> {
         let empty = variable.value.as_ref().is_none_or(|it| it.value.is_empty());
         if empty && let Some(value) = self.environment.get(&variable.name.value) {
             let mut place = variable.place;
-            place.written = Written::Interpolated { unset: false };
+            place.written = SourceMapping::Interpolated { unset: false };
             variable.value = Some(Spanned::new(value.clone(), place));
             variable.from_shell = true;
         }
@@ -107,7 +107,7 @@ impl StackDecoder<'_> {
         let lines = match lines {
             Ok(lines) => lines,
             Err(bad) => {
-                let fact = Fact::EnvFileLine {
+                let fact = StackProblemDetails::EnvFileLine {
                     path: file.value.clone(),
                     line: bad.line,
                     reason: bad.reason,
@@ -139,7 +139,8 @@ impl StackDecoder<'_> {
         let is_ours = reason.is_ours();
         let is_ignored =
             !self.environment.unknown().is_strict && self.disk.is_ignored(Path::new(&path));
-        let fact = Fact::EnvFileMissing { path: file.value.clone(), reason, is_ignored };
+        let fact =
+            StackProblemDetails::EnvFileMissing { path: file.value.clone(), reason, is_ignored };
         if is_ours {
             self.report(fact, file.place);
         } else {
@@ -157,7 +158,7 @@ impl StackDecoder<'_> {
             let Some(value) = value.as_mut().filter(|it| is_filled_by_tool(it)) else { continue };
             let name = marks::name(name);
             value.value = format!("${{{name}}}");
-            value.place.written = Written::Interpolated { unset: true };
+            value.place.written = SourceMapping::Interpolated { unset: true };
             self.unknown.names.extend([&name]);
             self.unknown.add_whole(value.span(), value.value.clone());
         }
@@ -185,10 +186,10 @@ impl StackDecoder<'_> {
         let shell = || self.environment.get(&line.name).cloned();
         let value = line.value.clone().or_else(shell)?;
 
-        let at = |start: usize, end: usize| Place {
+        let at = |start: usize, end: usize| ValueLocation {
             span: Span::new(source, start, end),
             via: Some(via),
-            written: Written::verbatim(start),
+            written: SourceMapping::verbatim(start),
         };
         let start = line.range.start;
         let end = line.range.end;

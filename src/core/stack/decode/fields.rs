@@ -2,13 +2,13 @@
 
 use rustc_hash::FxHashMap;
 
-use crate::source::{Named, Place, Spanned, Written};
+use crate::source::{Named, SourceMapping, Spanned, ValueLocation};
 use crate::stack::decode::number::{go_value, type_name};
 use crate::stack::decode::{StackDecoder, key_text};
-use crate::stack::fact::Fact;
+use crate::stack::fact::StackProblemDetails;
 use crate::stack::fault::{Crash, Misread, Undecodable};
 use crate::stack::model::{Flag, Labels, Text, Texts};
-use crate::value::{Misfit, duration, number};
+use crate::value::{ValueParseError, duration, number};
 use crate::yaml::{self, Map, Node, Value};
 
 /// A mapping, and its path in the messages of Docker's decoder.
@@ -63,18 +63,23 @@ impl StackDecoder<'_> {
     pub(super) fn refuse_value(
         &mut self,
         text: &str,
-        refusal: Misfit<Misread>,
-        place: Place,
+        refusal: ValueParseError<Misread>,
+        place: ValueLocation,
         field: String,
     ) {
-        let place = Place { span: place.part(refusal.range.start, refusal.range.end), ..place };
-        self.refuse(Fact::Value { text: text.to_owned(), reason: refusal.reason }, place, field);
+        let place =
+            ValueLocation { span: place.part(refusal.range.start, refusal.range.end), ..place };
+        self.refuse(
+            StackProblemDetails::Value { text: text.to_owned(), reason: refusal.reason },
+            place,
+            field,
+        );
     }
 
     fn unconvertible(&mut self, node: &Node, value: &Value, path: &str) {
         let fault = Undecodable::Text { value: go_value(value) };
         self.refuse(
-            Fact::Undecodable { found: type_name(value).to_owned(), fault },
+            StackProblemDetails::Undecodable { found: type_name(value).to_owned(), fault },
             node.place,
             path,
         );
@@ -97,7 +102,7 @@ impl StackDecoder<'_> {
     }
 
     /// Narrows `place` to the name of a `name=value` with an unset variable, if that variable is in the value.
-    fn locate_known_name(&self, item: &Text, name_length: usize, place: &mut Place) {
+    fn locate_known_name(&self, item: &Text, name_length: usize, place: &mut ValueLocation) {
         let span = item.span();
         let written = self.sources.get(span.source).text.get(span.range()).unwrap_or_default();
         let quote_width = usize::from(written.starts_with(['"', '\'']));
@@ -105,13 +110,13 @@ impl StackDecoder<'_> {
 
         if written[quote_width..].starts_with(name_with_sign) {
             place.span = span.part(quote_width, quote_width + name_length);
-            place.written = Written::verbatim(span.start() + quote_width);
+            place.written = SourceMapping::verbatim(span.start() + quote_width);
         } else if item.value.contains("${")
             && let Some(sign) = written.find('=')
         {
             // The variables of the name have values, and the stand-in is in the rest.
             place.span = span.part(quote_width, sign);
-            place.written = Written::Interpolated { unset: false };
+            place.written = SourceMapping::Interpolated { unset: false };
         }
     }
 
@@ -126,7 +131,8 @@ impl StackDecoder<'_> {
             Value::Null => None,
             other => {
                 let fault = Undecodable::Flag { value: yaml::syntax::of(other) };
-                let fact = Fact::Undecodable { found: type_name(other).to_owned(), fault };
+                let fact =
+                    StackProblemDetails::Undecodable { found: type_name(other).to_owned(), fault };
                 self.refuse(fact, node.place, of.path(field));
                 None
             }
@@ -221,7 +227,7 @@ impl StackDecoder<'_> {
         if let Value::Timestamp(_) = item.value {
             let found = "time.Time".to_owned();
             let fault = Undecodable::Crash(Crash::Item);
-            self.refuse(Fact::Undecodable { found, fault }, item.place, "");
+            self.refuse(StackProblemDetails::Undecodable { found, fault }, item.place, "");
         }
         let text = item.as_text()?;
         Some(Spanned::new(text.to_owned(), item.place))

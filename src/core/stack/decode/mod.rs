@@ -26,9 +26,9 @@ use std::path::Path;
 
 use rustc_hash::FxHashSet;
 
-use crate::source::{Files, Named, Place, SourceId, Sources, Spanned, Written};
+use crate::source::{Files, Named, SourceId, SourceMapping, Sources, Spanned, ValueLocation};
 use crate::stack::environment::Environment;
-use crate::stack::fact::Fact;
+use crate::stack::fact::StackProblemDetails;
 use crate::stack::model::{FileObject, Network, Service, Volume};
 use crate::stack::problem::{FileStep, Problem, Step};
 use crate::stack::unknown::UnknownValues;
@@ -106,7 +106,12 @@ impl StackDecoder<'_> {
 
     /// Reports an error for which Docker refuses the file, unless the span already has one. `field`
     /// is Docker's name for the field.
-    pub(super) fn refuse(&mut self, fact: Fact, place: Place, field: impl Into<String>) {
+    pub(super) fn refuse(
+        &mut self,
+        fact: StackProblemDetails,
+        place: ValueLocation,
+        field: impl Into<String>,
+    ) {
         if !self.is_reported(place) {
             let release = self.environment.release();
             let step = Step::File(self.file, self.step);
@@ -118,7 +123,7 @@ impl StackDecoder<'_> {
 
     /// Reports a problem for which Docker is not known to refuse the file, unless the span already
     /// has an error.
-    pub(super) fn report(&mut self, fact: Fact, place: Place) {
+    pub(super) fn report(&mut self, fact: StackProblemDetails, place: ValueLocation) {
         if !self.is_reported(place) {
             let mut problem = Problem::new(fact, place);
             problem.service.clone_from(&self.service);
@@ -127,19 +132,24 @@ impl StackDecoder<'_> {
     }
 
     /// Reports a value that Docker accepts but changes or ignores.
-    pub(super) fn note(&mut self, fact: Fact, place: Place) {
+    pub(super) fn note(&mut self, fact: StackProblemDetails, place: ValueLocation) {
         let mut problem = Problem::new(fact, place);
         problem.service.clone_from(&self.service);
         self.problems.push(problem);
     }
 
     /// Whether the value at a place depends on a variable or mark that only the deploy sets.
-    pub(super) fn is_unknown(&self, place: Place) -> bool {
+    pub(super) fn is_unknown(&self, place: ValueLocation) -> bool {
         self.unknown.text(place).is_some()
     }
 
     /// Returns the place of a piece of a string, which is known even if the rest of the string is not.
-    pub(super) fn piece(&self, place: Place, piece: &str, range: &Range<usize>) -> Place {
+    pub(super) fn piece(
+        &self,
+        place: ValueLocation,
+        piece: &str,
+        range: &Range<usize>,
+    ) -> ValueLocation {
         let whole = match self.unknown.text(place) {
             Some(whole) if !self.unknown.names.are_in(piece) => whole,
             _ => return place.inner(range),
@@ -150,16 +160,16 @@ impl StackDecoder<'_> {
         // Variables change the offsets, so count the occurrences.
         let earlier = whole.get(..range.start).map_or(0, |it| it.matches(piece).count());
         match written.match_indices(piece).nth(earlier) {
-            Some((at, _)) if !piece.is_empty() => Place {
+            Some((at, _)) if !piece.is_empty() => ValueLocation {
                 span: span.part(at, at + piece.len()),
-                written: Written::verbatim(span.start() + at),
+                written: SourceMapping::verbatim(span.start() + at),
                 ..place
             },
-            _ => Place { written: Written::Interpolated { unset: false }, ..place },
+            _ => ValueLocation { written: SourceMapping::Interpolated { unset: false }, ..place },
         }
     }
 
-    fn is_reported(&self, place: Place) -> bool {
+    fn is_reported(&self, place: ValueLocation) -> bool {
         self.reported.contains(&(place.span.start(), place.span.end()))
     }
 
@@ -192,6 +202,6 @@ fn named<T>(entry: &Entry, value: T) -> Named<T> {
 
 /// Returns an entry's key with its location.
 pub(super) fn key_text(entry: &Entry) -> Spanned<String> {
-    let place = Place { via: entry.key.via, ..Place::at(entry.key.span) };
+    let place = ValueLocation { via: entry.key.via, ..ValueLocation::at(entry.key.span) };
     Spanned::new(entry.key.text.clone(), place)
 }

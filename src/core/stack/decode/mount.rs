@@ -1,9 +1,9 @@
 //! Decodes a service's `volumes`, in short and long syntax.
 
-use crate::source::{Place, Spanned, Written};
+use crate::source::{SourceMapping, Spanned, ValueLocation};
 use crate::stack::decode::number::signed;
 use crate::stack::decode::{FieldsToDecode, StackDecoder};
-use crate::stack::fact::Fact;
+use crate::stack::fact::StackProblemDetails;
 use crate::stack::fault::Misread;
 use crate::stack::model::{Mount, Text, VolumeOptions, is_true, text};
 use crate::value::keyword::MountType;
@@ -39,7 +39,7 @@ impl StackDecoder<'_> {
         };
         for option in &short.ignored_options {
             let place = item.place.inner(&option.range);
-            self.note(Fact::IgnoredOption { option: option.text.clone() }, place);
+            self.note(StackProblemDetails::IgnoredOption { option: option.text.clone() }, place);
         }
 
         // Each part gets its own place, so that the target in `${DIR}:/data` is known even if `DIR` is not.
@@ -56,7 +56,7 @@ impl StackDecoder<'_> {
         let flag_place = if may_be_read_only {
             item.place
         } else {
-            Place { span: item.place.span, ..self.piece(item.place, "", &(0..spec.len())) }
+            ValueLocation { span: item.place.span, ..self.piece(item.place, "", &(0..spec.len())) }
         };
 
         Some(Mount {
@@ -74,7 +74,7 @@ impl StackDecoder<'_> {
     }
 
     /// Returns the type of the short mount at `place`. It is as certain as the source, which decides it.
-    fn short_kind(&self, parsed: &str, source: Option<&Text>, place: Place) -> Text {
+    fn short_kind(&self, parsed: &str, source: Option<&Text>, place: ValueLocation) -> Text {
         // The name of a volume has no slash, so `${DATA}/shop` is a path.
         let source_text = text(source);
         let is_path = place.is_unset() && source_text.starts_with('$') && source_text.contains('/');
@@ -137,7 +137,7 @@ impl StackDecoder<'_> {
                 Some(source) if !source.value.is_empty() => self.resolve(source),
                 _ => {
                     let place = mount.source.as_ref().map_or(mount.place, |it| it.place);
-                    self.refuse(Fact::BindWithoutSource, place, "");
+                    self.refuse(StackProblemDetails::BindWithoutSource, place, "");
                 }
             }
         }
@@ -151,12 +151,12 @@ impl StackDecoder<'_> {
         let home = self.environment.get("HOME").map(String::as_str).filter(|it| !it.is_empty());
         let resolved = path::resolve_bind(&source.value, home, &self.folder());
         if resolved.home_missing {
-            self.note(Fact::HomeUnset, source.place);
+            self.note(StackProblemDetails::HomeUnset, source.place);
         }
 
         if resolved.path != source.value {
             if !source.place.is_unset() {
-                source.place.written = Written::Encoded;
+                source.place.written = SourceMapping::Encoded;
             }
             source.value = resolved.path;
         }

@@ -2,7 +2,7 @@
 
 use crate::source::Spanned;
 use crate::stack::decode::{FieldsToDecode, StackDecoder};
-use crate::stack::fact::Fact;
+use crate::stack::fact::StackProblemDetails;
 use crate::value::number;
 use crate::yaml::{Node, Value};
 
@@ -33,7 +33,7 @@ impl StackDecoder<'_> {
             Value::Float(it) => return Some(Spanned::new(float_to_unsigned(it), node.place)),
             _ => return None,
         };
-        self.refuse(Fact::OutOfRange { number, bits }, node.place, of.path(field));
+        self.refuse(StackProblemDetails::OutOfRange { number, bits }, node.place, of.path(field));
         None
     }
 
@@ -50,7 +50,7 @@ impl StackDecoder<'_> {
         if u64::from(narrow) != wide.value {
             let number = wide.value.to_string();
             let becomes = narrow.to_string();
-            self.note(Fact::Wrapped { number, becomes }, wide.place);
+            self.note(StackProblemDetails::Wrapped { number, becomes }, wide.place);
         }
         Some(Spanned::new(narrow, wide.place))
     }

@@ -3,7 +3,7 @@
 use crate::source::Spanned;
 use crate::stack::decode::number::type_name;
 use crate::stack::decode::{FieldsToDecode, StackDecoder, extras, key_text};
-use crate::stack::fact::Fact;
+use crate::stack::fact::StackProblemDetails;
 use crate::stack::fault::Undecodable;
 use crate::stack::model::{FileObject, Flag, Network, Text, Volume, is_true};
 use crate::stack::problem::Object;
@@ -25,7 +25,7 @@ impl StackDecoder<'_> {
             // here.
             let found = found.to_owned();
             let fault = Undecodable::Mapping;
-            self.refuse(Fact::Undecodable { found, fault }, node.place, path);
+            self.refuse(StackProblemDetails::Undecodable { found, fault }, node.place, path);
             return network;
         };
 
@@ -78,7 +78,7 @@ impl StackDecoder<'_> {
             external_flag(of).is_some_and(|flag| flag.value && !flag.place.is_unset());
         if is_external && let Some(key) = key_in_conflict_with_external(&volume) {
             let place = of.map.entry(key).map_or(node.place, |it| key_text(it).place);
-            let fact = Fact::ExternalConflict { object: Object::Volume, key };
+            let fact = StackProblemDetails::ExternalConflict { object: Object::Volume, key };
             self.refuse(fact, place, &entry.key.text);
         }
 
@@ -119,7 +119,7 @@ impl StackDecoder<'_> {
         if is_set(&decoded.driver) {
             if is_set(&decoded.file) {
                 let place = decoded.file.as_ref().map_or(node.place, |it| it.place);
-                self.refuse(Fact::DriverAndFile, place, &entry.key.text);
+                self.refuse(StackProblemDetails::DriverAndFile, place, &entry.key.text);
             }
         } else {
             // Without `file`, the path resolves to the working directory.
@@ -160,7 +160,7 @@ impl StackDecoder<'_> {
 
         let name = match (legacy_name, name) {
             (Some(legacy_name), Some(_)) => {
-                let fact = Fact::ExternalConflict { object, key: "name" };
+                let fact = StackProblemDetails::ExternalConflict { object, key: "name" };
                 self.refuse(fact, legacy_name.place, &entry.key.text);
                 legacy_name
             }
@@ -168,7 +168,10 @@ impl StackDecoder<'_> {
                 // It is deprecated since format 3.4 for volumes, and since 3.5 for the others.
                 let since = if object == Object::Volume { 4 } else { 5 };
                 if self.minor >= since {
-                    self.note(Fact::ExternalNameDeprecated { object }, legacy_name.place);
+                    self.note(
+                        StackProblemDetails::ExternalNameDeprecated { object },
+                        legacy_name.place,
+                    );
                 }
                 legacy_name
             }

@@ -1,10 +1,10 @@
 //! Decodes a service's `ports`, in short and long syntax.
 
-use crate::source::{Place, Spanned, Written};
+use crate::source::{SourceMapping, Spanned, ValueLocation};
 use crate::stack::decode::fields::scalar_text;
 use crate::stack::decode::number::type_name;
 use crate::stack::decode::{FieldsToDecode, StackDecoder};
-use crate::stack::fact::Fact;
+use crate::stack::fact::StackProblemDetails;
 use crate::stack::fault::Undecodable;
 use crate::stack::model::Port;
 use crate::stack::placeholder;
@@ -21,7 +21,7 @@ impl StackDecoder<'_> {
                 Value::Int(_) | Value::Text(_) => self.short_port(item, &mut found),
                 Value::Float(_) | Value::Uint(_) | Value::Timestamp(_) => {
                     let found = type_name(&item.value).to_owned();
-                    let fact = Fact::Undecodable { found, fault: Undecodable::Port };
+                    let fact = StackProblemDetails::Undecodable { found, fault: Undecodable::Port };
                     self.refuse(fact, item.place, "Ports");
                 }
                 _ => {}
@@ -45,7 +45,7 @@ impl StackDecoder<'_> {
     /// Decodes a short port with a part that only the deploy knows, such as `${PORT}:80`. The usual parser
     /// would reject that text, but rules can still use the other parts: here, the target 80 and the protocol
     /// TCP.
-    fn unknown_port(&self, text: &str, place: Place) -> Port {
+    fn unknown_port(&self, text: &str, place: ValueLocation) -> Port {
         let placeholders = &self.unknown.names;
         // A variable by itself can supply all parts.
         let is_one_variable = placeholders.is_whole(text);
@@ -62,7 +62,8 @@ impl StackDecoder<'_> {
         };
 
         // A part is marked as unknown by keeping `place`. The stand-ins are the number 1 and `tcp`.
-        let known_place = Place { written: Written::Interpolated { unset: false }, ..place };
+        let known_place =
+            ValueLocation { written: SourceMapping::Interpolated { unset: false }, ..place };
         let number = |part: &str| match part.parse() {
             Ok(number) => Spanned::new(number, known_place),
             Err(_) => Spanned::new(1, place),
@@ -82,14 +83,18 @@ impl StackDecoder<'_> {
     }
 
     /// Reports the address of a short port with an unknown part, if the address itself is known.
-    fn note_known_address(&mut self, text: &str, place: Place) {
+    fn note_known_address(&mut self, text: &str, place: ValueLocation) {
         let short = port::read_as(&placeholder::replace(text, "1"), self.environment.release());
         let Some(address) = short.ok().and_then(|it| it.ignored_address) else { return };
 
         if text.trim_start_matches('[').starts_with(address.text.as_str()) {
-            let place = Place { written: Written::Interpolated { unset: false }, ..place };
+            let place =
+                ValueLocation { written: SourceMapping::Interpolated { unset: false }, ..place };
             self.note(
-                Fact::PortAddressIgnored { address: address.text, warnings: Vec::new() },
+                StackProblemDetails::PortAddressIgnored {
+                    address: address.text,
+                    warnings: Vec::new(),
+                },
                 place,
             );
         }
@@ -110,7 +115,7 @@ impl StackDecoder<'_> {
             let place = item.place.inner(&address.range);
             let address = address.text.clone();
             let warnings = short.warnings.clone();
-            self.note(Fact::PortAddressIgnored { address, warnings }, place);
+            self.note(StackProblemDetails::PortAddressIgnored { address, warnings }, place);
         }
 
         for port in short.ports {

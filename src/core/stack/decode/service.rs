@@ -5,7 +5,7 @@ use crate::stack::decode::environment::VariableUsage;
 use crate::stack::decode::fields::scalar_text;
 use crate::stack::decode::number::type_name;
 use crate::stack::decode::{FieldsToDecode, StackDecoder, extras, key_text};
-use crate::stack::fact::Fact;
+use crate::stack::fact::StackProblemDetails;
 use crate::stack::fault::{Crash, Misread, Undecodable};
 use crate::stack::model::{Build, CredentialSpec, Healthcheck, Logging, Service, Texts, Ulimit};
 use crate::value::shlex;
@@ -190,7 +190,7 @@ impl StackDecoder<'_> {
             other => {
                 let found = type_name(other).to_owned();
                 let fault = Undecodable::Ulimit;
-                let fact = Fact::Undecodable { found, fault };
+                let fact = StackProblemDetails::Undecodable { found, fault };
                 self.refuse(fact, node.place, format!("Ulimits[{name}]"));
                 return None;
             }
@@ -207,7 +207,7 @@ impl StackDecoder<'_> {
 
         let found = value.map_or("nil", type_name).to_owned();
         let fault = Undecodable::Crash(Crash::Limit);
-        self.refuse(Fact::Undecodable { found, fault }, limit.place, "");
+        self.refuse(StackProblemDetails::Undecodable { found, fault }, limit.place, "");
         None
     }
 }

@@ -17,7 +17,7 @@ use indexmap::IndexSet;
 
 use crate::memo::Memo;
 use crate::secret::{self, Context, Leak, LeakKind, Text, find_in_words};
-use crate::source::{Files, Place, SourceId, Sources, Span, Written};
+use crate::source::{Files, SourceId, SourceMapping, Sources, Span, ValueLocation};
 use crate::stack::Stack;
 use crate::stack::model::is_true;
 use crate::stack::search::Search;
@@ -165,8 +165,10 @@ pub fn in_document(document: &Document, source: &str) -> Vec<Exposure> {
     }
 
     for comment in &document.comments {
-        let place =
-            Place { written: Written::verbatim(comment.span.start()), ..Place::at(comment.span) };
+        let place = ValueLocation {
+            written: SourceMapping::verbatim(comment.span.start()),
+            ..ValueLocation::at(comment.span)
+        };
         walk.text(None, walk.written(comment.span), Origin::whole(place), Section::Comment);
     }
 
@@ -208,13 +210,13 @@ fn entries(node: &Node) -> impl Iterator<Item = &Entry> {
 #[derive(Clone, Copy)]
 struct Origin {
     /// The location of the YAML value.
-    place: Place,
+    place: ValueLocation,
     /// The byte offset of the text in that value.
     offset: usize,
 }
 
 impl Origin {
-    fn whole(place: Place) -> Self {
+    fn whole(place: ValueLocation) -> Self {
         Self { place, offset: 0 }
     }
 }
@@ -373,7 +375,7 @@ impl<'a> Walk<'a> {
             // Search numbers and timestamps as they are written in the source.
             _ => {
                 let start = node.span().start();
-                let place = Place { written: Written::verbatim(start), ..node.place };
+                let place = ValueLocation { written: SourceMapping::verbatim(start), ..node.place };
                 self.text(name, self.written(node.span()), Origin::whole(place), section);
             }
         }
@@ -400,7 +402,7 @@ impl<'a> Walk<'a> {
         }
 
         let Origin { place, offset } = origin;
-        let span = if let Written::Verbatim(_) = place.written {
+        let span = if let SourceMapping::Verbatim(_) = place.written {
             place.part(offset + leak.range.start, offset + leak.range.end)
         } else {
             let found = search.next(text, &leak.range, self.written(place.span));

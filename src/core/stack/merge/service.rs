@@ -229,7 +229,7 @@ fn restart_policy(base: &mut RestartPolicy, over: RestartPolicy) {
 }
 
 fn placement(base: &mut Placement, over: Placement) {
-    if base.place == crate::source::Place::default() {
+    if base.place == crate::source::ValueLocation::default() {
         base.place = over.place;
     }
     field::append(&mut base.constraints, over.constraints);

@@ -7,7 +7,7 @@ use crate::source::Named;
 use crate::stack::fault::CredentialFault;
 use crate::stack::field::FieldValue;
 use crate::stack::model::{FileObject, FileReference, Healthcheck, Service, is_true, text};
-use crate::stack::{Fact, Object};
+use crate::stack::{Object, StackProblemDetails};
 use crate::swarm::convert::{SpecConverter, id_of, map, owned, plain};
 use crate::swarm::spec::{
     ConfigReference, ContainerSpec, CredentialSpec, DnsConfig, FileTarget, HealthConfig,
@@ -56,7 +56,7 @@ impl SpecConverter<'_> {
         let it = service.healthcheck.as_ref()?;
         if is_true(&it.disable) {
             if !it.test.is_empty() {
-                self.refuse(Fact::TestAndDisable, it.place);
+                self.refuse(StackProblemDetails::TestAndDisable, it.place);
                 return None;
             }
             let test = vec!["NONE".to_owned()];
@@ -121,10 +121,10 @@ impl SpecConverter<'_> {
         object: Object,
         name: &str,
         all: &[Named<FileObject>],
-        place: crate::source::Place,
+        place: crate::source::ValueLocation,
     ) {
         let known = self.suggestions(all);
-        self.refuse(Fact::Undefined { object, name: name.to_owned(), known }, place);
+        self.refuse(StackProblemDetails::Undefined { object, name: name.to_owned(), known }, place);
     }
 
     /// Returns the full name and the target of each secret or config, sorted by name.
@@ -155,7 +155,11 @@ impl SpecConverter<'_> {
             let name = self.object_name(defined);
             let file = file_target(reference);
             if !targets.insert(file.name.clone()) {
-                let fact = Fact::DuplicateTarget { object, name: file.name.clone(), of: name };
+                let fact = StackProblemDetails::DuplicateTarget {
+                    object,
+                    name: file.name.clone(),
+                    of: name,
+                };
                 self.refuse(fact, reference.place);
                 continue;
             }
@@ -173,7 +177,7 @@ impl SpecConverter<'_> {
     /// not.
     ///
     /// In case of doubt it counts as existing, as with an unknown variable in its name or in `external`.
-    fn exists(&mut self, object: Object, name: &str, place: crate::source::Place) -> bool {
+    fn exists(&mut self, object: Object, name: &str, place: crate::source::ValueLocation) -> bool {
         if self.stack.unknown_values.names.are_in(name) {
             return true;
         }
@@ -210,7 +214,12 @@ impl SpecConverter<'_> {
         // Point at the top-level declaration if there is one, and else at the service's reference.
         let declared = in_stack.iter().find(|it| has_name(it));
         let place = declared.map_or(place, |it| it.name.place);
-        let fact = Fact::ExternalMissing { object, name: name.to_owned(), known, scope: None };
+        let fact = StackProblemDetails::ExternalMissing {
+            object,
+            name: name.to_owned(),
+            known,
+            scope: None,
+        };
         self.refuse(fact, place);
         false
     }
@@ -243,7 +252,7 @@ impl SpecConverter<'_> {
                 Privileges { credential_spec: Some(spec), ..Privileges::default() }
             }
             Err(reason) => {
-                self.refuse(Fact::CredentialSpec { reason }, written.place);
+                self.refuse(StackProblemDetails::CredentialSpec { reason }, written.place);
                 Privileges::default()
             }
         }

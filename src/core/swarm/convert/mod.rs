@@ -17,8 +17,8 @@ use std::path::Path;
 
 use rustc_hash::FxHashMap;
 
-use crate::source::{Files, Named, Place};
-use crate::stack::{Fact, FileObject, Network, Problem, Stack, Step, Volume};
+use crate::source::{Files, Named, ValueLocation};
+use crate::stack::{FileObject, Network, Problem, Stack, StackProblemDetails, Step, Volume};
 use crate::swarm::spec::Specs;
 use crate::value::namespace::Namespace;
 use crate::value::release::Release;
@@ -87,8 +87,8 @@ pub fn check_name(namespace: &str) -> Option<Problem> {
     if !trimmed.is_empty() {
         return None;
     }
-    let fact = Fact::InvalidStackName { name: namespace.to_owned() };
-    Some(Problem::new(fact, Place::default()).refused(Release::default(), Step::Name))
+    let fact = StackProblemDetails::InvalidStackName { name: namespace.to_owned() };
+    Some(Problem::new(fact, ValueLocation::default()).refused(Release::default(), Step::Name))
 }
 
 struct SpecConverter<'a> {
@@ -170,7 +170,7 @@ impl SpecConverter<'_> {
     }
 
     /// Reports a conversion error in the current service.
-    fn refuse(&mut self, fact: Fact, place: Place) {
+    fn refuse(&mut self, fact: StackProblemDetails, place: ValueLocation) {
         let problem = Problem::new(fact, place).refused(self.stack.release, Step::Services);
         self.problems.push(problem.of_service(&self.service));
     }

@@ -1,9 +1,9 @@
 //! Converts the mounts of a service.
 
-use crate::source::{Named, Place};
+use crate::source::{Named, ValueLocation};
 use crate::stack::fault::MountFault;
 use crate::stack::model::{Mount, Service, Volume, is_true, text};
-use crate::stack::{Fact, Object, Problem};
+use crate::stack::{Object, Problem, StackProblemDetails};
 use crate::swarm::convert::{SpecConverter, map, owned};
 use crate::swarm::spec::{
     BindOptions, ClusterOptions, ImageOptions, Mount as MountSpec, TmpfsOptions, VolumeDriver,
@@ -24,9 +24,9 @@ impl SpecConverter<'_> {
     }
 
     /// Converts a mount with the options of its type. Fails if its source or options do not fit the type.
-    fn mount(&self, mount: &Mount) -> Result<MountSpec, Box<Fact>> {
+    fn mount(&self, mount: &Mount) -> Result<MountSpec, Box<StackProblemDetails>> {
         let kind = MountType::in_stack_file(text(mount.kind.as_ref()))
-            .ok_or(Fact::MountMismatch { reason: MountFault::Type })?;
+            .ok_or(StackProblemDetails::MountMismatch { reason: MountFault::Type })?;
         let source = text(mount.source.as_ref());
         let mut spec = MountSpec {
             kind: owned(mount.kind.as_ref()),
@@ -39,7 +39,7 @@ impl SpecConverter<'_> {
 
         check_source(source, kind)
             .and_then(|()| check_options(mount, kind))
-            .map_err(|reason| Fact::MountMismatch { reason })?;
+            .map_err(|reason| StackProblemDetails::MountMismatch { reason })?;
 
         match kind {
             MountType::Volume => self.volume(mount, &mut spec)?,
@@ -65,11 +65,11 @@ impl SpecConverter<'_> {
         Ok(spec)
     }
 
-    fn defined(&self, source: &str) -> Result<&Named<Volume>, Box<Fact>> {
+    fn defined(&self, source: &str) -> Result<&Named<Volume>, Box<StackProblemDetails>> {
         self.names.volumes.get(source).copied().ok_or_else(|| {
             let known = self.suggestions(&self.stack.volumes);
             let name = source.to_owned();
-            Box::new(Fact::Undefined { object: Object::Volume, name, known })
+            Box::new(StackProblemDetails::Undefined { object: Object::Volume, name, known })
         })
     }
 
@@ -81,7 +81,8 @@ impl SpecConverter<'_> {
             if !known.contains(&name) {
                 let object = Object::Volume;
                 let known = known.clone();
-                let fact = Fact::ExternalMissing { object, name, known, scope: None };
+                let fact =
+                    StackProblemDetails::ExternalMissing { object, name, known, scope: None };
                 self.problems.push(Problem::new(fact, volume.name.place));
             }
         }
@@ -91,7 +92,7 @@ impl SpecConverter<'_> {
         self.full_name(&volume.name.value, volume.value.name.as_ref())
     }
 
-    fn volume(&self, mount: &Mount, spec: &mut MountSpec) -> Result<(), Box<Fact>> {
+    fn volume(&self, mount: &Mount, spec: &mut MountSpec) -> Result<(), Box<StackProblemDetails>> {
         // Docker ignores all options of an anonymous volume.
         let key = mount.source.as_ref().filter(|source| {
             !source.value.is_empty() && self.stack.unknown_values.text(source.place).is_none()
@@ -122,7 +123,7 @@ impl SpecConverter<'_> {
         VolumeOptions { labels, driver_config, ..VolumeOptions::default() }
     }
 
-    fn cluster(&self, source: &str, spec: &mut MountSpec) -> Result<(), Box<Fact>> {
+    fn cluster(&self, source: &str, spec: &mut MountSpec) -> Result<(), Box<StackProblemDetails>> {
         spec.cluster_options = Some(ClusterOptions {});
         if !source.starts_with("group:") {
             let volume = self.defined(source)?;
@@ -133,7 +134,7 @@ impl SpecConverter<'_> {
 }
 
 /// Returns where to report a refused mount: at the part that is unset or empty, if there is one.
-fn place_of_error(mount: &Mount) -> Place {
+fn place_of_error(mount: &Mount) -> ValueLocation {
     let mut parts = [&mount.kind, &mount.source].into_iter().flatten();
     if let Some(unset) = parts.find(|it| it.place.is_unset()) {
         return unset.place;

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::source::{Named, Place};
+use crate::source::{Named, ValueLocation};
 use crate::stack::field::FieldValue;
 use crate::stack::model::{Attachment, Network, Service, Text, is_true, text};
-use crate::stack::{Fact, Object, Problem, Stack, Step};
+use crate::stack::{Object, Problem, Stack, StackProblemDetails, Step};
 use crate::swarm::convert::{SpecConverter, map, owned};
 use crate::swarm::spec::{Ipam, IpamConfig, NetworkAttachment, NetworkSpec, Specs};
 use crate::swarm::validate;
@@ -84,7 +84,7 @@ impl SpecConverter<'_> {
     }
 
     /// Checks that an external network exists and has swarm scope.
-    fn look_up(&mut self, name: &str, place: Place) {
+    fn look_up(&mut self, name: &str, place: ValueLocation) {
         if !user_defined(name) {
             return;
         }
@@ -99,7 +99,7 @@ impl SpecConverter<'_> {
             return;
         }
 
-        let fact = Fact::ExternalMissing {
+        let fact = StackProblemDetails::ExternalMissing {
             object: Object::Network,
             name: name.to_owned(),
             known: all.map(|it| it.keys().cloned().collect()).unwrap_or_default(),
@@ -116,7 +116,11 @@ impl SpecConverter<'_> {
         });
         for Named { name, .. } in undefined {
             let known = self.suggestions(&self.stack.networks);
-            let fact = Fact::Undefined { object: Object::Network, name: name.value.clone(), known };
+            let fact = StackProblemDetails::Undefined {
+                object: Object::Network,
+                name: name.value.clone(),
+                known,
+            };
             self.refuse(fact, name.place);
         }
 
@@ -153,8 +157,8 @@ impl SpecConverter<'_> {
 }
 
 /// Returns the known keys of the networks that services join, each with its first use.
-fn used_networks(stack: &Stack) -> BTreeMap<&str, Place> {
-    let mut used: BTreeMap<&str, Place> = BTreeMap::new();
+fn used_networks(stack: &Stack) -> BTreeMap<&str, ValueLocation> {
+    let mut used: BTreeMap<&str, ValueLocation> = BTreeMap::new();
     for service in &stack.services {
         if service.networks.is_empty() {
             used.entry(DEFAULT).or_insert(service.name.place);

@@ -2,7 +2,7 @@
 
 use crate::source::{Named, Unreadable};
 use crate::stack::model::{FileObject, is_true, text};
-use crate::stack::{Fact, Object, Problem, Step};
+use crate::stack::{Object, Problem, StackProblemDetails, Step};
 use crate::swarm::convert::{SpecConverter, map, owned, path};
 use crate::swarm::spec::{ConfigSpec, Data, Driver, SecretSpec};
 
@@ -73,7 +73,7 @@ impl SpecConverter<'_> {
             self.disk.read(path(&file)).map(|bytes| Data::new(&bytes))
         } else {
             self.disk.size(path(&file)).map(|size| {
-                let fact = Fact::FileSize { object, size };
+                let fact = StackProblemDetails::FileSize { object, size };
                 self.problems.push(Problem::new(fact, place));
                 Data::default()
             })
@@ -90,7 +90,8 @@ impl SpecConverter<'_> {
                 // If the obstacle is one of our own limits, Docker may still read the file.
                 let is_refused = !reason.is_ours();
                 let is_ignored = !self.stack.unknown.is_strict && self.disk.is_ignored(path(&file));
-                let fact = Fact::FileUnreadable { object, path: file, reason, is_ignored };
+                let fact =
+                    StackProblemDetails::FileUnreadable { object, path: file, reason, is_ignored };
 
                 let mut problem = Problem::new(fact, place);
                 if is_refused {

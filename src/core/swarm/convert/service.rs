@@ -1,7 +1,7 @@
 //! Converts a service, running the checks in the same order as Docker.
 
 use crate::source::Named;
-use crate::stack::Fact;
+use crate::stack::StackProblemDetails;
 use crate::stack::fault::{Crash, Undecodable};
 use crate::stack::model::{Service, UpdateConfig, text};
 use crate::swarm::convert::task::{log_driver, placement};
@@ -28,7 +28,7 @@ impl SpecConverter<'_> {
         for limit in service.ulimits.iter().filter(|it| it.is_null) {
             let found = "null".to_owned();
             let fault = Undecodable::Crash(Crash::NoLimit);
-            self.refuse(Fact::Undecodable { found, fault }, limit.place);
+            self.refuse(StackProblemDetails::Undecodable { found, fault }, limit.place);
         }
 
         let mut container_spec = self.container(service);
@@ -71,13 +71,13 @@ impl SpecConverter<'_> {
 
         match (ServiceMode::in_stack_file(mode), &deploy.replicas) {
             (Some(ServiceMode::Global | ServiceMode::GlobalJob), Some(replicas)) => {
-                let fact = Fact::ReplicasWithoutReplicated { mode: mode.to_owned() };
+                let fact = StackProblemDetails::ReplicasWithoutReplicated { mode: mode.to_owned() };
                 self.refuse(fact, replicas.place);
                 Mode::Global(GlobalMode {})
             }
             (Some(kind), _) => Mode::new(kind, replicas),
             (None, _) => {
-                let fact = Fact::UnknownMode { mode: mode.to_owned() };
+                let fact = StackProblemDetails::UnknownMode { mode: mode.to_owned() };
                 self.refuse(fact, place);
                 Mode::default()
             }

@@ -1,7 +1,7 @@
 //! Converts the resources, restart policy, placement and logging of a service.
 
-use crate::source::{Named, Place, Spanned};
-use crate::stack::Fact;
+use crate::source::{Named, Spanned, ValueLocation};
+use crate::stack::StackProblemDetails;
 use crate::stack::fault::Misread;
 use crate::stack::model::{Resource, Service, Text};
 use crate::swarm::convert::{SpecConverter, map, owned, plain};
@@ -10,7 +10,7 @@ use crate::swarm::spec::{
     Resources, RestartPolicy, SpreadOver,
 };
 use crate::value::restart::{self, Policy};
-use crate::value::{Misfit, cpus};
+use crate::value::{ValueParseError, cpus};
 
 impl SpecConverter<'_> {
     pub(super) fn resources(&mut self, service: &Named<Service>) -> Resources {
@@ -40,10 +40,10 @@ impl SpecConverter<'_> {
         }
     }
 
-    fn refuse_value(&mut self, text: &Text, refusal: Misfit<Misread>) {
+    fn refuse_value(&mut self, text: &Text, refusal: ValueParseError<Misread>) {
         let span = text.place.part(refusal.range.start, refusal.range.end);
-        let fact = Fact::Value { text: text.value.clone(), reason: refusal.reason };
-        self.refuse(fact, Place { span, ..text.place });
+        let fact = StackProblemDetails::Value { text: text.value.clone(), reason: refusal.reason };
+        self.refuse(fact, ValueLocation { span, ..text.place });
     }
 
     /// Converts `deploy.restart_policy`, or else the short `restart`.

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use serde_json::{Value, json};
 
-use crate::source::{Named, Place, Spanned};
+use crate::source::{Named, Spanned, ValueLocation};
 use crate::stack::model::{FileReference, Mount, Port, Service, UpdateConfig, text};
 use crate::stack::placeholder::{self, Placeholders};
 use crate::stack::{Stack, Volume};
@@ -50,13 +50,13 @@ struct Withdrawal<'a> {
 }
 
 /// Returns the place of an optional value.
-fn at<T>(value: Option<&Spanned<T>>) -> Option<Place> {
+fn at<T>(value: Option<&Spanned<T>>) -> Option<ValueLocation> {
     value.map(|it| it.place)
 }
 
 impl<'a> Withdrawal<'a> {
     /// Returns the text at a place if its value is unknown.
-    fn unknown(&self, place: Option<Place>) -> Option<&'a str> {
+    fn unknown(&self, place: Option<ValueLocation>) -> Option<&'a str> {
         self.stack.unknown_values.text(place?)
     }
 
@@ -288,7 +288,7 @@ fn may_be_valid(constraint: &str) -> bool {
 }
 
 /// Returns the pointers of the values that are not free text, each with the place of its value.
-fn places(service: &Service) -> Vec<(&'static str, Option<Place>)> {
+fn places(service: &Service) -> Vec<(&'static str, Option<ValueLocation>)> {
     // Pairs each field of a section of the model with its JSON pointer, `PREFIX/NAME`.
     macro_rules! places {
         ($section:expr, $prefix:literal: $($field:ident $name:literal),*) => {

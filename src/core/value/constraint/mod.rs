@@ -9,7 +9,7 @@ use std::ops::Range;
 
 pub use matching::{Address, NodeFacts, Role};
 
-use crate::value::{Misfit, Part};
+use crate::value::{Part, ValueParseError};
 
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::parse_constraint as parse;
@@ -117,23 +117,23 @@ pub enum Reason {
 }
 
 /// Parses a constraint. Errors display as the manager's complete message.
-pub fn read(text: &str) -> Result<Constraint, Misfit<Reason>> {
+pub fn read(text: &str) -> Result<Constraint, ValueParseError<Reason>> {
     // Swarm searches the whole string for `==` before it searches for `!=`.
     let split = [Operator::Equal, Operator::NotEqual]
         .into_iter()
         .find_map(|it| text.find(it.as_str()).map(|at| (it, at)));
     let Some((operator, at)) = split else {
-        return Err(Misfit::new(Reason::Operator, 0..text.len()));
+        return Err(ValueParseError::new(Reason::Operator, 0..text.len()));
     };
 
     let key_part = trimmed(text, 0..at);
     if !is_key(&key_part.text) {
-        return Err(Misfit::new(Reason::Key { key: key_part.text }, key_part.range));
+        return Err(ValueParseError::new(Reason::Key { key: key_part.text }, key_part.range));
     }
 
     let value = trimmed(text, at + 2..text.len());
     if value.text.is_empty() || !value.text.chars().all(is_value_char) {
-        return Err(Misfit::new(Reason::Value { value: value.text }, value.range));
+        return Err(ValueParseError::new(Reason::Value { value: value.text }, value.range));
     }
     Ok(Constraint { key: Key::read(&key_part.text), key_part, operator, value })
 }

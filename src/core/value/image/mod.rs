@@ -8,7 +8,7 @@ use std::ops::Range;
 
 use crate::value::digest::{self, is_hexadecimal};
 use crate::value::quote::{lower, lower_text};
-use crate::value::{Misfit, Part};
+use crate::value::{Part, ValueParseError};
 
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::parse_image as parse;
@@ -98,7 +98,7 @@ fn uppercase(name: Option<&str>) -> String {
 /// Parses a reference as Docker does. This also accepts a bare image ID or digest.
 ///
 /// Docker prefixes the error with `invalid image reference for service NAME: `.
-pub fn read(text: &str) -> Result<Image, Misfit<Reason>> {
+pub fn read(text: &str) -> Result<Image, ValueParseError<Reason>> {
     let is_id = text.len() == 64 && is_hexadecimal(text);
     if is_id || (text.starts_with("sha") && digest::verify(text).is_ok()) {
         let algorithm = if is_id { "sha256:" } else { "" };
@@ -170,26 +170,28 @@ impl<'a> Written<'a> {
     }
 
     /// Returns Docker's error, if there is one. `image` is the result of [`Self::image`].
-    fn fault(&self, image: &Image) -> Option<Misfit<Reason>> {
+    fn fault(&self, image: &Image) -> Option<ValueParseError<Reason>> {
         // Docker's message takes everything before the colon as the name, even `@sha256`.
         let start = self.repository.start;
         let name = self.text[start..].split(':').next().unwrap_or_default();
         if has_upper(name) {
             let reason = Reason::Uppercase { name: Some([self.namespace(), name].concat()) };
-            return Some(Misfit::new(reason, start..start + name.len()));
+            return Some(ValueParseError::new(reason, start..start + name.len()));
         }
 
         if !self.is_well_formed() {
             let is_case = Written::split(&lower_text(self.text)).is_well_formed();
             let reason = if is_case { Reason::Uppercase { name: None } } else { Reason::Format };
-            return Some(Misfit::new(reason, 0..self.text.len()));
+            return Some(ValueParseError::new(reason, 0..self.text.len()));
         }
 
         if image.path.len() > LONGEST_PATH {
-            return Some(Misfit::new(Reason::TooLong, image.path_range.clone()));
+            return Some(ValueParseError::new(Reason::TooLong, image.path_range.clone()));
         }
         let Part { text, range } = image.digest.as_ref()?;
-        digest::verify(text).err().map(|it| Misfit::new(Reason::Digest(it.reason), range.clone()))
+        digest::verify(text)
+            .err()
+            .map(|it| ValueParseError::new(Reason::Digest(it.reason), range.clone()))
     }
 }
 

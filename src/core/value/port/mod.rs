@@ -5,7 +5,7 @@ use std::net::IpAddr;
 use std::ops::{Range, RangeInclusive};
 
 use crate::value::release::Release;
-use crate::value::{Misfit, Part};
+use crate::value::{Part, ValueParseError};
 
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::parse_port as parse;
@@ -86,13 +86,13 @@ pub enum Reason {
 ///
 /// Errors match those of `docker run --publish`. For a stack, Docker reports only that the item
 /// does not match the format.
-pub fn read(text: &str) -> Result<Ports, Misfit<Reason>> {
+pub fn read(text: &str) -> Result<Ports, ValueParseError<Reason>> {
     read_as(text, Release::default())
 }
 
 /// Parses a port in short syntax, such as `127.0.0.1:8080-8081:80-81/udp`, as the client `release` does.
 /// Ranges are expanded into single ports.
-pub fn read_as(text: &str, release: Release) -> Result<Ports, Misfit<Reason>> {
+pub fn read_as(text: &str, release: Release) -> Result<Ports, ValueParseError<Reason>> {
     let fields = Fields::of(text, release);
     let address = fields.address()?;
     let (targets, published) = fields.numbers(release)?;
@@ -166,8 +166,8 @@ impl<'a> Fields<'a> {
     }
 
     /// Returns the address without its brackets, or `None` if it is absent or means all addresses.
-    fn address(&self) -> Result<Option<&'a str>, Misfit<Reason>> {
-        let misfit = |reason| Misfit::new(reason, self.address.clone());
+    fn address(&self) -> Result<Option<&'a str>, ValueParseError<Reason>> {
+        let misfit = |reason| ValueParseError::new(reason, self.address.clone());
         let written = self.get(&self.address);
         let bare = without_brackets(written)
             .map_err(|fault| misfit(Reason::Brackets { text: written.to_owned(), fault }))?;
@@ -179,7 +179,10 @@ impl<'a> Fields<'a> {
     }
 
     /// Returns the target ports, and the published ports if there are any.
-    fn numbers(&self, release: Release) -> Result<(Numbers, Option<Numbers>), Misfit<Reason>> {
+    fn numbers(
+        &self,
+        release: Release,
+    ) -> Result<(Numbers, Option<Numbers>), ValueParseError<Reason>> {
         let target = self.get(&self.target);
         let published = self.get(&self.published);
         let Some(targets) = read_numbers(target, release) else {
@@ -187,33 +190,34 @@ impl<'a> Fields<'a> {
                 "" => Reason::NoPort { text: self.text.to_owned() },
                 _ => Reason::Target { text: target.to_owned() },
             };
-            return Err(Misfit::new(reason, self.target.clone()));
+            return Err(ValueParseError::new(reason, self.target.clone()));
         };
 
         match read_numbers(published, release) {
             None if !published.is_empty() => {
                 let reason = Reason::Published { text: published.to_owned() };
-                Err(Misfit::new(reason, self.published.clone()))
+                Err(ValueParseError::new(reason, self.published.clone()))
             }
             // A range of targets needs a published range of the same length.
             Some(numbers) if targets.len() > 1 && targets.len() != numbers.len() => {
                 let reason =
                     Reason::Ranges { targets: target.to_owned(), published: published.to_owned() };
-                Err(Misfit::new(reason, self.published.start..self.target.end))
+                Err(ValueParseError::new(reason, self.published.start..self.target.end))
             }
             numbers => Ok((targets, numbers)),
         }
     }
 
-    fn protocol(&self) -> Result<Protocol, Misfit<Reason>> {
+    fn protocol(&self) -> Result<Protocol, ValueParseError<Reason>> {
         let name = self.get(&self.protocol);
         match name.to_ascii_lowercase().as_str() {
             "" | "tcp" => Ok(Protocol::Tcp),
             "udp" => Ok(Protocol::Udp),
             "sctp" => Ok(Protocol::Sctp),
-            _ => {
-                Err(Misfit::new(Reason::Protocol { name: name.to_owned() }, self.protocol.clone()))
-            }
+            _ => Err(ValueParseError::new(
+                Reason::Protocol { name: name.to_owned() },
+                self.protocol.clone(),
+            )),
         }
     }
 }

@@ -16,7 +16,7 @@ use base64::Engine;
 use base64::alphabet::STANDARD;
 use base64::engine::{GeneralPurpose, GeneralPurposeConfig};
 
-use crate::source::{Place, SourceId, Span, Written};
+use crate::source::{SourceId, SourceMapping, Span, ValueLocation};
 use crate::yaml::depth;
 use crate::yaml::graph::{GraphNodeId, GraphNodeShape, NONE, NodeGraph};
 use crate::yaml::node::{Node, Value};
@@ -90,7 +90,8 @@ impl YamlDecoder<'_, '_> {
     fn node(&mut self, id: GraphNodeId, route: AliasPath) -> Node {
         // Nested aliases can expand exponentially, so every node counts toward a limit.
         self.charge_node(route);
-        let mut place = Place { span: self.span(id), via: route.via, written: Written::Encoded };
+        let mut place =
+            ValueLocation { span: self.span(id), via: route.via, written: SourceMapping::Encoded };
         if self.is_too_deep(id, route) {
             return Node::new(Value::Null, place);
         }
@@ -101,7 +102,7 @@ impl YamlDecoder<'_, '_> {
                 None => Value::Null,
             },
             GraphNodeShape::Scalar { verbatim, .. } => {
-                place.written = verbatim.map_or(Written::Encoded, Written::Verbatim);
+                place.written = verbatim.map_or(SourceMapping::Encoded, SourceMapping::Verbatim);
                 self.scalar(id, route)
             }
             GraphNodeShape::List { len, .. } => {

@@ -7,7 +7,7 @@ use proptest::sample::select;
 use proptest::test_runner::{Config, RngSeed};
 
 use super::{docker, read};
-use crate::source::Place;
+use crate::source::ValueLocation;
 use crate::yaml::{Entry, Node, Value};
 
 /// Runs `work` on a thread with the default stack size.
@@ -208,5 +208,5 @@ proptest! {
 /// Large files have millions of nodes.
 #[test]
 fn a_node_is_small() {
-    assert_eq!((size_of::<Node>(), size_of::<Place>(), size_of::<Entry>()), (64, 32, 120));
+    assert_eq!((size_of::<Node>(), size_of::<ValueLocation>(), size_of::<Entry>()), (64, 32, 120));
 }

@@ -1,7 +1,7 @@
 //! Tests for the locations of nodes, anchors and comments.
 
 use super::{at, read};
-use crate::source::{Span, Written};
+use crate::source::{SourceMapping, Span};
 use crate::yaml::{Document, Value};
 
 /// Returns the source text of the node at `path`.
@@ -70,7 +70,7 @@ fn a_value_is_verbatim_if_it_appears_unchanged() {
     ] {
         let node = at(&document, path);
         let place = match node.place.written {
-            Written::Verbatim(at) => {
+            SourceMapping::Verbatim(at) => {
                 text.get(at as usize..at as usize + node.as_text().map_or(0, str::len))
             }
             _ => None,

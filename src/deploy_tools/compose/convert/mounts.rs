@@ -1,6 +1,6 @@
 //! Translates `volumes`, `tmpfs` and `shm_size`.
 
-use swarm_plan_core::secret::Gravity;
+use swarm_plan_core::secret::LeakSeverity;
 use swarm_plan_core::source::{SourceId, Span};
 use swarm_plan_core::stack::exposure::{self, Section};
 use swarm_plan_core::value::keyword::MountType;
@@ -245,7 +245,7 @@ impl ComposeConverter<'_, '_> {
             &String::from_utf8_lossy(&content),
             Section::Config,
         );
-        let has_secret = leaks.iter().any(|it| it.leak.gravity > Gravity::Placeholder);
+        let has_secret = leaks.iter().any(|it| it.leak.gravity > LeakSeverity::Placeholder);
         let (section, word) =
             if has_secret { ("secrets", "secret") } else { ("configs", "config") };
 

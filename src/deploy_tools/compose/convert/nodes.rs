@@ -1,13 +1,13 @@
 //! Builds and changes the nodes of a tree that is not interpolated.
 
-use swarm_plan_core::source::{Place, Span};
+use swarm_plan_core::source::{Span, ValueLocation};
 use swarm_plan_core::yaml::{Entry, Map, Node, Value};
 
 use crate::deploy_tools::tree;
 
 /// Returns a new value that reports locate at `span`.
 pub(super) fn new(value: Value, span: Span) -> Node {
-    Node::new(value, Place::at(span))
+    Node::new(value, ValueLocation::at(span))
 }
 
 pub(super) fn text(text: impl Into<String>, span: Span) -> Node {
@@ -15,7 +15,8 @@ pub(super) fn text(text: impl Into<String>, span: Span) -> Node {
 }
 
 pub(super) fn mapping<const N: usize>(entries: [(&str, Node); N], span: Span) -> Node {
-    let entries = entries.map(|(key, node)| Entry { key: tree::key(key, Place::at(span)), node });
+    let entries =
+        entries.map(|(key, node)| Entry { key: tree::key(key, ValueLocation::at(span)), node });
     new(Value::Map(Map { entries: entries.into() }), span)
 }
 
@@ -34,7 +35,7 @@ fn slot<'n>(node: &'n mut Node, path: &[&str], span: Span) -> &'n mut Node {
         if known.is_none()
             && let Value::Map(map) = &mut node.value
         {
-            let key = tree::key(key, Place::at(span));
+            let key = tree::key(key, ValueLocation::at(span));
             map.entries.push(Entry { key, node: new(Value::Null, span) });
         }
         &mut tree::entries_mut(node)[index].node

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use swarm_plan_core::source::{self, Files, Place};
+use swarm_plan_core::source::{self, Files, ValueLocation};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::config::mounts::ContainerMounts;
@@ -38,7 +38,7 @@ pub(super) struct MountedConfig {
     /// Whether its name in the container says that it is TOML.
     pub is_toml: bool,
     /// The location of the config or the mount in the service.
-    pub place: Place,
+    pub place: ValueLocation,
 }
 
 /// Returns the configuration files that a service gets as configs, or mounts from the repository.

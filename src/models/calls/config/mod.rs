@@ -19,7 +19,7 @@ pub(crate) use prometheus::record_types;
 pub(crate) use words::{ProxyConfigFile, config_files};
 
 use swarm_plan_core::image::repository;
-use swarm_plan_core::source::Place;
+use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -141,7 +141,7 @@ pub(crate) fn given_up(stack: &Stack) -> Vec<(String, usize)> {
 }
 
 /// Returns the configs and mounts that give nginx a file with a byte order mark.
-pub(crate) fn marked_for_nginx(service: &Service, stack: &Stack) -> Vec<Place> {
+pub(crate) fn marked_for_nginx(service: &Service, stack: &Stack) -> Vec<ValueLocation> {
     let marked = &stack.surroundings.marked_configs;
     if marked.is_empty() {
         return Vec::new();

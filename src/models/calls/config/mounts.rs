@@ -3,7 +3,7 @@
 use std::path::Path;
 
 pub(crate) use swarm_plan_core::plan::holds;
-use swarm_plan_core::source::Place;
+use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::model::{self, FileReference, is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
@@ -22,7 +22,7 @@ pub(crate) struct Mount<'a> {
     pub is_file: bool,
     /// Whether Swarm renders it as a template.
     pub is_template: bool,
-    pub place: Place,
+    pub place: ValueLocation,
 }
 
 impl<'a> Mount<'a> {

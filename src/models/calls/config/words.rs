@@ -1,6 +1,6 @@
 //! The directives of proxies, for the rules about settings that are not addresses of other services.
 
-use swarm_plan_core::source::Place;
+use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::config::files::mounted;
@@ -11,7 +11,7 @@ use crate::models::calls::config::{ConfigReading, ConfiguredProgram, lines};
 pub(crate) struct ProxyConfigFile<'a> {
     pub program: ConfiguredProgram,
     /// The location of the config or the mount in the service.
-    pub place: Place,
+    pub place: ValueLocation,
     /// The name of the file in the repository.
     pub name: &'a str,
     pub directives: Vec<Directive<'a>>,

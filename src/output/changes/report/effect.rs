@@ -10,9 +10,9 @@ use crate::analysis::requests::RequestPath;
 use crate::output::changes::restart::{RestartImpact, parallelism};
 use crate::output::changes::{ReviewedComparison, words};
 use crate::output::forecast::{Downtime, UpdateEffect, UpdateForecast};
-use crate::output::status_symbols::Sign;
+use crate::output::status_symbols::StatusSymbol;
 use crate::output::text::either;
-use crate::rules::framework::rule::Stops;
+use crate::rules::framework::rule::FailureScope;
 
 /// The kinds of effects, in the order of the rows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -54,7 +54,7 @@ pub(crate) struct Effect {
 }
 
 impl EffectKind {
-    pub(crate) fn symbol(self) -> Sign {
+    pub(crate) fn symbol(self) -> StatusSymbol {
         match self {
             Self::Fails
             | Self::Stalls
@@ -62,17 +62,17 @@ impl EffectKind {
             | Self::Downtime
             | Self::FailedRequests
             | Self::Restarts
-            | Self::RunsAgain => Sign::Restart,
-            Self::Removed | Self::Dropped => Sign::Remove,
-            Self::MightRestart => Sign::Unknown,
+            | Self::RunsAgain => StatusSymbol::Restart,
+            Self::Removed | Self::Dropped => StatusSymbol::Remove,
+            Self::MightRestart => StatusSymbol::Unknown,
             Self::Stops
             | Self::Starts
             | Self::Scales
             | Self::Updated
             | Self::Deployed
-            | Self::Changed => Sign::Update,
-            Self::Created | Self::New => Sign::Create,
-            Self::Noted => Sign::Risk,
+            | Self::Changed => StatusSymbol::Update,
+            Self::Created | Self::New => StatusSymbol::Create,
+            Self::Noted => StatusSymbol::Risk,
         }
     }
 
@@ -279,7 +279,7 @@ impl ReviewedComparison<'_> {
     fn doubtful_update(&self, change: &Change) -> Option<Effect> {
         let findings = self.review.status_findings.iter().filter(|it| it.weight.is_notable());
         let mut findings =
-            findings.filter(|it| it.stops == Stops::Tasks && it.service == change.key);
+            findings.filter(|it| it.stops == FailureScope::Tasks && it.service == change.key);
         let finding = findings.next()?;
 
         if !finding.is_of_placement() {

@@ -30,7 +30,7 @@ use std::cmp::Reverse;
 use indexmap::IndexSet;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::analysis::verdict::{Blame, Effect, Entry, Policy, Verdict, Weight};
+use crate::analysis::verdict::{Blame, Effect, Entry, Policy, ProblemAssessment, Verdict};
 use crate::output::PlanFormat;
 use crate::output::changes::{JsonShape, UndeclaredObjects, View};
 use crate::output::finding::{FindingBlock, drop_repeated_notes, group_by_remedy};
@@ -248,7 +248,7 @@ fn shown_problems<'a>(
 }
 
 /// Returns the weights of the problems that affect the verdict. A finding in a file that stacks share counts once.
-fn counted_findings(shown: &[(&str, &Problem)], policy: Policy) -> Vec<Weight> {
+fn counted_findings(shown: &[(&str, &Problem)], policy: Policy) -> Vec<ProblemAssessment> {
     let mut seen = IndexSet::new();
     let mut weights = Vec::new();
     for (_, Problem { weight, block, .. }) in shown {

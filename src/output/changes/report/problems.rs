@@ -2,7 +2,7 @@
 
 use swarm_plan_core::plan::diff::{Change, Object, Outcome};
 
-use crate::analysis::verdict::{Effect, Entry, Weight};
+use crate::analysis::verdict::{Effect, Entry, ProblemAssessment};
 use crate::masking::mask::Mask;
 use crate::output::changes::document::{DiffJson, JsonChange};
 use crate::output::changes::{ReviewedComparison, words};
@@ -13,12 +13,12 @@ use crate::output::reported_finding::ReportedFinding;
 use crate::rules::SEE_STEPS;
 use crate::rules::framework::diagnostic::docker_note;
 use crate::rules::framework::finding::FindingOrigin;
-use crate::rules::framework::rule::Stops;
+use crate::rules::framework::rule::FailureScope;
 
 /// One problem. Its secrets are masked.
 #[derive(Clone, Debug)]
 pub(crate) struct Problem {
-    pub weight: Weight,
+    pub weight: ProblemAssessment,
     /// `None` if no rule reports it.
     pub finding: Option<ReportedFinding>,
     pub block: FindingBlock,
@@ -37,7 +37,7 @@ impl Problem {
     }
 
     /// Returns a problem that no rule reports.
-    pub(crate) fn without_finding(weight: Weight, message: String, help: &str) -> Self {
+    pub(crate) fn without_finding(weight: ProblemAssessment, message: String, help: &str) -> Self {
         let mut block = FindingBlock::new(weight.severity(), message);
         block.help.push(HelpLine::new(help));
         Self { weight, finding: None, block }
@@ -104,7 +104,7 @@ pub(super) fn of_comparison(
 /// Says why tasks will not run, if a comment or a setting hides the finding about that.
 fn failure_of_plan(
     reviewed: &ReviewedComparison,
-    weight: Weight,
+    weight: ProblemAssessment,
     mask: &Mask,
 ) -> Option<FindingBlock> {
     let cause = causes(reviewed.plan?).into_iter().next()?;
@@ -112,7 +112,7 @@ fn failure_of_plan(
 }
 
 /// Describes a change that Docker rejects, or might reject, although no finding says so.
-fn rejection(change: &Change, shown: &JsonChange, weight: Weight) -> FindingBlock {
+fn rejection(change: &Change, shown: &JsonChange, weight: ProblemAssessment) -> FindingBlock {
     let verb = if change.outcome == Outcome::Fails { "will" } else { "might" };
     let message = format!("the deploy {verb} fail at {} {}", change.object.word(), change.name);
     let mut block = Problem::without_finding(weight, message, SEE_CHECK).block;
@@ -141,7 +141,7 @@ fn problem_about<'p>(
     };
     let position = |matches: &dyn Fn(&ReportedFinding) -> bool| {
         problems.iter().position(|problem| {
-            let finding = problem.finding.as_ref().filter(|it| it.stops == Stops::Deploy);
+            let finding = problem.finding.as_ref().filter(|it| it.stops == FailureScope::Deploy);
             problem.weight.effect().is_failure() && finding.is_some_and(matches)
         })
     };

@@ -9,7 +9,7 @@ use crate::output::changes::report::edits::NO_EFFECT;
 use crate::output::changes::report::line::EditLine;
 use crate::output::changes::report::rows::{Row, SERVICE};
 use crate::output::changes::report::stack::ComparedStack;
-use crate::output::status_symbols::Sign;
+use crate::output::status_symbols::StatusSymbol;
 use crate::output::text::{few, listed, shortened};
 
 /// The most rows of a stack, edits of a row, and names in a row. The rest is counted.
@@ -41,7 +41,7 @@ pub(crate) struct Section {
 
 /// A row, ready to be printed.
 pub(crate) struct ShownRow {
-    pub symbol: Sign,
+    pub symbol: StatusSymbol,
     /// Whether the service will not work, or will not finish updating.
     pub fails: bool,
     /// The objects, such as `api and worker`.

@@ -26,7 +26,7 @@ use crate::output::needs;
 use crate::output::plan::{UpdateChart, left_out, lost_managers, placement_table};
 use crate::output::table::ColumnTable;
 use crate::output::views::order::CaptionedLines;
-use crate::output::{About, PlanFormat, few};
+use crate::output::{PlanFormat, StackDescription, few};
 use crate::repository::discovery::Qualifier;
 use crate::rules::framework::change::ChangeDoubt;
 
@@ -49,7 +49,7 @@ const HIDING: [GapKind; 6] = [
 /// owns its texts, so that the results of many stacks can be joined into one report.
 #[derive(Clone, Default)]
 pub(crate) struct ComparedStack {
-    pub about: About,
+    pub about: StackDescription,
     pub label: String,
     /// What the label adds to the name of the stack.
     pub qualifier: Option<Qualifier>,
@@ -111,13 +111,13 @@ pub(crate) enum StackState {
 
 impl ComparedStack {
     /// Returns a stack without rows and problems.
-    pub(crate) fn new(about: About, label: String, state: StackState) -> Self {
+    pub(crate) fn new(about: StackDescription, label: String, state: StackState) -> Self {
         Self { about, label, state, ..Self::default() }
     }
 
     /// Describes a stack that Docker can load. It `is_new` if the old side does not have it.
     pub(crate) fn of(
-        about: About,
+        about: StackDescription,
         is_new: bool,
         reviewed: &ReviewedComparison,
         options: ReportOptions,
@@ -159,7 +159,7 @@ impl ComparedStack {
 
     /// Describes a stack whose files Docker cannot load.
     pub(crate) fn of_rejected(
-        about: About,
+        about: StackDescription,
         label: String,
         rejected: &RejectedComparison,
         options: ReportOptions,

@@ -3,7 +3,9 @@
 use indexmap::IndexSet;
 use swarm_plan_core::plural::count;
 
-use crate::analysis::verdict::{Blame, DeployFailure, Effect, Objection, Reason, Verdict, Weight};
+use crate::analysis::verdict::{
+    Blame, DeployFailure, Effect, Objection, ProblemAssessment, Reason, Verdict,
+};
 use crate::output::changes::report::effect::EffectKind;
 use crate::output::changes::report::stack::{ComparedStack, StackState};
 use crate::output::doubts::sentence;
@@ -24,7 +26,7 @@ const MAX_LENGTH: usize = 145;
 pub(super) struct Counts<'a> {
     pub stacks: &'a [ComparedStack],
     /// The weight of each finding in the report.
-    pub findings: &'a [Weight],
+    pub findings: &'a [ProblemAssessment],
     /// The number of rows about the state of a swarm.
     pub troubles: usize,
     /// The part about the changes that were not checked.
@@ -119,7 +121,8 @@ fn problem_clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
     };
 
     if let Some(failure) = failure {
-        let is_cause = |it: &Weight| (it.effect(), it.blame()) == (failure.effect, failure.blame);
+        let is_cause =
+            |it: &ProblemAssessment| (it.effect(), it.blame()) == (failure.effect, failure.blame);
         parts.push(failed_deploy(
             failure,
             counts,
@@ -128,7 +131,7 @@ fn problem_clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
         findings.retain(|it| !is_cause(it) && it.is_of_change());
     }
 
-    let (new, existing): (Vec<Weight>, Vec<_>) =
+    let (new, existing): (Vec<ProblemAssessment>, Vec<_>) =
         findings.iter().partition(|it| it.blame() == Blame::Change);
     let errors = new.iter().filter(|it| it.severity() == Severity::Error).count();
     let warnings =

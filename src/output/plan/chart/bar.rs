@@ -5,7 +5,7 @@ use std::ops::Range;
 use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::{Happens, Track, Update};
 
-use crate::output::status_symbols::Sign;
+use crate::output::status_symbols::StatusSymbol;
 use crate::output::style::Style;
 use crate::output::text::padded;
 
@@ -45,7 +45,7 @@ impl SlotState {
     }
 
     pub(super) fn style(self) -> Style {
-        if self == Self::Down { Style::Sign(Sign::Fails) } else { Style::Plain }
+        if self == Self::Down { Style::Sign(StatusSymbol::Fails) } else { Style::Plain }
     }
 }
 

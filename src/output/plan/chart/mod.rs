@@ -11,7 +11,7 @@ use swarm_plan_core::plan::{Plan, Track, Update};
 use swarm_plan_core::plural::count;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
-use crate::analysis::requests::Entrances;
+use crate::analysis::requests::InboundRoutes;
 use crate::output::forecast::Downtime;
 use crate::output::plan::chart::bar::Handover;
 use crate::output::plan::words;
@@ -52,7 +52,7 @@ impl UpdateChart {
     /// Returns `None` if there are no `updates`.
     pub(in crate::output) fn new(
         plan: &Plan,
-        entrances: &Entrances,
+        entrances: &InboundRoutes,
         updates: &[&Update],
     ) -> Option<Self> {
         let shown = &updates[..updates.len().min(MAX_SERVICES)];
@@ -74,7 +74,7 @@ impl UpdateChart {
 }
 
 impl ChartService {
-    fn new(plan: &Plan, entrances: &Entrances, update: &Update) -> Self {
+    fn new(plan: &Plan, entrances: &InboundRoutes, update: &Update) -> Self {
         let spec = plan.services[update.service].spec;
         let tracks = in_order_of_update(update);
 

@@ -13,7 +13,7 @@ use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plural::count;
 use termcolor::{NoColor, WriteColor};
 
-use crate::analysis::requests::Entrances;
+use crate::analysis::requests::InboundRoutes;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::output::finding::FindingBlock;
 use crate::output::finding::group_by_remedy;
@@ -21,7 +21,7 @@ use crate::output::plan::html::map::ServiceMap;
 use crate::output::plan::report::{PlanSummary, SwarmSummary, swarm_result, table_after};
 use crate::output::plan::{ShownSections, SwarmPlan, human, json, words};
 use crate::output::reported_finding::{DisprovedPart, verdict_word};
-use crate::output::status_symbols::Sign;
+use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::TableCell;
 use crate::output::{WIDTH, not_checked};
 
@@ -51,7 +51,7 @@ impl SwarmPage {
     pub(in crate::output) fn data_of_diff(
         plan: &Plan,
         swarm: &SwarmSelection,
-        entrances: &Entrances,
+        entrances: &InboundRoutes,
         broken: &BTreeMap<String, DisprovedPart>,
     ) -> io::Result<Value> {
         let planned = SwarmPlan { broken, entrances, ..SwarmPlan::of_simulation(plan, swarm) };
@@ -137,7 +137,8 @@ fn fill_template(
 fn answers_json(report: &PlanSummary) -> String {
     let answers = report.swarms.0.iter().map(|swarm| {
         let planned = swarm.content.as_ref();
-        let status = planned.map_or(Sign::Fails, |it| it.planned.status_with_rejected().into());
+        let status =
+            planned.map_or(StatusSymbol::Fails, |it| it.planned.status_with_rejected().into());
         let answer = planned.map(|it| answer(it, ServiceMap::of(it).as_ref()));
         json!({ "name": swarm.name, "verdict": verdict_word(status), "answer": answer })
     });

@@ -6,13 +6,13 @@ use std::mem::discriminant;
 use std::slice;
 
 use swarm_plan_core::amount::time;
-use swarm_plan_core::plan::{Failure, Lost, Move, Outcome, Plan};
+use swarm_plan_core::plan::{DisplacedTask, Failure, Lost, Outcome, Plan};
 use swarm_plan_core::plural::count;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::plan::page::TerminalPage;
 use crate::output::plan::words::{self, FailureRow};
-use crate::output::status_symbols::Sign;
+use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::{ColumnTable, TableCell};
 use crate::output::text::{either, few};
 use crate::rules::advice::SuggestedAction;
@@ -74,7 +74,7 @@ fn write_rebalance_advice(
     let task_moves = failures.iter().flat_map(|it| &it.moves);
     let relocated = task_moves.filter(|it| matches!(it.outcome, Outcome::To(_)));
     // Spreading restarts the service. Don't suggest that if it has a cost, such as leaving data behind on a node.
-    let can_spread = |task: &Move| {
+    let can_spread = |task: &DisplacedTask| {
         SuggestedAction::Spread(&plan.services[task.service], slice::from_ref(task))
             .offer(task.service)
     };
@@ -100,7 +100,7 @@ fn write_rebalance_advice(
 pub(super) fn write(
     plan: &Plan,
     swarm: &SwarmSelection,
-    fault: Sign,
+    fault: StatusSymbol,
     page: &mut TerminalPage,
 ) -> io::Result<()> {
     let listed_failures = listed_failures(plan);
@@ -205,7 +205,7 @@ fn listed_failures<'p>(plan: &'p Plan) -> Vec<&'p Failure> {
 }
 
 /// Returns the failures as one table of unlimited width, or `None` if it would have no rows.
-pub(in crate::output::plan) fn failures(plan: &Plan, fault: Sign) -> Option<ColumnTable> {
+pub(in crate::output::plan) fn failures(plan: &Plan, fault: StatusSymbol) -> Option<ColumnTable> {
     let listed_failures = listed_failures(plan);
     let matrix = words::matrix(plan, &listed_failures, fault);
     let rows = rows(plan, &listed_failures, &matrix.lines);

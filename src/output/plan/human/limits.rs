@@ -6,13 +6,17 @@ use swarm_plan_core::plan::Plan;
 
 use crate::output::plan::page::TerminalPage;
 use crate::output::plan::words;
-use crate::output::status_symbols::Sign;
+use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::{ColumnTable, TableCell};
 
 /// The percentage of used addresses above which a network is marked as nearly full.
 const NEARLY: u64 = 75;
 
-pub(super) fn write_addresses(plan: &Plan, fault: Sign, page: &mut TerminalPage) -> io::Result<()> {
+pub(super) fn write_addresses(
+    plan: &Plan,
+    fault: StatusSymbol,
+    page: &mut TerminalPage,
+) -> io::Result<()> {
     if plan.addresses.is_empty() {
         return Ok(());
     }
@@ -21,7 +25,7 @@ pub(super) fn write_addresses(plan: &Plan, fault: Sign, page: &mut TerminalPage)
 }
 
 /// Returns the table of the addresses that each network uses. A shortage gets the status `fault`.
-pub(in crate::output::plan) fn addresses(plan: &Plan, fault: Sign) -> ColumnTable {
+pub(in crate::output::plan) fn addresses(plan: &Plan, fault: StatusSymbol) -> ColumnTable {
     let mut table = ColumnTable::new(&["NETWORK", "ADDRESSES USED", "DURING AN UPDATE"], &[]);
     for network in &plan.addresses {
         table.rows.push(vec![
@@ -34,14 +38,14 @@ pub(in crate::output::plan) fn addresses(plan: &Plan, fault: Sign) -> ColumnTabl
 }
 
 /// Returns a cell such as `250 of 254 ! nearly full`, or only the number if the `size` of the network is unknown.
-fn usage_cell(used: u64, size: Option<u64>, fault: Sign) -> TableCell {
+fn usage_cell(used: u64, size: Option<u64>, fault: StatusSymbol) -> TableCell {
     let Some(size) = size else { return TableCell::from(used.to_string()) };
 
     let usage = format!("{used} of {size}");
     if used > size {
         TableCell::with_status(&format!("{usage} {}", fault.sign()), fault)
     } else if used * 100 > size * NEARLY {
-        TableCell::with_status(&format!("{usage} ! nearly full"), Sign::Risk)
+        TableCell::with_status(&format!("{usage} ! nearly full"), StatusSymbol::Risk)
     } else {
         TableCell::from(usage)
     }

@@ -11,7 +11,7 @@ use swarm_plan_core::value::constraint::Role;
 
 use crate::output::plan::page::TerminalPage;
 use crate::output::plan::words;
-use crate::output::status_symbols::Sign;
+use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::{ColumnTable, TableCell};
 use crate::output::text::few;
 
@@ -93,7 +93,7 @@ fn write_limits(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
             let name = &node.name.value;
             page.marked(
                 0,
-                Sign::Risk,
+                StatusSymbol::Risk,
                 &format!("The limits of the tasks on {name} allow {excess}."),
             )?;
         }
@@ -115,7 +115,7 @@ fn write_busy_managers(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
     } else {
         format!("{} are managers and run tasks. Limit their memory, or drain them.", few(&busy))
     };
-    page.marked(0, Sign::Risk, &text)
+    page.marked(0, StatusSymbol::Risk, &text)
 }
 
 /// Explains the placement of each service.

@@ -122,7 +122,7 @@ impl<'a> FailureJson<'a> {
     }
 }
 
-fn task_move<'a>(plan: &'a Plan, moved: &'a plan::Move) -> Move<'a> {
+fn task_move<'a>(plan: &'a Plan, moved: &'a plan::DisplacedTask) -> Move<'a> {
     let (outcome, to, message) = match &moved.outcome {
         Outcome::To(node) => (MoveOutcome::Moved, Some(plan.node(*node)), None),
         Outcome::Pending(..) => {

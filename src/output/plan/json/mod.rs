@@ -15,7 +15,7 @@ use serde::Serialize;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::analysis::requests::Entrances;
+use crate::analysis::requests::InboundRoutes;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::output::Connections;
 use crate::output::finding_json::StatusFindingJson;
@@ -33,7 +33,7 @@ use crate::rules::advice::RemedyWriter;
 use swarm_plan_core::plan::{self, Plan};
 
 use crate::masking::escape::write_json;
-use crate::output::status_symbols::Sign;
+use crate::output::status_symbols::StatusSymbol;
 
 const SCHEMA: &str = "swarm-plan/plan/1";
 
@@ -215,7 +215,7 @@ pub(super) fn write(planned: &SwarmPlan, out: &mut dyn WriteColor) -> io::Result
 pub(in crate::output) struct PlanJson<'a> {
     pub(in crate::output) plan: &'a Plan<'a>,
     pub(in crate::output) swarm: &'a SwarmSelection,
-    pub(in crate::output) entrances: &'a Entrances,
+    pub(in crate::output) entrances: &'a InboundRoutes,
 }
 
 impl Serialize for PlanJson<'_> {
@@ -258,7 +258,7 @@ fn summary<'a>(plan: &Plan, verdict: &'a words::PlanConclusion) -> Summary<'a> {
         verdict: verdict_word(verdict.status),
         text: &verdict.text,
         causes: causes.collect(),
-        succeeds: verdict.status != Sign::Fails,
+        succeeds: verdict.status != StatusSymbol::Fails,
         tasks: words::tasks(plan),
         pending: plan.waiting(),
         abridged: plan.is_abridged,
@@ -280,7 +280,7 @@ fn job<'a>(plan: &'a Plan, job: &plan::Job) -> Job<'a> {
 fn plan_fields<'a>(
     plan: &'a Plan,
     swarm: &SwarmSelection,
-    entrances: &Entrances,
+    entrances: &InboundRoutes,
     verdict: &'a words::PlanConclusion,
 ) -> PlanFields<'a> {
     PlanFields {

@@ -8,7 +8,7 @@ use crate::output::plan::words;
 #[cfg(test)]
 use crate::output::schema;
 use swarm_plan_core::plan::{self, Plan, is_pending, is_running};
-use swarm_plan_core::scheduler::Fate;
+use swarm_plan_core::scheduler::TaskDisposition;
 use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
@@ -174,7 +174,7 @@ pub(super) fn tasks<'p>(plan: &'p Plan) -> Vec<TaskJson<'p>> {
                 slot: it.slot,
                 node: it.node.map(|it| plan.node(it)),
                 message: service.sentence_of(it),
-                existing: it.fate == Fate::Kept,
+                existing: it.fate == TaskDisposition::Kept,
                 ties: it.ties,
                 resources: &it.resources,
             });
@@ -188,9 +188,9 @@ pub(super) fn leaving<'p>(plan: &'p Plan) -> Vec<LeavingTaskJson<'p>> {
     for service in &plan.services {
         for it in &service.tasks {
             let reason = match it.fate {
-                Fate::Removed => StopReason::Removed,
-                Fate::Replaced => StopReason::Replaced,
-                Fate::Leaving => StopReason::Displaced,
+                TaskDisposition::Removed => StopReason::Removed,
+                TaskDisposition::Replaced => StopReason::Replaced,
+                TaskDisposition::Leaving => StopReason::Displaced,
                 _ => continue,
             };
             let node = it.node.map(|it| plan.node(it));

@@ -5,7 +5,7 @@ use swarm_plan_core::plan::{self, Happens, Plan};
 use swarm_plan_core::rollout::{DeadEndKind, UpdateState};
 use swarm_plan_core::sentence::Sentence;
 
-use crate::analysis::requests::{Entrances, RequestPath};
+use crate::analysis::requests::{InboundRoutes, RequestPath};
 use crate::deploy_tools::command::SwarmSelection;
 use crate::output::plan::words;
 use crate::rules::advice::RemedyWriter;
@@ -61,7 +61,7 @@ struct Requests {
     text: Option<String>,
 }
 
-fn requests(plan: &Plan, entrances: &Entrances, update: &plan::Update) -> Option<Requests> {
+fn requests(plan: &Plan, entrances: &InboundRoutes, update: &plan::Update) -> Option<Requests> {
     let entrance = entrances.of(plan.services[update.service].spec);
     let way = match entrance.way {
         _ if update.never_ends() => return None,
@@ -148,7 +148,7 @@ struct Crash<'a> {
 pub(super) fn update<'p>(
     plan: &'p Plan,
     swarm: &SwarmSelection,
-    entrances: &Entrances,
+    entrances: &InboundRoutes,
     update: &'p plan::Update,
 ) -> UpdateJson<'p> {
     let step = |step: &plan::Step| Step {

@@ -6,7 +6,7 @@ use crate::analysis::outcome::DeployStatus;
 use crate::output::plan::maintenance::step::{MaintenanceAction, ShownMaintenanceStep};
 use crate::output::plan::maintenance::{SPREAD, SwarmMaintenance};
 use crate::output::plan::page::TerminalPage;
-use crate::output::status_symbols::Sign;
+use crate::output::status_symbols::StatusSymbol;
 
 pub(super) fn write(report: &SwarmMaintenance, page: &mut TerminalPage) -> io::Result<()> {
     page.blank()?;
@@ -45,7 +45,7 @@ fn write_step(
 
     match &step.quorum {
         Some(text) if step.has_quorum => page.entry(2, text)?,
-        Some(text) => page.marked(2, Sign::Risk, text)?,
+        Some(text) => page.marked(2, StatusSymbol::Risk, text)?,
         None => {}
     }
 

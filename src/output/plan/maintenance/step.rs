@@ -8,7 +8,7 @@ use swarm_plan_core::amount::time;
 use swarm_plan_core::cluster::Availability;
 use swarm_plan_core::cluster::running::VersionState;
 use swarm_plan_core::plan::maintenance::{self, TasksPerNode};
-use swarm_plan_core::plan::{Hit, Move, Outcome, Plan};
+use swarm_plan_core::plan::{DisplacedTask, Hit, Outcome, Plan};
 use swarm_plan_core::plural::count;
 
 use crate::analysis::outcome::DeployStatus;
@@ -346,7 +346,7 @@ impl<'a> Effect<'a> {
     ///
     /// There are up to two parts: the dip while tasks move to other nodes, and the shortfall that remains if some
     /// cannot move, as in "2 of 3 running until w1 returns".
-    fn course(&self, node: &str, moves: &[Move]) -> String {
+    fn course(&self, node: &str, moves: &[DisplacedTask]) -> String {
         let running = |tasks: usize| match tasks {
             0 => "down".to_owned(),
             _ => format!("{tasks} of {} running", self.before),

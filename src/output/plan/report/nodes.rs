@@ -9,7 +9,7 @@ use swarm_plan_core::plural::count;
 use swarm_plan_core::swarm::unknown::ServiceUnknowns;
 
 use crate::output::plan::{SwarmPlan, words};
-use crate::output::status_symbols::Sign;
+use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::{ColumnTable, TableCell};
 use crate::output::text::{few, listed};
 
@@ -191,7 +191,9 @@ fn outage(failure: &Failure, hit: &Hit, planned: &SwarmPlan) -> Option<Outage> {
 fn failure_cell(rows: &[NodeRow], planned: &SwarmPlan) -> TableCell {
     let mut clauses = Vec::new();
     match rows[0].worst {
-        NodeFailure::AlreadyDown => return TableCell::of_problem(Sign::Risk, "it is down now"),
+        NodeFailure::AlreadyDown => {
+            return TableCell::of_problem(StatusSymbol::Risk, "it is down now");
+        }
         _ if planned.plan.cluster.nodes.len() == 1 => return "every service is down".into(),
         NodeFailure::Harmless => return "no outage".into(),
         NodeFailure::NotSimulated => return "not simulated".into(),
@@ -221,7 +223,7 @@ fn failure_cell(rows: &[NodeRow], planned: &SwarmPlan) -> TableCell {
 
     let text = clauses.join("; ");
     if rows[0].worst == NodeFailure::Causes(Outage::WithoutData) {
-        TableCell::with_status(&text, Sign::Risk)
+        TableCell::with_status(&text, StatusSymbol::Risk)
     } else {
         text.into()
     }

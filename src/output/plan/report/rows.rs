@@ -12,12 +12,12 @@ use crate::output::forecast::{Downtime, UpdateEffect, UpdateForecast, UpdatedTas
 use crate::output::plan::report::needs::node_needs;
 use crate::output::plan::{SwarmPlan, words};
 use crate::output::reported_finding::DisprovedPart;
-use crate::output::status_symbols::Sign;
+use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::TableCell;
 use crate::output::text::few;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Group, Stops};
+use crate::rules::framework::rule::{FailureScope, Group};
 
 /// One service of a planned stack.
 pub(in crate::output::plan) struct ServiceRow<'a> {
@@ -66,7 +66,7 @@ pub(super) fn rows<'a>(planned: &SwarmPlan<'a>) -> Vec<ServiceRow<'a>> {
         let findings = findings.get(service.name).map_or(&[][..], Vec::as_slice);
         // An unknown value elsewhere makes the simulation a guess, but a rule can still be certain about this service.
         let is_certain = findings.iter().any(|it| it.breaks && is_of_placement(it));
-        let fault = if is_certain { Sign::Fails } else { planned.fault() };
+        let fault = if is_certain { StatusSymbol::Fails } else { planned.fault() };
         RowBuilder { planned, index, service, replaces_tasks, fault }.row(findings)
     });
     rows.collect()
@@ -83,7 +83,7 @@ struct RowBuilder<'p, 'a> {
     /// Whether the deploy updates any running service.
     replaces_tasks: bool,
     /// The status of a problem that the simulation finds for this service.
-    fault: Sign,
+    fault: StatusSymbol,
 }
 
 impl<'a> RowBuilder<'_, 'a> {
@@ -96,21 +96,21 @@ impl<'a> RowBuilder<'_, 'a> {
         let has_simulated_problem = nodes.problem().or(update.problem()).is_some();
         let is_news = |it: &&&ReportedFinding| {
             let is_simulated = (is_of_placement(it) || self.service.is_rejected())
-                && it.stops != Stops::Nothing
+                && it.stops != FailureScope::Nothing
                 || it.rule == rules::id::SERVICE_NOT_RUNNING;
             !(has_simulated_problem && is_simulated)
         };
         if let Some(worst) = findings.iter().filter(is_news).min_by_key(|it| !it.breaks) {
             let cause = worst.short_cause();
-            let status = if worst.breaks { Sign::Fails } else { Sign::Risk };
+            let status = if worst.breaks { StatusSymbol::Fails } else { StatusSymbol::Risk };
             // A forecast such as "no downtime" assumes that the new tasks work.
-            update = if worst.stops == Stops::Tasks && update.status.is_none() {
+            update = if worst.stops == FailureScope::Tasks && update.status.is_none() {
                 TableCell::of_problem(status, cause).with_detail(&self.configured().method())
             } else {
                 update.with_mark(status, cause)
             };
         } else if self.planned.broken.contains_key(self.service.name) && update.status.is_none() {
-            update = TableCell::of_problem(Sign::Fails, "will fail");
+            update = TableCell::of_problem(StatusSymbol::Fails, "will fail");
         }
 
         ServiceRow {
@@ -154,12 +154,12 @@ impl<'a> RowBuilder<'_, 'a> {
         let might_not_work = planned.broken.get(service.name) == Some(&DisprovedPart::Tasks);
         match service.wanted() {
             0 if service.spec.mode.is_per_node() => {
-                (count.into(), TableCell::of_problem(Sign::Risk, "no node matches"))
+                (count.into(), TableCell::of_problem(StatusSymbol::Risk, "no node matches"))
             }
             0 => (count.into(), "none".into()),
             wanted if might_not_work => (format!("?/{wanted}").into(), nodes),
             _ if service.down.is_some() => {
-                (count.into(), nodes.with_mark(Sign::Risk, "not all running now"))
+                (count.into(), nodes.with_mark(StatusSymbol::Risk, "not all running now"))
             }
             _ => (count.into(), nodes),
         }
@@ -198,9 +198,9 @@ impl<'a> RowBuilder<'_, 'a> {
             needs.join(", ")
         });
         if service.is_rejected() {
-            cell = cell.with_mark(Sign::Risk, "the nodes reject its tasks");
+            cell = cell.with_mark(StatusSymbol::Risk, "the nodes reject its tasks");
         } else if self.missing_tasks().is_some() {
-            cell = cell.with_mark(Sign::Risk, "pending unless enough nodes are suitable");
+            cell = cell.with_mark(StatusSymbol::Risk, "pending unless enough nodes are suitable");
         }
         let tasks = if service.spec.mode.is_per_node() {
             "per node".to_owned()

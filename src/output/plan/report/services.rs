@@ -9,7 +9,7 @@ use swarm_plan_core::plural::count;
 use crate::output::plan::report::rows::{ServiceRow, rows};
 use crate::output::plan::words::{loses_data, running};
 use crate::output::plan::{SwarmPlan, words};
-use crate::output::status_symbols::Sign;
+use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::{ColumnTable, TableCell};
 
 /// With more services than this in several stacks, a stack without a finding shrinks to one row.
@@ -116,7 +116,7 @@ impl<'a> ServiceTable<'a> {
 
         for label in self.planned.rejected {
             table.start_group("");
-            let problem = TableCell::of_problem(Sign::Fails, "Docker rejects this stack");
+            let problem = TableCell::of_problem(StatusSymbol::Fails, "Docker rejects this stack");
             table.rows.push(self.without_unused_order([
                 (*label).into(),
                 "".into(),
@@ -206,7 +206,12 @@ pub(in crate::output::plan) fn table_after(
 }
 
 /// Returns the running and the desired tasks after the recovery from a failure. Missing tasks and lost data get the status `fault`.
-fn task_count_after(service: &Service, failure: &Failure, hit: &Hit, fault: Sign) -> TableCell {
+fn task_count_after(
+    service: &Service,
+    failure: &Failure,
+    hit: &Hit,
+    fault: StatusSymbol,
+) -> TableCell {
     // A global service needs no task on a node that is gone.
     let gone = failure.moves_of(hit.service).iter().filter(|it| it.outcome == Outcome::Gone);
     let wanted = service.wanted().saturating_sub(gone.count() as u64).max(1);

@@ -14,7 +14,7 @@ use crate::output::swarm_report::{SwarmResult, Swarms};
 use crate::output::text::{few, listed};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Group, Stops};
+use crate::rules::framework::rule::{FailureScope, Group};
 
 /// Returns the result of the swarm with the worst problem, or else that of all swarms together. Returns `None` if the
 /// rejected stacks are all that the verdict has to mention.
@@ -123,7 +123,7 @@ fn counted(findings: &[&ReportedFinding]) -> String {
 
     let errors = count(failing.len(), "error");
     let services: IndexSet<_> = failing.iter().filter_map(|it| it.service.as_deref()).collect();
-    if failing.iter().any(|it| it.stops == Stops::Deploy) {
+    if failing.iter().any(|it| it.stops == FailureScope::Deploy) {
         format!("{errors} will make the deploy fail")
     } else if services.is_empty() {
         format!("{errors} will break the stack")

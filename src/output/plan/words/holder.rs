@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use swarm_plan_core::amount::{cpus_named, memory};
 use swarm_plan_core::plan::{Plan, Reason, Service, is_running};
-use swarm_plan_core::scheduler::{HostPort, Lack};
+use swarm_plan_core::scheduler::{HostPort, UnmetNodeRequirement};
 use swarm_plan_core::swarm::spec::{PortConfig, Reservations};
 
 use crate::output::text::shortened;
@@ -27,13 +27,13 @@ pub(in crate::output::plan) fn holders(plan: &Plan, reason: &Reason) -> Vec<Stri
     let mut lines = Vec::new();
     for lack in lacks {
         let (what, held) = match lack {
-            Lack::Cpus { .. } => {
+            UnmetNodeRequirement::Cpus { .. } => {
                 ("CPUs are reserved".to_owned(), reserves(|it| it.nano_cpus, cpus_named))
             }
-            Lack::Memory { .. } => {
+            UnmetNodeRequirement::Memory { .. } => {
                 ("memory is reserved".to_owned(), reserves(|it| it.memory_bytes, memory))
             }
-            Lack::HostPort(port) => {
+            UnmetNodeRequirement::HostPort(port) => {
                 (format!("port {}/{} is used", port.port, port.transport), uses(port))
             }
             _ => continue,

@@ -3,7 +3,7 @@
 use swarm_plan_core::amount::{cpus_named, memory, memory_next_to};
 use swarm_plan_core::plan::{Plan, Reason};
 use swarm_plan_core::plural::count;
-use swarm_plan_core::scheduler::{HostPort, Lack};
+use swarm_plan_core::scheduler::{HostPort, UnmetNodeRequirement};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::models::constraints::with_spaces;
@@ -11,54 +11,56 @@ use crate::output::plan::words::holder::port_users;
 use crate::output::text::{listed, shortened};
 
 /// Describes one reason for a single node, such as `has only 1 CPU free (2 CPUs needed)`.
-pub(in crate::output::plan) fn lack(lack: &Lack) -> String {
+pub(in crate::output::plan) fn lack(lack: &UnmetNodeRequirement) -> String {
     words(lack, true, &[])
 }
 
 /// Describes a reason, in the singular if `is_one`. `users` are the services that hold a needed
 /// port.
-fn words(lack: &Lack, is_one: bool, users: &[String]) -> String {
+fn words(lack: &UnmetNodeRequirement, is_one: bool, users: &[String]) -> String {
     let verb = |one: &'static str, many: &'static str| if is_one { one } else { many };
     let is = verb("is", "are");
     let has = verb("has", "have");
 
     match lack {
-        Lack::Ready { state } => format!("{is} {state}"),
-        Lack::Active { availability: "drain" } => format!("{is} drained"),
-        Lack::Active { .. } => format!("{is} paused"),
-        Lack::Cpus { wanted, free } => {
+        UnmetNodeRequirement::Ready { state } => format!("{is} {state}"),
+        UnmetNodeRequirement::Active { availability: "drain" } => format!("{is} drained"),
+        UnmetNodeRequirement::Active { .. } => format!("{is} paused"),
+        UnmetNodeRequirement::Cpus { wanted, free } => {
             format!("{has} {} free ({} needed)", few(*free, cpus_named), cpus_named(*wanted))
         }
-        Lack::Memory { wanted, free } => {
+        UnmetNodeRequirement::Memory { wanted, free } => {
             let left = few(*free, |it| format!("{} of memory", memory_next_to(it, *wanted)));
             format!("{has} {left} free ({} needed)", memory_next_to(*wanted, *free))
         }
-        Lack::Generic { kind, wanted: Some(wanted), free } => {
+        UnmetNodeRequirement::Generic { kind, wanted: Some(wanted), free } => {
             format!("{has} {} free ({wanted} needed)", few(*free, |it| format!("{it} {kind}")))
         }
-        Lack::Generic { kind, wanted: None, .. } => {
+        UnmetNodeRequirement::Generic { kind, wanted: None, .. } => {
             format!("{} not have a {kind} of that name", verb("does", "do"))
         }
-        Lack::Plugin { kind, name } => {
+        UnmetNodeRequirement::Plugin { kind, name } => {
             let kind = kind.to_lowercase();
             format!("{} not have the {kind} plugin `{name}`", verb("does", "do"))
         }
-        Lack::Constraint { text } => {
+        UnmetNodeRequirement::Constraint { text } => {
             format!("{} not match `{}`", verb("does", "do"), with_spaces(text))
         }
-        Lack::Platform { os, arch } => {
+        UnmetNodeRequirement::Platform { os, arch } => {
             format!("{is} {os}/{arch}, which is not a platform of the image")
         }
-        Lack::HostPort(it) => {
+        UnmetNodeRequirement::HostPort(it) => {
             let by = if users.is_empty() { "" } else { " for " };
             let users = shortened(users, USERS, "and");
             format!("already {} port {}/{}{by}{users}", verb("uses", "use"), it.port, it.transport)
         }
-        Lack::MaxReplicas { limit } => {
+        UnmetNodeRequirement::MaxReplicas { limit } => {
             let tasks = count(*limit, "task");
             format!("already {} {tasks} (`max_replicas_per_node`)", verb("runs", "run"))
         }
-        Lack::Volumes { sources } => format!("cannot use the volume `{}`", sources.join("`, `")),
+        UnmetNodeRequirement::Volumes { sources } => {
+            format!("cannot use the volume `{}`", sources.join("`, `"))
+        }
     }
 }
 
@@ -81,8 +83,10 @@ fn joined(reason: &Reason, users: &dyn Fn(&HostPort) -> Vec<String>) -> String {
     let mut constraints: Vec<String> = Vec::new();
     for lack in reason.refusals.iter().flat_map(|it| &it.lacks) {
         match lack {
-            Lack::Constraint { text } => constraints.push(format!("`{}`", with_spaces(text))),
-            Lack::HostPort(port) => parts.push(words(lack, is_one, &users(port))),
+            UnmetNodeRequirement::Constraint { text } => {
+                constraints.push(format!("`{}`", with_spaces(text)))
+            }
+            UnmetNodeRequirement::HostPort(port) => parts.push(words(lack, is_one, &users(port))),
             other => parts.push(words(other, is_one, &[])),
         }
     }
@@ -112,16 +116,16 @@ pub(in crate::output::plan) fn needs(spec: &ServiceSpec) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use swarm_plan_core::plan::Reason;
-    use swarm_plan_core::scheduler::{Lack, Refusal};
+    use swarm_plan_core::scheduler::{Refusal, UnmetNodeRequirement};
 
     use super::{joined, lack, with_spaces};
 
     #[test]
     fn several_reasons_form_one_sentence() {
-        let constraint = |text: &str| Lack::Constraint { text: text.to_owned() };
+        let constraint = |text: &str| UnmetNodeRequirement::Constraint { text: text.to_owned() };
         let refusal = |lacks| Refusal { filter: 0, lacks };
         let refusals = vec![
-            refusal(vec![Lack::Active { availability: "drain" }]),
+            refusal(vec![UnmetNodeRequirement::Active { availability: "drain" }]),
             refusal(vec![constraint("node.role==worker"), constraint("node.labels.a==b")]),
         ];
         let reason = Reason { nodes: vec![0, 1], refusals };
@@ -133,9 +137,9 @@ mod tests {
 
     #[test]
     fn free_amounts_name_their_resource() {
-        let none = Lack::Cpus { wanted: 1_000_000_000, free: 0 };
+        let none = UnmetNodeRequirement::Cpus { wanted: 1_000_000_000, free: 0 };
         assert_eq!(lack(&none), "has 0 CPUs free (1 CPU needed)");
-        let some = Lack::Memory { wanted: 4 << 30, free: 2 << 30 };
+        let some = UnmetNodeRequirement::Memory { wanted: 4 << 30, free: 2 << 30 };
         assert_eq!(lack(&some), "has only 2 GiB of memory free (4 GiB needed)");
         assert_eq!(with_spaces("node.id!=x"), "node.id != x");
     }

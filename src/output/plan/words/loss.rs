@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use swarm_plan_core::cluster::TaskState;
-use swarm_plan_core::plan::{Failure, Lost, Move, Outcome, Plan};
+use swarm_plan_core::plan::{DisplacedTask, Failure, Lost, Outcome, Plan};
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::constraints::with_spaces;
@@ -24,7 +24,7 @@ pub(in crate::output::plan) fn is_worth_listing(plan: &Plan, failure: &Failure) 
 
 /// Returns whether the task is replaced with its data, or is a global task that needs no
 /// replacement.
-pub(in crate::output::plan) fn is_harmless(task: &Move) -> bool {
+pub(in crate::output::plan) fn is_harmless(task: &DisplacedTask) -> bool {
     match task.outcome {
         Outcome::To(_) => task.left_behind.is_empty(),
         Outcome::Gone => true,
@@ -34,14 +34,14 @@ pub(in crate::output::plan) fn is_harmless(task: &Move) -> bool {
 
 /// Returns whether the task is replaced on a node that lacks one of its named volumes. Bind mounts
 /// do not count, because the nodes can mount a network file system at that path.
-pub(in crate::output::plan) fn starts_with_empty_volume(task: &Move) -> bool {
+pub(in crate::output::plan) fn starts_with_empty_volume(task: &DisplacedTask) -> bool {
     matches!(task.outcome, Outcome::To(_))
         && task.left_behind.iter().any(|it| !it.starts_with(['/', '$']))
 }
 
 /// Explains why a task does not fully recover, such as `its data is on w1, and no other node
 /// matches …`. Returns `None` if it recovers, or if the quorum is lost.
-pub(in crate::output::plan) fn reason(plan: &Plan, task: &Move) -> Option<String> {
+pub(in crate::output::plan) fn reason(plan: &Plan, task: &DisplacedTask) -> Option<String> {
     let from = plan.node(task.from);
     let home = plan.node(node_with_data(plan, task));
     let volumes: Vec<String> = task.left_behind.iter().map(|name| format!("`{name}`")).collect();
@@ -71,7 +71,7 @@ pub(in crate::output::plan) fn reason(plan: &Plan, task: &Move) -> Option<String
 }
 
 /// Returns the node that has the data of a task. That is not its own if the deploy moves it.
-fn node_with_data(plan: &Plan, task: &Move) -> u32 {
+fn node_with_data(plan: &Plan, task: &DisplacedTask) -> u32 {
     if task.left_behind.is_empty() {
         return task.from;
     }
@@ -87,7 +87,7 @@ fn node_with_data(plan: &Plan, task: &Move) -> u32 {
 }
 
 /// Explains why no other node can run the task.
-fn others(plan: &Plan, task: &Move, is_full: bool) -> String {
+fn others(plan: &Plan, task: &DisplacedTask, is_full: bool) -> String {
     let service = &plan.services[task.service];
     if is_full {
         let needs = needs(service.spec).map(|it| format!("{it} free"));
@@ -165,7 +165,7 @@ fn fates(plan: &Plan, failure: &Failure) -> Vec<String> {
 }
 
 /// Returns the sort rank and the description of a task's outcome.
-fn fate(task: &Move) -> (u8, &'static str) {
+fn fate(task: &DisplacedTask) -> (u8, &'static str) {
     match (&task.outcome, task.left_behind.is_empty()) {
         (Outcome::To(_), true) => (7, "replaced on other nodes"),
         (Outcome::To(_), false) => (6, "replaced on other nodes without the data"),

@@ -7,7 +7,7 @@ use swarm_plan_core::plan::{Failure, Plan};
 
 use crate::output::plan::words::is_harmless;
 use crate::output::plan::words::loses_data;
-use crate::output::status_symbols::Sign;
+use crate::output::status_symbols::StatusSymbol;
 
 /// A table of failures and services.
 pub(in crate::output::plan) struct Matrix {
@@ -30,11 +30,15 @@ pub(in crate::output::plan) struct FailureRow {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::output::plan) struct FailureCell {
     pub(in crate::output::plan) text: String,
-    pub(in crate::output::plan) status: Option<Sign>,
+    pub(in crate::output::plan) status: Option<StatusSymbol>,
 }
 
 /// Builds the table, and marks each loss with the status `fault`.
-pub(in crate::output::plan) fn matrix(plan: &Plan, failures: &[&Failure], fault: Sign) -> Matrix {
+pub(in crate::output::plan) fn matrix(
+    plan: &Plan,
+    failures: &[&Failure],
+    fault: StatusSymbol,
+) -> Matrix {
     let hit: BTreeSet<usize> =
         failures.iter().flat_map(|it| &it.hits).map(|it| it.service).collect();
     let services: Vec<usize> = hit.into_iter().collect();
@@ -55,7 +59,7 @@ pub(in crate::output::plan) fn matrix(plan: &Plan, failures: &[&Failure], fault:
     Matrix { lines: failures.iter().map(line).collect(), services }
 }
 
-fn cell(plan: &Plan, failure: &Failure, service: usize, fault: Sign) -> FailureCell {
+fn cell(plan: &Plan, failure: &Failure, service: usize, fault: StatusSymbol) -> FailureCell {
     let Some(hit) = failure.hit_of(service) else {
         return FailureCell { text: plan.services[service].running().to_string(), status: None };
     };

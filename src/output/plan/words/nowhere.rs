@@ -2,7 +2,7 @@
 
 use swarm_plan_core::amount::{cpus_named, memory_next_to};
 use swarm_plan_core::plan::{Pending, Plan, Reason};
-use swarm_plan_core::scheduler::Lack;
+use swarm_plan_core::scheduler::UnmetNodeRequirement;
 use swarm_plan_core::value::constraint::{Key, Operator, read};
 
 use crate::models::constraints::with_spaces;
@@ -20,14 +20,16 @@ pub(in crate::output) fn nowhere(plan: &Plan, pending: &Pending) -> String {
     {
         return format!("{} {}", nodes(plan, &first.nodes), lacks(plan, first));
     }
-    let has_lack = |it: &Reason, lack: &Lack| all(it).any(|other| is_alike(other, lack));
+    let has_lack =
+        |it: &Reason, lack: &UnmetNodeRequirement| all(it).any(|other| is_alike(other, lack));
     let shared_lack = all(first).filter(|lack| pending.reasons.iter().all(|it| has_lack(it, lack)));
     if let Some(shared_lack) = shared_lack.min_by_key(|it| blame_order(it)) {
         return none_has(shared_lack);
     }
 
     // The nodes that the constraints exclude were never meant to run the task.
-    let is_excluded = |it: &Reason| all(it).any(|lack| matches!(lack, Lack::Constraint { .. }));
+    let is_excluded =
+        |it: &Reason| all(it).any(|lack| matches!(lack, UnmetNodeRequirement::Constraint { .. }));
     let eligible: Vec<_> = pending.reasons.iter().filter(|it| !is_excluded(it)).collect();
     let Some(first) = eligible.first() else { return "no node matches all constraints".to_owned() };
     let shared_lack = all(first).filter(|lack| eligible.iter().all(|it| has_lack(it, lack)));
@@ -40,47 +42,52 @@ pub(in crate::output) fn nowhere(plan: &Plan, pending: &Pending) -> String {
         _ => ("all matching nodes".to_owned(), "are", "have"),
     };
     match shared_lack {
-        Lack::Active { availability: "pause" } => format!("{subject} {is} paused"),
-        Lack::Active { .. } => format!("{subject} {is} drained"),
-        Lack::Ready { .. } => format!("{subject} {is} down"),
-        Lack::Cpus { .. } => format!("{subject} {has} too few CPUs free"),
-        Lack::Memory { .. } => format!("{subject} {has} too little memory free"),
-        Lack::HostPort(_) => format!("the host port is taken on {subject}"),
-        Lack::MaxReplicas { .. } => "`max_replicas_per_node` is reached".to_owned(),
+        UnmetNodeRequirement::Active { availability: "pause" } => format!("{subject} {is} paused"),
+        UnmetNodeRequirement::Active { .. } => format!("{subject} {is} drained"),
+        UnmetNodeRequirement::Ready { .. } => format!("{subject} {is} down"),
+        UnmetNodeRequirement::Cpus { .. } => format!("{subject} {has} too few CPUs free"),
+        UnmetNodeRequirement::Memory { .. } => format!("{subject} {has} too little memory free"),
+        UnmetNodeRequirement::HostPort(_) => format!("the host port is taken on {subject}"),
+        UnmetNodeRequirement::MaxReplicas { .. } => "`max_replicas_per_node` is reached".to_owned(),
         _ => format!("{subject} cannot run it"),
     }
 }
 
 /// Sorts the obstacles of a task as the rules do, so that its row names the same one as its finding.
-fn blame_order(lack: &Lack) -> u8 {
+fn blame_order(lack: &UnmetNodeRequirement) -> u8 {
     match lack {
-        Lack::Constraint { .. } | Lack::Active { .. } | Lack::Ready { .. } => 0,
-        Lack::MaxReplicas { .. } => 1,
+        UnmetNodeRequirement::Constraint { .. }
+        | UnmetNodeRequirement::Active { .. }
+        | UnmetNodeRequirement::Ready { .. } => 0,
+        UnmetNodeRequirement::MaxReplicas { .. } => 1,
         _ => 2,
     }
 }
 
-fn all(reason: &Reason) -> impl Iterator<Item = &Lack> {
+fn all(reason: &Reason) -> impl Iterator<Item = &UnmetNodeRequirement> {
     reason.refusals.iter().flat_map(|it| &it.lacks)
 }
 
 /// Returns whether two reasons are of the same kind, ignoring amounts.
-fn is_alike(a: &Lack, b: &Lack) -> bool {
+fn is_alike(a: &UnmetNodeRequirement, b: &UnmetNodeRequirement) -> bool {
     match (a, b) {
-        (Lack::Generic { kind: a, .. }, Lack::Generic { kind: b, .. }) => a == b,
-        (Lack::Platform { .. }, Lack::Platform { .. })
-        | (Lack::Cpus { .. }, Lack::Cpus { .. })
-        | (Lack::Memory { .. }, Lack::Memory { .. })
-        | (Lack::Active { .. }, Lack::Active { .. })
-        | (Lack::Ready { .. }, Lack::Ready { .. }) => true,
+        (
+            UnmetNodeRequirement::Generic { kind: a, .. },
+            UnmetNodeRequirement::Generic { kind: b, .. },
+        ) => a == b,
+        (UnmetNodeRequirement::Platform { .. }, UnmetNodeRequirement::Platform { .. })
+        | (UnmetNodeRequirement::Cpus { .. }, UnmetNodeRequirement::Cpus { .. })
+        | (UnmetNodeRequirement::Memory { .. }, UnmetNodeRequirement::Memory { .. })
+        | (UnmetNodeRequirement::Active { .. }, UnmetNodeRequirement::Active { .. })
+        | (UnmetNodeRequirement::Ready { .. }, UnmetNodeRequirement::Ready { .. }) => true,
         _ => a == b,
     }
 }
 
 /// Says that every node lacks the same thing, such as `no node has 2 CPUs free`.
-fn none_has(lack: &Lack) -> String {
+fn none_has(lack: &UnmetNodeRequirement) -> String {
     match lack {
-        Lack::Constraint { text } => {
+        UnmetNodeRequirement::Constraint { text } => {
             let label = read(text).ok().filter(|it| it.operator == Operator::Equal);
             match label.as_ref().map(|it| (&it.key, &it.value.text)) {
                 Some((Key::NodeLabel(name) | Key::EngineLabel(name), value)) => {
@@ -89,27 +96,31 @@ fn none_has(lack: &Lack) -> String {
                 _ => format!("no node matches `{}`", with_spaces(text)),
             }
         }
-        Lack::Cpus { wanted, .. } => format!("no node has {} free", cpus_named(*wanted)),
-        Lack::Memory { wanted, free } => {
+        UnmetNodeRequirement::Cpus { wanted, .. } => {
+            format!("no node has {} free", cpus_named(*wanted))
+        }
+        UnmetNodeRequirement::Memory { wanted, free } => {
             format!("no node has {} of memory free", memory_next_to(*wanted, *free))
         }
-        Lack::Generic { kind, wanted: Some(wanted), .. } => {
+        UnmetNodeRequirement::Generic { kind, wanted: Some(wanted), .. } => {
             format!("no node has {wanted} {kind} free")
         }
-        Lack::Generic { kind, wanted: None, .. } => format!("no node has this {kind}"),
-        Lack::Plugin { kind, name } => {
+        UnmetNodeRequirement::Generic { kind, wanted: None, .. } => {
+            format!("no node has this {kind}")
+        }
+        UnmetNodeRequirement::Plugin { kind, name } => {
             format!("no node has the {} plugin `{name}`", kind.to_lowercase())
         }
-        Lack::HostPort(it) => {
+        UnmetNodeRequirement::HostPort(it) => {
             format!("port {}/{} is already used on every node", it.port, it.transport)
         }
-        Lack::Platform { .. } => "no node has the platform of the image".to_owned(),
-        Lack::Active { .. } => "every node is drained or paused".to_owned(),
-        Lack::Ready { .. } => "no node is ready".to_owned(),
-        Lack::MaxReplicas { .. } => {
+        UnmetNodeRequirement::Platform { .. } => "no node has the platform of the image".to_owned(),
+        UnmetNodeRequirement::Active { .. } => "every node is drained or paused".to_owned(),
+        UnmetNodeRequirement::Ready { .. } => "no node is ready".to_owned(),
+        UnmetNodeRequirement::MaxReplicas { .. } => {
             "every node already runs `max_replicas_per_node` tasks".to_owned()
         }
-        Lack::Volumes { sources } => {
+        UnmetNodeRequirement::Volumes { sources } => {
             format!("no node can use the volume `{}`", sources.join("`, `"))
         }
     }
@@ -117,13 +128,14 @@ fn none_has(lack: &Lack) -> String {
 
 #[cfg(test)]
 mod tests {
-    use swarm_plan_core::scheduler::Lack;
+    use swarm_plan_core::scheduler::UnmetNodeRequirement;
 
     use super::none_has;
 
     #[test]
     fn labels_use_the_syntax_of_docker_node_update() {
-        let described = |text: &str| none_has(&Lack::Constraint { text: text.to_owned() });
+        let described =
+            |text: &str| none_has(&UnmetNodeRequirement::Constraint { text: text.to_owned() });
         assert_eq!(described("node.labels.disk == ssd"), "no node has disk=ssd");
         assert_eq!(described("node.role==worker"), "no node matches `node.role == worker`");
     }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use swarm_plan_core::plan::{Failure, Move, Outcome, Plan, Service, is_running};
+use swarm_plan_core::plan::{DisplacedTask, Failure, Outcome, Plan, Service, is_running};
 use swarm_plan_core::plural::count;
 
 use crate::output::text::few;
@@ -30,7 +30,7 @@ pub(in crate::output::plan) fn nodes_of(service: &Service) -> impl Iterator<Item
 }
 
 /// Returns the new node of each task that is replaced.
-pub(in crate::output::plan) fn targets(moves: &[Move]) -> impl Iterator<Item = u32> {
+pub(in crate::output::plan) fn targets(moves: &[DisplacedTask]) -> impl Iterator<Item = u32> {
     moves.iter().filter_map(|task| match task.outcome {
         Outcome::To(node) => Some(node),
         _ => None,
@@ -39,12 +39,13 @@ pub(in crate::output::plan) fn targets(moves: &[Move]) -> impl Iterator<Item = u
 
 /// Returns whether tasks of service `at` restart on a node that lacks their data.
 pub(in crate::output::plan) fn loses_data(failure: &Failure, at: usize) -> bool {
-    let is_empty = |it: &Move| matches!(it.outcome, Outcome::To(_)) && !it.left_behind.is_empty();
+    let is_empty =
+        |it: &DisplacedTask| matches!(it.outcome, Outcome::To(_)) && !it.left_behind.is_empty();
     failure.moves_of(at).iter().any(is_empty)
 }
 
 /// Says where the lost tasks of a service start again, if any does.
-pub(in crate::output::plan) fn new_nodes(plan: &Plan, moves: &[Move]) -> Option<String> {
+pub(in crate::output::plan) fn new_nodes(plan: &Plan, moves: &[DisplacedTask]) -> Option<String> {
     let nodes: Vec<_> = tasks_per_node(targets(moves))
         .into_iter()
         .map(|(node, tasks)| times(plan.node(node), tasks))

@@ -3,19 +3,19 @@
 use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::{Assumptions, Happens, Job, Plan, Service, Update, usual};
 use swarm_plan_core::plural::count;
-use swarm_plan_core::rollout::{DeadEnd, DeadEndKind, PATIENCE, Place, UpdateState};
+use swarm_plan_core::rollout::{DeadEnd, DeadEndKind, PATIENCE, SlotOrNode, UpdateState};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::image;
 
-use crate::analysis::requests::Entrances;
+use crate::analysis::requests::InboundRoutes;
 use crate::output::text::listed;
 
 /// Names a task, such as `shop_api.2` or `shop_agent on w1`.
-pub(in crate::output::plan) fn place(plan: &Plan, update: &Update, place: Place) -> String {
+pub(in crate::output::plan) fn place(plan: &Plan, update: &Update, place: SlotOrNode) -> String {
     let name = plan.services[update.service].name;
     match place {
-        Place::Slot(slot) => format!("{name}.{slot}"),
-        Place::Node(node) => format!("{name} on {}", plan.node(node)),
+        SlotOrNode::Slot(slot) => format!("{name}.{slot}"),
+        SlotOrNode::Node(node) => format!("{name} on {}", plan.node(node)),
     }
 }
 
@@ -148,7 +148,7 @@ pub(in crate::output) fn assumed(assumptions: Assumptions) -> String {
 pub(in crate::output::plan) fn crash(
     plan: &Plan,
     update: &Update,
-    entrances: &Entrances,
+    entrances: &InboundRoutes,
 ) -> String {
     let spec = plan.services[update.service].spec;
     let unhealthy = unhealthy_result(spec, update, entrances)
@@ -168,7 +168,7 @@ pub(in crate::output::plan) fn crash(
 pub(in crate::output::plan) fn unhealthy_result(
     spec: &ServiceSpec,
     update: &Update,
-    entrances: &Entrances,
+    entrances: &InboundRoutes,
 ) -> Option<String> {
     if !update.start_first
         || update.never_ends()

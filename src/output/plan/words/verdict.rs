@@ -1,6 +1,8 @@
 //! The headline of a plan, and the notes on what it does not cover.
 
-use swarm_plan_core::plan::{Cause, Change, Down, Failure, Move, Outcome, Plan, Problem, Service};
+use swarm_plan_core::plan::{
+    Cause, Change, DisplacedTask, Down, Failure, Outcome, Plan, Problem, Service,
+};
 use swarm_plan_core::plural::{count, plural};
 
 use crate::analysis::not_checked::GapKind;
@@ -12,10 +14,10 @@ use crate::output::plan::words::address::dead_address_clause;
 use crate::output::plan::words::loss::starts_with_empty_volume;
 use crate::output::plan::words::nowhere::nowhere;
 use crate::output::plan::words::{lost, lost_nodes};
-use crate::output::status_symbols::Sign;
+use crate::output::status_symbols::StatusSymbol;
 use crate::output::text::few;
 use crate::rules;
-use crate::rules::framework::rule::Stops;
+use crate::rules::framework::rule::FailureScope;
 
 /// The most characters in a part of a verdict that can be left out or shortened.
 const LONGEST_CLAUSE: usize = 52;
@@ -25,7 +27,7 @@ pub(in crate::output::plan) const LONGEST_VERDICT: usize = 140;
 
 /// The headline of the plan of a swarm, and its problems with the worst first.
 pub(in crate::output::plan) struct PlanConclusion {
-    pub(in crate::output::plan) status: Sign,
+    pub(in crate::output::plan) status: StatusSymbol,
     /// The headline, which follows the stack's name and a colon.
     pub(in crate::output::plan) text: String,
     pub(in crate::output::plan) causes: Vec<(Cause, String)>,
@@ -160,7 +162,7 @@ fn headline(planned: &SwarmPlan, causes: &[(Cause, String)]) -> String {
 
 /// Whether tasks might not run although the simulation has placed them, as with the mount `d:/d`.
 pub(in crate::output::plan) fn might_stop_tasks(finding: &ReportedFinding) -> bool {
-    finding.stops != Stops::Nothing || rules::definition(finding.rule).loses_variable
+    finding.stops != FailureScope::Nothing || rules::definition(finding.rule).loses_variable
 }
 
 /// Returns the headline of plans without a fatal problem. With `--down` or `--drain`, it answers
@@ -334,7 +336,7 @@ fn not_survived(plan: &Plan, failure: &Failure) -> String {
         return format!("the managers will lose their quorum if {event}");
     }
 
-    let is_replaced = |task: &Move| matches!(task.outcome, Outcome::To(_) | Outcome::Gone);
+    let is_replaced = |task: &DisplacedTask| matches!(task.outcome, Outcome::To(_) | Outcome::Gone);
     let emptied = failure
         .hits
         .iter()

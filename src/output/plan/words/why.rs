@@ -2,7 +2,7 @@
 
 use swarm_plan_core::plan::{Plan, Service, Spread, Why};
 use swarm_plan_core::plural::count;
-use swarm_plan_core::scheduler::Lack;
+use swarm_plan_core::scheduler::UnmetNodeRequirement;
 
 use crate::models::constraints::with_spaces;
 use crate::output::plan::words;
@@ -83,7 +83,7 @@ fn conditions(why: &Why, nodes: usize) -> String {
     }
     for (lack, _) in &why.lacks {
         match lack {
-            Lack::Plugin { kind, name } => {
+            UnmetNodeRequirement::Plugin { kind, name } => {
                 push("have", "has", &format!("the {} plugin `{name}`", kind.to_lowercase()));
             }
             _ => push("have", "has", "the platform of the image"),

@@ -15,7 +15,7 @@ use rustc_hash::FxHashMap;
 
 use crate::repository::discovery::words::{GENERIC, spelled_out, words};
 use crate::repository::discovery::{
-    DeployEvidence, DeployFacts, DeployRoute, Deployment, Origin, name_of, path,
+    DeployEvidence, DeployFacts, DeployRoute, Origin, StackDefinition, name_of, path,
 };
 
 /// Identifies a deploy in its repository, whichever part of that was searched.
@@ -28,7 +28,7 @@ pub(crate) struct DeployId {
 }
 
 /// A property in which deploys can differ. It returns the words or names that describe a deploy.
-type Property = fn(&Deployment, &DeployFacts) -> Vec<String>;
+type Property = fn(&StackDefinition, &DeployFacts) -> Vec<String>;
 
 /// The properties, in the order in which the keywords use them.
 const PROPERTIES: [Property; 8] = [
@@ -59,7 +59,7 @@ pub(super) fn telling_words<'a>(paths: impl IntoIterator<Item = &'a String>) -> 
 
 /// Returns the words of the script, target or job that deploys a stack. The place of a command in a document says
 /// nothing about the deploy.
-fn run_words(stack: &Deployment, facts: &DeployFacts) -> Vec<String> {
+fn run_words(stack: &StackDefinition, facts: &DeployFacts) -> Vec<String> {
     if facts.evidence != DeployEvidence::Deployed {
         return Vec::new();
     }
@@ -73,7 +73,7 @@ fn run_words(stack: &Deployment, facts: &DeployFacts) -> Vec<String> {
 
 /// Gives each deploy its identity, and a qualifier if another has the same name. Its commands get a placeholder if
 /// they would not identify its swarm.
-pub(super) fn identify(root: &Path, stacks: &[Deployment], facts: &mut [DeployFacts]) {
+pub(super) fn identify(root: &Path, stacks: &[StackDefinition], facts: &mut [DeployFacts]) {
     let mut counts: FxHashMap<&[String], usize> = FxHashMap::default();
     let mut by_name: BTreeMap<_, Vec<usize>> = BTreeMap::new();
     for (index, stack) in stacks.iter().enumerate() {
@@ -92,7 +92,7 @@ pub(super) fn identify(root: &Path, stacks: &[Deployment], facts: &mut [DeployFa
 
 /// Gives different keywords to each of the deploys with the indexes `namesakes`. Scripts select deploys by them, so
 /// they must stay the same.
-fn add_keywords(namesakes: &[usize], stacks: &[Deployment], facts: &mut [DeployFacts]) {
+fn add_keywords(namesakes: &[usize], stacks: &[StackDefinition], facts: &mut [DeployFacts]) {
     let mut parts = BTreeMap::new();
     let describe = |property: Property, index: usize| property(&stacks[index], &facts[index]);
     tell_apart(namesakes, namesakes, &PROPERTIES, &describe, &mut parts);

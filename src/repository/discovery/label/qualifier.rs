@@ -6,7 +6,7 @@ use rustc_hash::FxHashMap;
 
 use crate::repository::discovery::label::{run_words, telling_words};
 use crate::repository::discovery::words::{environment, spelled_out};
-use crate::repository::discovery::{DeployFacts, DeployRoute, Deployment, Origin, path};
+use crate::repository::discovery::{DeployFacts, DeployRoute, Origin, StackDefinition, path};
 
 /// What a label adds to the name of a stack, as in `shop (production)`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,7 +17,7 @@ pub(crate) struct Qualifier {
 }
 
 /// Gives a different qualifier to each of the deploys with the indexes `namesakes`.
-pub(super) fn add_to(namesakes: &[usize], stacks: &[Deployment], facts: &mut [DeployFacts]) {
+pub(super) fn add_to(namesakes: &[usize], stacks: &[StackDefinition], facts: &mut [DeployFacts]) {
     let candidates: Vec<_> =
         namesakes.iter().map(|it| candidates(&stacks[*it], &facts[*it])).collect();
     let mut users: FxHashMap<&str, usize> = FxHashMap::default();
@@ -45,7 +45,7 @@ pub(super) fn add_to(namesakes: &[usize], stacks: &[Deployment], facts: &mut [De
 ///
 /// The caller takes the first that no other deploy of this name has. They range from an environment such as
 /// `staging`, through file names, to `deployed by deploy.sh:12`.
-fn candidates(stack: &Deployment, facts: &DeployFacts) -> Vec<Qualifier> {
+fn candidates(stack: &StackDefinition, facts: &DeployFacts) -> Vec<Qualifier> {
     let file_words = telling_words(&stack.files);
     let settings = distinguishing_names(stack, facts);
 
@@ -86,7 +86,7 @@ fn candidates(stack: &Deployment, facts: &DeployFacts) -> Vec<Qualifier> {
 
 /// Returns the names by which deploys of the same files differ, by their origin: env files, destination, inventory,
 /// script, and arguments.
-fn distinguishing_names(stack: &Deployment, facts: &DeployFacts) -> [Vec<String>; 5] {
+fn distinguishing_names(stack: &StackDefinition, facts: &DeployFacts) -> [Vec<String>; 5] {
     [
         telling_words(facts.sourced.iter().chain(&stack.env_files)),
         facts.routes.iter().find_map(DeployRoute::destination).into_iter().collect(),

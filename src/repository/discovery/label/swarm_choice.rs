@@ -10,10 +10,10 @@ use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::deploy_tools::Tool;
 use crate::deploy_tools::command::SwarmSelection;
-use crate::repository::discovery::{DeployFacts, Deployment, EnvironmentSet};
+use crate::repository::discovery::{DeployFacts, EnvironmentSet, StackDefinition};
 
 /// Gives a placeholder to each deploy that could be for any of several swarms.
-pub(super) fn mark_ambiguous(stacks: &[Deployment], facts: &mut [DeployFacts]) {
+pub(super) fn mark_ambiguous(stacks: &[StackDefinition], facts: &mut [DeployFacts]) {
     let has_several_swarms = has_several_targets(facts) || has_several_inventories(facts);
     let mut by_name: FxHashMap<&String, Vec<DeployVariant>> = FxHashMap::default();
     for (stack, facts) in stacks.iter().zip(&*facts) {
@@ -66,7 +66,7 @@ fn placeholder(facts: &DeployFacts) -> SwarmSelection {
 
 /// What distinguishes a deploy from others with the same stack name.
 struct DeployVariant<'a> {
-    stack: &'a Deployment,
+    stack: &'a StackDefinition,
     environments: EnvironmentSet,
     /// The variables of its entry, if only the settings list it.
     listed_variables: Option<BTreeMap<String, String>>,
@@ -74,7 +74,7 @@ struct DeployVariant<'a> {
 }
 
 impl<'a> DeployVariant<'a> {
-    fn of(stack: &'a Deployment, facts: &DeployFacts) -> Self {
+    fn of(stack: &'a StackDefinition, facts: &DeployFacts) -> Self {
         let entry = facts.entry.as_ref().filter(|_| facts.routes.is_empty());
         Self {
             stack,

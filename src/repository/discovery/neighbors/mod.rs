@@ -1,6 +1,6 @@
 //! Determines which stacks run in the same swarm, so that rules can compare them.
 //!
-//! | two deploys are | if | [`Tie`] |
+//! | two deploys are | if | [`SameSwarmEvidence`] |
 //! |---|---|---|
 //! | apart | they have different known targets, inventories or environments, or the same name | none |
 //! | together | they have the same inventory | `Nodes` |
@@ -21,7 +21,7 @@ use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::stack::neighborhood::{NeighborRelation, Neighborhood, StackDirectory};
-use swarm_plan_core::stack::neighbors::{NeighborStack, Neighbors, Tie};
+use swarm_plan_core::stack::neighbors::{NeighborStack, Neighbors, SameSwarmEvidence};
 
 use crate::repository::discovery::DeployEvidence;
 use crate::repository::discovery::deployment::Origin;
@@ -280,18 +280,21 @@ impl Ties {
         let is_certain = !is_copy
             && one.evidence.min(other.evidence) == self.strongest
             && (self.swarm_of[own] == self.swarm_of[at] || one.has_target_of(other));
-        Some(NeighborRelation { tie: if is_certain { tie } else { Tie::Named }, is_copy })
+        Some(NeighborRelation {
+            tie: if is_certain { tie } else { SameSwarmEvidence::Named },
+            is_copy,
+        })
     }
 
     /// Whether two stacks are environments or copies of one stack, which usually run on different swarms.
     ///
     /// An inventory that applies to both does not disprove that: `-n nodes.yml` describes production, and says nothing
     /// about staging. Only a run that deploys both does, or settings that list both with the same nodes.
-    fn are_variants(&self, own: usize, at: usize, tie: Tie) -> bool {
+    fn are_variants(&self, own: usize, at: usize, tie: SameSwarmEvidence) -> bool {
         let (one, other) = (&self.members[own], &self.members[at]);
         let are_deployed = one.home.by.is_some() && other.home.by.is_some();
         let are_together = are_deployed && one.site().is_in_run_of(other.site())
-            || tie == Tie::Nodes && one.is_listed && other.is_listed;
+            || tie == SameSwarmEvidence::Nodes && one.is_listed && other.is_listed;
 
         let traits = self.traits[own].as_ref().zip(self.traits[at].as_ref());
         !are_together && traits.is_some_and(|(one, other)| one.is_variant_of(other, tie))
@@ -447,7 +450,7 @@ impl NeighborCandidate {
     }
 
     /// Returns how sure it is that two stacks with a common bond share a swarm. `None` if they do not.
-    pub(crate) fn tie(&self, other: &Self) -> Option<Tie> {
+    pub(crate) fn tie(&self, other: &Self) -> Option<SameSwarmEvidence> {
         let own = &self.home;
         let others = &other.home;
         let has_same_name = !own.name.is_empty() && own.name == others.name;
@@ -462,11 +465,11 @@ impl NeighborCandidate {
         };
 
         if own.nodes.is_some() && others.nodes.is_some() && !are_choices() {
-            Some(Tie::Nodes)
+            Some(SameSwarmEvidence::Nodes)
         } else if self.site().is_in_run_of(other.site()) {
-            Some(Tie::Deployed)
+            Some(SameSwarmEvidence::Deployed)
         } else {
-            Some(Tie::Named)
+            Some(SameSwarmEvidence::Named)
         }
     }
 

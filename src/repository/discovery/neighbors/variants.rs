@@ -8,7 +8,7 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::image;
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::model::text;
-use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack, Tie};
+use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack, SameSwarmEvidence};
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::repository::discovery::neighbors::Home;
@@ -157,10 +157,10 @@ impl StackTraits {
 
     /// Returns whether the two are the same stack for different environments, or alternatives of
     /// which only one is deployed.
-    pub(super) fn is_variant_of(&self, other: &Self, tie: Tie) -> bool {
+    pub(super) fn is_variant_of(&self, other: &Self, tie: SameSwarmEvidence) -> bool {
         let is_same_path = self.words != other.words && self.own_words == other.own_words;
         // `blog` and `shop` can each be one `web` service with nginx. That is too little to overrule a common inventory.
-        let can_be_copy = tie != Tie::Nodes
+        let can_be_copy = tie != SameSwarmEvidence::Nodes
             || self.services.len().min(other.services.len()) > 1
             || self.folder == other.folder && self.is_guessed;
         self.name.is_some() && self.name == other.name
@@ -232,7 +232,7 @@ impl StackTraits {
 mod tests {
     use std::path::{Path, PathBuf};
 
-    use swarm_plan_core::stack::neighbors::{NeighborStack, Tie};
+    use swarm_plan_core::stack::neighbors::{NeighborStack, SameSwarmEvidence};
 
     use super::{Home, Numbering, StackTraits};
 
@@ -263,7 +263,7 @@ mod tests {
             let folder = Path::new("/srv/live");
             let mut numbers = Numbering::default();
             let mut traits = |it| StackTraits::of(it, &stack, folder, &mut numbers);
-            let found = traits(&first).is_variant_of(&traits(&second), Tie::Nodes);
+            let found = traits(&first).is_variant_of(&traits(&second), SameSwarmEvidence::Nodes);
             assert_eq!(found, expected, "{one:?} {other:?}");
         }
     }

@@ -13,14 +13,14 @@ use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::script::scope::expressions;
 use crate::repository::discovery::script::{calls, read_script};
 use crate::repository::discovery::script::{flag, scalar};
-use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, WantedFile};
+use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, StackFileArgument};
 use crate::repository::discovery::shell::{FileEdit, ProgramOutput, ScriptPath, ShellState};
 use crate::repository::discovery::world::DiscoveryFiles;
 
 /// The stack that one task deploys.
 pub(super) struct Task {
     pub(super) name: Option<String>,
-    pub(super) files: Vec<WantedFile>,
+    pub(super) files: Vec<StackFileArgument>,
     pub(super) method: DeployMethod,
     /// Why only a part of the stack is known.
     pub(super) partial: Option<String>,
@@ -92,9 +92,9 @@ pub(super) fn task(
             let index_in_list = compose.as_list().is_some().then_some(position);
             let path = route.iter().copied().chain([index]).chain(index_in_list).collect();
             mappings.push(InlineMapping { position, path });
-            files.push(WantedFile::Exact(playbook.to_owned()));
+            files.push(StackFileArgument::Exact(playbook.to_owned()));
         } else {
-            files.extend(text(item).map(|it| WantedFile::File(state.source(&it))));
+            files.extend(text(item).map(|it| StackFileArgument::File(state.source(&it))));
         }
     }
 

@@ -11,7 +11,7 @@ use crate::repository::discovery::compose_only_files::needs_compose;
 use crate::repository::discovery::path;
 use crate::repository::discovery::script::budget::{COMMAND, ScriptBudget};
 use crate::repository::discovery::script::{ScriptFile, ToolReader, read_script, scalar};
-use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, WantedFile};
+use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, StackFileArgument};
 use crate::repository::discovery::shell::{ScriptPath, ShellState};
 use crate::repository::discovery::world::DiscoveryFiles;
 
@@ -75,7 +75,7 @@ fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptF
     for (line, Deployment { name, files, mut state, prunes, directory }) in found {
         state.trail.host = target.map(|it| format!("doco-cd/{it}"));
         let file = |path: String| {
-            WantedFile::File(ScriptPath { path, folders: vec![String::new()].into() })
+            StackFileArgument::File(ScriptPath { path, folders: vec![String::new()].into() })
         };
         let files = files.into_iter().map(file).collect();
         let mut method = DeployMethod::with_tool(Tool::DocoCd);

@@ -9,7 +9,7 @@ use crate::deploy_tools::{DeployFlags, DeployMethod, StackRemoval, Tool};
 use crate::repository::discovery::path;
 use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::script::{ScriptFile, ToolReader};
-use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, WantedFile};
+use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, StackFileArgument};
 use crate::repository::discovery::shell::{ScriptPath, ShellState, deploy_flags};
 use crate::repository::discovery::world::DiscoveryFiles;
 
@@ -179,7 +179,7 @@ fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptF
             method.removal = Some(StackRemoval { path: script.path.clone(), line, waits: true });
         }
 
-        let files = files.into_iter().map(WantedFile::File).collect();
+        let files = files.into_iter().map(StackFileArgument::File).collect();
         let place = ScriptSource::line_of(&script.path, lines.line_of(name.span().start) + 1);
         let name =
             if config.project_name.is_empty() { name.into_inner() } else { config.project_name };

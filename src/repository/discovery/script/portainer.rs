@@ -6,7 +6,7 @@ use swarm_plan_core::yaml::{self, Node};
 use crate::deploy_tools::{DeployMethod, Tool};
 use crate::repository::discovery::path;
 use crate::repository::discovery::script::{ScriptFile, ToolReader, scalar};
-use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, WantedFile};
+use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, StackFileArgument};
 use crate::repository::discovery::shell::ShellState;
 use crate::repository::discovery::world::DiscoveryFiles;
 
@@ -45,7 +45,7 @@ fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptF
         let method = DeployMethod::with_tool(Tool::Portainer);
         // Templates are offered, not deployed together.
         facts.begin_run(format!("{}:{}", script.path, place.lines[0]));
-        facts.deploy(&place, 0, &state, name, vec![WantedFile::Exact(path)], method);
+        facts.deploy(&place, 0, &state, name, vec![StackFileArgument::Exact(path)], method);
     }
 }
 

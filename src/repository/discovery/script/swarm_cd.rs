@@ -6,7 +6,7 @@ use swarm_plan_core::yaml::{self, Entry, Node};
 use crate::deploy_tools::{DeployMethod, Tool, template};
 use crate::repository::discovery::path;
 use crate::repository::discovery::script::{ScriptFile, ToolReader, read_script, start};
-use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, WantedFile};
+use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, StackFileArgument};
 use crate::repository::discovery::world::{DiscoveryFiles, SearchAmong};
 
 pub(super) const READER: ToolReader = ToolReader { recognizes, find_deploys };
@@ -39,7 +39,7 @@ fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptF
         let locate = |file| world.find(&state.folders, file, SearchAmong::Files).into_iter().next();
 
         let mut method = DeployMethod { keeps_names, ..DeployMethod::with_tool(Tool::SwarmCd) };
-        let mut wanted = WantedFile::File(state.source(file));
+        let mut wanted = StackFileArgument::File(state.source(file));
         let mut partial = None;
         if let Some(values_file) = text("values_file")
             && let Some(file) = locate(file).map(|it| it.path)
@@ -57,7 +57,7 @@ fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptF
                 partial = (!rendered.is_complete)
                     .then(|| format!("`{file}` is a template that cannot be evaluated completely"));
                 method.values_file = Some(values_file);
-                wanted = WantedFile::Exact(file);
+                wanted = StackFileArgument::Exact(file);
             }
         }
 

@@ -7,7 +7,7 @@ use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::script::{ScriptFile, code, flag, portainer, read_script, start};
-use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, WantedFile};
+use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, StackFileArgument};
 use crate::repository::discovery::shell::ProgramOutput;
 use crate::repository::discovery::world::DiscoveryFiles;
 
@@ -119,9 +119,9 @@ fn portainer_stack(
         let mut output =
             ProgramOutput { sources: vec![state.source(&file)], ..ProgramOutput::default() };
         output.processing.filters.push(vec!["templatefile".to_owned()]);
-        WantedFile::Printed(output)
+        StackFileArgument::Printed(output)
     } else {
-        WantedFile::File(state.source(&file))
+        StackFileArgument::File(state.source(&file))
     };
 
     // Terraform applies all files of a module together.

@@ -19,7 +19,7 @@ use crate::repository::discovery::script::{
     ScriptFile, ansible, build_action, flag, may_write, mentions_deploy, mentions_removal,
     portainer, scalar, start, starts,
 };
-use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, WantedFile};
+use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, StackFileArgument};
 use crate::repository::discovery::shell::{
     FileEdit, ProgramOutput, RunState, ShellInterpreter, ShellState,
 };
@@ -623,7 +623,7 @@ impl<'r, 't> Reader<'r, 't> {
         for state in self.turns(scope) {
             let files = state.resolve(files, &self.facts.budget);
             let files = files.split([',', '\n', ' ']).filter(|it| !it.is_empty());
-            let files = files.map(|it| WantedFile::File(state.source(it))).collect();
+            let files = files.map(|it| StackFileArgument::File(state.source(it))).collect();
             let name = name.map(|it| state.resolve(it, &self.facts.budget));
             self.facts.deploy(&place, 0, &state, name, files, method.clone());
         }

@@ -14,7 +14,7 @@ use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder::{self, StringPart};
 use crate::repository::discovery::programs::ProgramAction;
 use crate::repository::discovery::script::budget::SEARCH;
-use crate::repository::discovery::script_facts::WantedFile;
+use crate::repository::discovery::script_facts::StackFileArgument;
 use crate::repository::discovery::shell::client::{DockerCall, limit_logins};
 use crate::repository::discovery::shell::exported::Renderer;
 use crate::repository::discovery::shell::output::{ProgramOutput, ScriptPath};
@@ -221,15 +221,15 @@ impl ShellInterpreter<'_, '_> {
     }
 
     /// Interprets one value of `--compose-file`: the standard input, a `<(…)`, or a path.
-    fn deployed_file(&self, state: &ShellState, word: &str) -> WantedFile {
+    fn deployed_file(&self, state: &ShellState, word: &str) -> StackFileArgument {
         if matches!(word, "-" | "/dev/stdin") {
-            return WantedFile::Printed(ProgramOutput::clone(&state.input));
+            return StackFileArgument::Printed(ProgramOutput::clone(&state.input));
         }
         match placeholder::parts(word).as_slice() {
             [StringPart::Stream(number)] => {
-                WantedFile::Printed(self.streams.get(*number).cloned().unwrap_or_default())
+                StackFileArgument::Printed(self.streams.get(*number).cloned().unwrap_or_default())
             }
-            _ => WantedFile::File(state.source(word)),
+            _ => StackFileArgument::File(state.source(word)),
         }
     }
 

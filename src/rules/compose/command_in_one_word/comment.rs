@@ -3,11 +3,11 @@
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::shlex;
 
-use crate::rules::framework::rule::{Findings, Stops};
+use crate::rules::framework::rule::{FailureScope, RuleContext};
 use crate::rules::shared::texts::{self, KeyOrText};
 
-pub(super) fn check(stack: &Stack, found: &mut Findings) {
-    if !texts::hold(stack, b'#', found) {
+pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
+    if !texts::hold(stack, b'#', context) {
         return;
     }
     texts::each(stack, &mut |path, item| {
@@ -17,11 +17,11 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
         }
 
         if let Some(at) = comment_start(text)
-            && !ends_in_comments(found.text(node.span()))
+            && !ends_in_comments(context.text(node.span()))
         {
-            found
+            context
                 .draft()
-                .stopping(Stops::Nothing)
+                .stopping(FailureScope::Nothing)
                 .report(
                     node.place.part(at, text.len()),
                     "Docker ignores everything after `#` in this command",

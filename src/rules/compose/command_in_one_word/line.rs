@@ -8,25 +8,25 @@ use swarm_plan_core::value::shlex;
 
 use crate::models::words::code;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 
-pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let entrypoint = service.entrypoint.as_deref().unwrap_or_default();
     let by_shell =
         entrypoint.last().is_some_and(|it| it.starts_with('-') || could_start_with(it, "-"));
     for (key, words) in [("entrypoint", &service.entrypoint), ("command", &service.command)] {
         let Some([word]) = words.as_deref() else { continue };
         let is_script_for_shell = key == "command" && by_shell;
-        if !is_line(word) || is_script_for_shell || !is_item(word, found) {
+        if !is_line(word) || is_script_for_shell || !is_item(word, context) {
             continue;
         }
 
-        let site = found.site(word.span());
+        let site = context.site(word.span());
         let patch = site.and_then(|site| {
             let list = site.up().filter(|it| it.node().as_list().is_some())?;
-            as_text(word, site.as_written(), list.written(), found)
+            as_text(word, site.as_written(), list.written(), context)
         });
-        found
+        context
             .report(word, format!("Docker reads the list item {} as one word", code(&word.value)))
             .note("Docker does not split the items of a list.")
             .help("write one item for each word\nor write the command without brackets")
@@ -35,8 +35,8 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 }
 
 /// Returns whether a word is a list item, as opposed to part of a string that Docker splits.
-fn is_item(word: &Text, found: &Findings) -> bool {
-    let before = found.whole_text(word.span()).get(..word.span().start()).unwrap_or_default();
+fn is_item(word: &Text, context: &RuleContext) -> bool {
+    let before = context.whole_text(word.span()).get(..word.span().start()).unwrap_or_default();
     before.trim_end().ends_with(['[', ',', '-'])
 }
 
@@ -50,8 +50,8 @@ fn is_line(word: &Text) -> bool {
 }
 
 /// Returns a patch that replaces a flow list, `["a b"]`, with its only item.
-fn as_text(word: &Text, item: &str, list: Span, found: &Findings) -> Option<Patch> {
-    let is_flow = found.text(list).starts_with('[') && !item.contains('\n');
+fn as_text(word: &Text, item: &str, list: Span, context: &RuleContext) -> Option<Patch> {
+    let is_flow = context.text(list).starts_with('[') && !item.contains('\n');
     let splits = shlex::words(&word.value).is_ok() && !word.value.contains('#');
     (is_flow && splits).then(|| Patch::raw(list, item))
 }

@@ -7,10 +7,10 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::execution::{ShellScript, shell_script};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::texts;
 
-pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(ShellScript { text: script, has_arguments: true, .. }) = shell_script(service) else {
         return;
     };
@@ -25,8 +25,8 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     }
 
     let message = format!("the shell runs only {}, without the rest of the command", code(text));
-    found
-        .report(texts::word(script, found), message)
+    context
+        .report(texts::word(script, context), message)
         .help("write the whole script as one list item")
         .at_least(Severity::Error);
 }

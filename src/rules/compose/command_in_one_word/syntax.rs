@@ -1,24 +1,24 @@
 //! Reports shell syntax in commands that no shell runs.
 
-use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::field::known_start;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::words::code;
-use crate::rules::framework::rule::{Findings, Stops};
+use crate::rules::framework::rule::{FailureScope, RuleContext};
 
 const OPERATORS: &[&str] = &["&&", "||", "|", ">", ">>", "2>&1"];
 
 /// Reports shell syntax in `entrypoint` or `command`, such as `&&` or a backslash at the end of a line. Docker
 /// splits these values into words itself, and runs no shell. Each key gets at most one finding.
-pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let entrypoint = service.entrypoint.as_deref().unwrap_or_default();
     for words in [&service.entrypoint, &service.command].into_iter().flatten() {
-        if let Some(place) = words.iter().find_map(|it| line_end(it, found)) {
-            found
+        if let Some(place) = words.iter().find_map(|it| line_end(it, context)) {
+            context
                 .draft()
-                .stopping(Stops::Nothing)
+                .stopping(FailureScope::Nothing)
                 .report(
                     place,
                     "`\\\\` at the end of a line does not join lines, because no shell reads the \
@@ -26,10 +26,10 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 )
                 .note("Docker adds the space or line break after it to the next word.")
                 .help("remove `\\\\` at the end of each line; Docker already joins the lines");
-        } else if let Some(place) = words.iter().find_map(|it| lost_backslash(it, found)) {
-            found
+        } else if let Some(place) = words.iter().find_map(|it| lost_backslash(it, context)) {
+            context
                 .draft()
-                .stopping(Stops::Nothing)
+                .stopping(FailureScope::Nothing)
                 .report(
                     place,
                     "Docker removes `\\\\`, so the shell reads each line as a separate command",
@@ -41,9 +41,9 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 "Docker passes {} to the application, because no shell reads the command",
                 code(sign)
             );
-            found
+            context
                 .draft()
-                .stopping(Stops::Nothing)
+                .stopping(FailureScope::Nothing)
                 .report(word, message)
                 .help("run the command with a shell: `[sh, -c, \"COMMAND\"]`");
         }
@@ -61,27 +61,27 @@ fn syntax_without_shell<'a>(entrypoint: &[Text], words: &'a [Text]) -> Option<&'
 
 /// Returns the location of a backslash that escapes whitespace, making it the start of the next
 /// word.
-fn line_end(word: &Text, found: &Findings) -> Option<Place> {
+fn line_end(word: &Text, context: &RuleContext) -> Option<ValueLocation> {
     // A quoted script can start with a line break of its own.
     let is_script = word.value.trim().contains('\n') || word.value.contains('\\');
     if !word.value.starts_with(char::is_whitespace) || is_script {
         return None;
     }
 
-    let written = found.text(word.place.span);
+    let written = context.text(word.place.span);
     let ends = |at: usize| written[at + 1..].starts_with(char::is_whitespace);
     let (at, _) = written.match_indices('\\').find(|(at, _)| ends(*at))?;
-    Some(Place { span: word.place.span.part(at, at + 1), ..word.place })
+    Some(ValueLocation { span: word.place.span.part(at, at + 1), ..word.place })
 }
 
 /// Returns the location of a line-continuation backslash inside double quotes, which Docker removes
 /// before the shell sees it.
-fn lost_backslash(word: &Text, found: &Findings) -> Option<Place> {
+fn lost_backslash(word: &Text, context: &RuleContext) -> Option<ValueLocation> {
     if !word.value.contains('\n') {
         return None;
     }
 
-    let written = found.text(word.place.span);
+    let written = context.text(word.place.span);
     let mut ends = written.match_indices("\\\n").map(|(at, _)| at);
     let at = ends.find(|at| {
         let line = written[..*at].rsplit(['\n', '"']).next().unwrap_or_default();
@@ -91,7 +91,7 @@ fn lost_backslash(word: &Text, found: &Findings) -> Option<Place> {
             goes_on.iter().any(|it| line.trim_end().ends_with(it)) || line.trim().is_empty();
         !is_whole && word.value.contains(&format!("{}\n", line.trim_start()))
     })?;
-    Some(Place { span: word.place.span.part(at, at + 1), ..word.place })
+    Some(ValueLocation { span: word.place.span.part(at, at + 1), ..word.place })
 }
 
 /// Returns whether a word is a shell operator or a command substitution.

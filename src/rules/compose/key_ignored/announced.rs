@@ -1,15 +1,15 @@
 //! Reports ignored keys for which Docker prints a warning.
 
-use swarm_plan_core::stack::fact::Fact;
+use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::yaml::Node;
 
 use crate::models::words::{advice, code};
 use crate::rules::compose::key_ignored::{is_default, is_replaced};
 use crate::rules::framework::diagnostic::{Fix, Severity};
-use crate::rules::framework::edit::{Patch, Site};
+use crate::rules::framework::edit::{Patch, YamlCursor};
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::fixes::version_for;
 use crate::rules::shared::tmpfs::{for_shm_size, replace_shm_size};
 use crate::rules::storage::device_as_bind;
@@ -21,38 +21,38 @@ const TMPFS_SIZE_SINCE: u8 = 6;
 ///
 /// It is only info if nothing is lost, for example because the value is the default, or because a mount or a port
 /// already does the job of the key.
-pub(super) fn check(problem: &Problem, found: &mut Findings) {
+pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
     let key = match &problem.fact {
-        Fact::UnsupportedKey { key } if key != "restart" => key,
-        Fact::DeprecatedKey { key, .. } => key,
+        StackProblemDetails::UnsupportedKey { key } if key != "restart" => key,
+        StackProblemDetails::DeprecatedKey { key, .. } => key,
         _ => return,
     };
 
-    let value = found.seen(problem.span).map(|it| it.node());
+    let value = context.seen(problem.span).map(|it| it.node());
     let is_default = value.is_some_and(is_default);
     let is_harmless = is_default || value.is_some_and(|it| is_harmless(key, it));
-    let is_replaced = found.seen(problem.span).is_some_and(|it| is_replaced(key, &it));
+    let is_replaced = context.seen(problem.span).is_some_and(|it| is_replaced(key, &it));
     let has_only_security_options = |test: fn(&str) -> bool| {
         key == "security_opt" && value.is_some_and(|it| all_options(it, test))
     };
     let is_minor = is_harmless || is_replaced || has_only_security_options(is_unconfined);
     // A stack that evidently runs as it is does without these options, so only the change that adds them gets the
     // full level.
-    let is_dispensable =
-        found.is_established() && has_only_security_options(|it| hardens(it) || is_unconfined(it));
+    let is_dispensable = context.is_established()
+        && has_only_security_options(|it| hardens(it) || is_unconfined(it));
 
     let help = match value {
         Some(links) if key == "links" && !is_harmless => as_alias(links).map(Help::from),
         Some(devices) if key == "devices" && !is_default => Some(for_devices(devices)),
         _ if is_default || is_replaced => None,
-        Some(_) if key == "shm_size" => Some(for_shared_memory(problem, found).into()),
+        Some(_) if key == "shm_size" => Some(for_shared_memory(problem, context).into()),
         Some(value) => replacement_help(key, value).map(Help::from),
         None => None,
     };
     let help = help.unwrap_or_else(|| format!("remove {}", code(key)).into());
-    let fix = found.site(problem.span).and_then(|site| fix(key, &site, is_default, is_harmless));
+    let fix = context.site(problem.span).and_then(|site| fix(key, &site, is_default, is_harmless));
 
-    let finding = found
+    let finding = context
         .draft()
         .milder_if(is_minor, Severity::Info)
         .mild_unless_added_if(is_dispensable)
@@ -74,7 +74,7 @@ fn is_unconfined(option: &str) -> bool {
     option.split_once([':', '=']).is_some_and(|(_, profile)| profile == "unconfined")
 }
 
-fn fix(key: &str, site: &Site, is_default: bool, is_harmless: bool) -> Option<Fix> {
+fn fix(key: &str, site: &YamlCursor, is_default: bool, is_harmless: bool) -> Option<Fix> {
     // `docker compose build` may read `build` from the same file.
     if key == "build" {
         return None;
@@ -106,10 +106,10 @@ fn for_devices(devices: &Node) -> Help {
 }
 
 /// Returns the help for `shm_size`.
-fn for_shared_memory(problem: &Problem, found: &Findings) -> String {
-    let mount = found.seen(problem.span).and_then(|it| for_shm_size(&it));
+fn for_shared_memory(problem: &Problem, context: &RuleContext) -> String {
+    let mount = context.seen(problem.span).and_then(|it| for_shm_size(&it));
     let mount = mount.as_deref().unwrap_or("{type: tmpfs, target: /dev/shm, tmpfs: {size: BYTES}}");
-    let version = version_for(TMPFS_SIZE_SINCE, found);
+    let version = version_for(TMPFS_SIZE_SINCE, context);
     format!("replace it with the mount {} under `volumes`{version}", advice(mount))
 }
 
@@ -125,7 +125,7 @@ fn as_alias(links: &Node) -> Option<String> {
 }
 
 /// Whether a key gives the container another name than its service, which others may call.
-fn names_container(key: &str, site: &Site) -> bool {
+fn names_container(key: &str, site: &YamlCursor) -> bool {
     let service = site.up().and_then(|it| Some(it.key()?.text.clone()));
     key == "container_name" && site.node().as_text() != service.as_deref()
 }

@@ -64,7 +64,7 @@ mod silent;
 use swarm_plan_core::yaml::{Node, Value};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::edit::Site;
+use crate::rules::framework::edit::YamlCursor;
 use crate::rules::framework::rule::{Check, Group, Mark, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -92,7 +92,7 @@ fn is_default(value: &Node) -> bool {
 }
 
 /// Returns whether a mount or a port of the service does the job of the key at `site`.
-fn is_replaced(key: &str, site: &Site) -> bool {
+fn is_replaced(key: &str, site: &YamlCursor) -> bool {
     let Some(service) = site.up() else { return false };
     let items = |key| service.node().get(key).and_then(Node::as_list).unwrap_or_default();
     let mounts =

@@ -1,6 +1,6 @@
 //! Docker ignores a key and prints no warning.
 
-use swarm_plan_core::stack::fact::Fact;
+use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::yaml::{Node, Value};
@@ -8,30 +8,30 @@ use swarm_plan_core::yaml::{Node, Value};
 use crate::models::words::{advice, code};
 use crate::rules::compose::key_ignored::{is_default, is_replaced};
 use crate::rules::framework::diagnostic::{Fix, Severity};
-use crate::rules::framework::edit::{Patch, Site};
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::edit::{Patch, YamlCursor};
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::fixes::version_for;
 use crate::rules::shared::tmpfs;
 
 /// Reports a key that Docker ignores without a warning, such as `depends_on` or `tmpfs`.
-pub(super) fn check(problem: &Problem, found: &mut Findings) {
-    let Fact::IgnoredKey { key } = &problem.fact else { return };
+pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
+    let StackProblemDetails::IgnoredKey { key } = &problem.fact else { return };
 
-    let seen = found.seen(problem.span);
+    let seen = context.seen(problem.span);
     let is_default = seen.as_ref().is_some_and(|it| is_default(it.node()));
     // A service that Swarm restarts tries again until its dependencies are up.
     let needs_no_order = key == "depends_on"
         && seen
             .as_ref()
-            .and_then(Site::up)
+            .and_then(YamlCursor::up)
             .is_some_and(|service| restarts(service.node()) || starts_later(service.node()));
     let is_harmless = is_default || needs_no_order;
     let is_minor = is_harmless || seen.as_ref().is_some_and(|it| is_replaced(key, it));
     // A stack that evidently runs as it is does without the order.
-    let is_dispensable = key == "depends_on" && found.is_established();
+    let is_dispensable = key == "depends_on" && context.is_established();
 
     // Removing a key that the service needs would only hide that Swarm ignores it.
-    let fix = match found.site(problem.span) {
+    let fix = match context.site(problem.span) {
         Some(site) if is_harmless => {
             Patch::risky(site.remove(), format!("remove {}", code(key))).map(Fix::without_effect)
         }
@@ -47,11 +47,11 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
                 "remove `depends_on`\nmake {name} retry until the services that it needs are ready"
             )
         }
-        "tmpfs" if !is_default => tmpfs_help(problem, found),
+        "tmpfs" if !is_default => tmpfs_help(problem, context),
         _ => format!("remove {}", code(key)),
     };
 
-    let finding = found
+    let finding = context
         .draft()
         .milder_if(is_minor, Severity::Info)
         .mild_unless_added_if(is_dispensable)
@@ -60,15 +60,15 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
 }
 
 /// Returns the help for `tmpfs`, with the mount for its first path.
-fn tmpfs_help(problem: &Problem, found: &Findings) -> String {
-    let value = found.seen(problem.span).map(|it| it.node());
+fn tmpfs_help(problem: &Problem, context: &RuleContext) -> String {
+    let value = context.seen(problem.span).map(|it| it.node());
     let items = value.map_or(&[][..], |it| it.as_list().unwrap_or(std::slice::from_ref(it)));
     let paths = items.iter().filter_map(Node::as_text);
     let runs_programs = |path: &&str| path.split([':', ',']).any(|it| it == "exec");
 
     let mount =
         advice(&tmpfs::for_item(paths.clone().find(|it| !runs_programs(it)).unwrap_or("PATH")));
-    let version = version_for(6, found);
+    let version = version_for(6, context);
     let help = if items.len() > 1 {
         format!("replace each path with a mount under `volumes`, such as {mount}{version}")
     } else {

@@ -5,18 +5,18 @@ use swarm_plan_core::yaml::Node;
 
 use crate::models::words::{code, together};
 use crate::rules::compose::merge_loses_entry::files::{entries, pairs};
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 
-pub(super) fn check(stack: &Stack, found: &mut Findings) {
+pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
     for (base, over) in pairs(stack) {
         for section in ["networks", "volumes", "secrets", "configs"] {
-            check_section(section, base.tree(), over.tree(), found);
+            check_section(section, base.tree(), over.tree(), context);
         }
     }
 }
 
 /// Reports the definitions in a section of the later file that lack keys of the earlier one.
-fn check_section(section: &str, earlier_file: &Node, later_file: &Node, found: &mut Findings) {
+fn check_section(section: &str, earlier_file: &Node, later_file: &Node, context: &mut RuleContext) {
     let Some(earlier_section) = earlier_file.get(section) else { return };
     for later in entries(later_file, &[section]) {
         let Some(earlier) = earlier_section.get(&later.key.text) else { continue };
@@ -28,7 +28,7 @@ fn check_section(section: &str, earlier_file: &Node, later_file: &Node, found: &
 
         let name = code(&later.key.text);
         let message = format!("the later definition of {name} removes {}", together(lost));
-        found
+        context
             .report(later.key.span, message)
             .note(
                 "A definition in a later file replaces the whole definition of the \

@@ -8,28 +8,28 @@ use swarm_plan_core::yaml::Node;
 
 use crate::models::words::code;
 use crate::rules::compose::merge_loses_entry::files::{both, entries, items, pairs};
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 
-pub(super) fn check(stack: &Stack, found: &mut Findings) {
+pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
     for (base, over) in pairs(stack) {
         for (name, theirs, ours) in both(base, over) {
             let Some(service) = stack.service(name) else { continue };
-            ports(service, theirs, ours, found);
-            mounts(service, theirs, ours, found);
-            aliases(service, theirs, ours, found);
-            options(service, ours, found);
+            ports(service, theirs, ours, context);
+            mounts(service, theirs, ours, context);
+            aliases(service, theirs, ours, context);
+            options(service, ours, context);
         }
     }
 }
 
 /// Reports ports that are replaced by a port with the same number and a different protocol.
-fn ports(service: &Service, earlier: &Node, later: &Node, found: &mut Findings) {
+fn ports(service: &Service, earlier: &Node, later: &Node, context: &mut RuleContext) {
     let kept: FxHashSet<Span> = service.ports.iter().map(|it| it.place.span).collect();
     let before = items(earlier, "ports");
     let after = items(later, "ports");
 
     for lost in before.iter().chain(&after).filter(|it| !kept.contains(it)) {
-        let written = found.text(*lost);
+        let written = context.text(*lost);
         // Only the short syntax without variables shows the protocol in this text.
         if written.contains(['\n', '{', '$']) {
             continue;
@@ -37,7 +37,7 @@ fn ports(service: &Service, earlier: &Node, later: &Node, found: &mut Findings) 
 
         let port = written.trim_matches(['"', '\'']);
         if let Some(instead) = replacing_port(service, port) {
-            found
+            context
                 .report(*lost, format!("Docker will not publish the port {}", code(port)))
                 .related(instead.place.span, "Docker publishes this port instead")
                 .note("When Docker merges files, it keeps only 1 port for each published number.")
@@ -67,7 +67,7 @@ fn target(reference: &Node) -> &str {
 }
 
 /// Reports mounts that are lost because the same secret or config is mounted twice.
-fn mounts(service: &Service, theirs: &Node, ours: &Node, found: &mut Findings) {
+fn mounts(service: &Service, theirs: &Node, ours: &Node, context: &mut RuleContext) {
     for (key, kept) in [("secrets", &service.secrets), ("configs", &service.configs)] {
         let kept: FxHashSet<Span> = kept.iter().map(|it| it.place.span).collect();
         let list = |it: &'_ Node| it.get(key).and_then(Node::as_list).unwrap_or_default().to_vec();
@@ -77,7 +77,7 @@ fn mounts(service: &Service, theirs: &Node, ours: &Node, found: &mut Findings) {
             let twin =
                 all.iter().find(|it| kept.contains(&it.span()) && source(it) == source(lost));
             if let Some(twin) = twin.filter(|it| target(it) != target(lost)) {
-                found
+                context
                     .report(lost.place, format!("Docker will not mount {}", code(target(lost))))
                     .related(twin.span(), "Docker uses this mount instead")
                     .note(
@@ -90,7 +90,7 @@ fn mounts(service: &Service, theirs: &Node, ours: &Node, found: &mut Findings) {
 }
 
 /// Reports aliases that are lost because the later file repeats the network as a mapping.
-fn aliases(service: &Service, theirs: &Node, ours: &Node, found: &mut Findings) {
+fn aliases(service: &Service, theirs: &Node, ours: &Node, context: &mut RuleContext) {
     for network in entries(ours, &["networks"]).iter().filter(|it| it.node.as_map().is_some()) {
         let name = network.key.text.as_str();
         let before = theirs.get("networks").and_then(|it| it.get(name)?.get("aliases")?.as_list());
@@ -99,7 +99,7 @@ fn aliases(service: &Service, theirs: &Node, ours: &Node, found: &mut Findings) 
 
         if !is_left && let Some(first) = before.and_then(|it| it.first()) {
             let message = format!("Docker removes the aliases on the network {}", code(name));
-            found
+            context
                 .report(network.key.span, message)
                 .related(first.span(), "the aliases of the earlier file")
                 .help("repeat the aliases in the later file");
@@ -108,12 +108,12 @@ fn aliases(service: &Service, theirs: &Node, ours: &Node, found: &mut Findings) 
 }
 
 /// Reports log options that are lost because the first file has none.
-fn options(service: &Service, ours: &Node, found: &mut Findings) {
+fn options(service: &Service, ours: &Node, context: &mut RuleContext) {
     let left = service.logging.as_ref().and_then(|it| it.options.as_ref());
     for option in entries(ours, &["logging", "options"]) {
         let name = option.key.text.as_str();
         if !left.is_some_and(|options| options.iter().any(|it| it.name.value == name)) {
-            found
+            context
                 .report(option.key.span, format!("Docker ignores the log option {}", code(name)))
                 .note("Docker does not merge log options if the first file has none.")
                 .help("write the log options in the first file");

@@ -5,9 +5,9 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::yaml::Node;
 
 use crate::models::words::{advice, code};
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 
-pub(super) fn check(stack: &Stack, found: &mut Findings) {
+pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
     for file in &stack.files {
         let services = file.document.root.get("services").and_then(Node::as_map);
         for service in services.iter().flat_map(|it| &it.entries) {
@@ -19,14 +19,14 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
             ];
             // A list that is included through an alias is reported at its anchor.
             for list in lists.into_iter().flatten().filter(|it| it.place.via.is_none()) {
-                report_overwritten_items(list.as_list().unwrap_or_default(), found);
+                report_overwritten_items(list.as_list().unwrap_or_default(), context);
             }
         }
     }
 }
 
 /// Reports each `NAME=VALUE` item to whose name a later item gives another value.
-fn report_overwritten_items(items: &[Node], found: &mut Findings) {
+fn report_overwritten_items(items: &[Node], context: &mut RuleContext) {
     // The last item wins, so going backwards meets the value that Docker uses first.
     let mut winners: FxHashMap<&str, (&str, &Node)> = FxHashMap::default();
     for item in items.iter().rev() {
@@ -48,7 +48,7 @@ fn report_overwritten_items(items: &[Node], found: &mut Findings) {
                 "remove the value that you do not need".to_owned()
             };
 
-            found
+            context
                 .report(item.place, format!("a later item replaces the value of {}", code(name)))
                 .related(winning_item.span(), "Docker uses this value")
                 .help(help);

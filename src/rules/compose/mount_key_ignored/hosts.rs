@@ -3,10 +3,10 @@
 use swarm_plan_core::stack::Stack;
 
 use crate::models::words::code;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::texts::{self, KeyOrText};
 
-pub(super) fn check(stack: &Stack, found: &mut Findings) {
+pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
     texts::of_services(stack, &["extra_hosts"], &mut |path, item| {
         let KeyOrText::Text(text, node) = item else { return };
         if matches!(path, ["services", _, "extra_hosts", "[]"]) && !text.contains([':', '=', '$']) {
@@ -14,7 +14,7 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
                 "Docker ignores {} in `extra_hosts`, because it has no address",
                 code(text)
             );
-            found.report(node.place, message).help("write `HOST:ADDRESS`");
+            context.report(node.place, message).help("write `HOST:ADDRESS`");
         }
     });
 }

@@ -5,14 +5,14 @@ use swarm_plan_core::stack::Stack;
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::texts::{self, KeyOrText};
 
 /// The keys that have an effect, by the mapping that contains them.
 const KNOWN: &[(&str, &[&str])] =
     &[("bind", &["propagation"]), ("tmpfs", &["size"]), ("volume", &["nocopy", "subpath"])];
 
-pub(super) fn check(stack: &Stack, found: &mut Findings) {
+pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
     texts::of_services(stack, &["volumes"], &mut |path, item| {
         let KeyOrText::Key(entry) = item else { return };
         let ["services", _, "volumes", "[]", kind] = path else { return };
@@ -26,9 +26,12 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
             // Without this key, the directory would still be missing.
             ("create the directory on every node that can run the service".to_owned(), None)
         } else {
-            (format!("remove {}", code(key)), found.site(entry.key.span).and_then(|it| it.remove()))
+            (
+                format!("remove {}", code(key)),
+                context.site(entry.key.span).and_then(|it| it.remove()),
+            )
         };
-        found
+        context
             .report(entry.key.span, format!("Docker ignores {}", code(key)))
             .note("Docker prints no warning about this key.")
             .help(help)

@@ -1,16 +1,16 @@
 //! Docker ignores an option of a mount.
 
-use swarm_plan_core::stack::fact::Fact;
+use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::problem::Problem;
 
 use crate::models::words::{change_to, code, did_you_mean, nearest};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 
 /// Reports an option in the short form of a mount that Docker drops, such as `z` in `./data:/data:z`.
-pub(super) fn check(problem: &Problem, found: &mut Findings) {
-    let Fact::IgnoredOption { option } = &problem.fact else { return };
+pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
+    let StackProblemDetails::IgnoredOption { option } = &problem.fact else { return };
 
     let help = match option.as_str() {
         path if path.starts_with('/') => {
@@ -25,9 +25,9 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
     };
 
     let meant = nearest(option, KNOWN.iter().copied());
-    let patch = meant.and_then(|it| found.corrected(problem.span, option, it));
+    let patch = meant.and_then(|it| context.corrected(problem.span, option, it));
     let is_harmless = WITHOUT_HARM.contains(&option.as_str());
-    let finding = found
+    let finding = context
         .draft()
         .milder_if(is_harmless, Severity::Info)
         .of_typo_if(patch.is_some())

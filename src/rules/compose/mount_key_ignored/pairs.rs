@@ -4,12 +4,12 @@ use swarm_plan_core::stack::Stack;
 
 use crate::models::words::code;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::texts::{self, KeyOrText};
 
 const LISTS: &[&str] = &["args", "driver_opts", "environment", "labels", "sysctls"];
 
-pub(super) fn check(stack: &Stack, found: &mut Findings) {
+pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
     texts::each(stack, &mut |path, item| {
         let KeyOrText::Text(text, node) = item else { return };
         let [.., list, "[]"] = path else { return };
@@ -26,7 +26,7 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
         let end = name.len() + 1 + (value.len() - value.trim_start().len());
         let patch = Patch::part(node.place, &(name.len()..end), "=");
         let message = format!("{} has no value, because it has `:` instead of `=`", code(name));
-        found
+        context
             .report(node.place, message)
             .help("replace `:` with `=`")
             .fix(Patch::risky(patch, "replace `:` with `=`"));

@@ -8,22 +8,22 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::words::{change_to, code, listed};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::near;
 
 const PROTOCOLS: &[&str] = &["tcp", "udp", "sctp"];
 
 const MODES: &[&str] = &["ingress", "host"];
 
-pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for port in service.ports.iter().filter(|it| !it.short) {
-        check_word(port.protocol.as_ref(), PROTOCOLS, "for TCP", found);
-        check_word(port.mode.as_ref(), MODES, "on every node", found);
+        check_word(port.protocol.as_ref(), PROTOCOLS, "for TCP", context);
+        check_word(port.mode.as_ref(), MODES, "on every node", context);
     }
 }
 
 /// Reports a `word` that is not `known`. `becomes` says how Swarm then publishes the port.
-fn check_word(word: Option<&Text>, known: &[&str], becomes: &str, found: &mut Findings) {
+fn check_word(word: Option<&Text>, known: &[&str], becomes: &str, context: &mut RuleContext) {
     let FieldValue::Known(word) = FieldValue::of(word) else { return };
     let lower = word.value.to_lowercase();
     if lower.is_empty() || known.contains(&lower.as_str()) {
@@ -31,12 +31,12 @@ fn check_word(word: Option<&Text>, known: &[&str], becomes: &str, found: &mut Fi
     }
 
     let meant = near(&lower, known.iter().copied());
-    let patch = meant.and_then(|meant| found.site(word.span())?.replace(meant));
+    let patch = meant.and_then(|meant| context.site(word.span())?.replace(meant));
     let message = format!(
         "Swarm publishes the port {becomes}, because it does not know {}",
         code(&word.value)
     );
-    found
+    context
         .draft()
         .of_typo_if(patch.is_some())
         .report(word, message)

@@ -3,12 +3,12 @@
 use swarm_plan_core::stack::Stack;
 
 use crate::models::words::{code, did_you_mean};
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::texts::{self, KeyOrText};
 
 const KEYS: &[&str] = &["source", "target", "uid", "gid", "mode"];
 
-pub(super) fn check(stack: &Stack, found: &mut Findings) {
+pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
     texts::of_services(stack, &["secrets", "configs"], &mut |path, item| {
         let KeyOrText::Key(entry) = item else { return };
         let key = entry.key.text.as_str();
@@ -18,7 +18,7 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
         }
 
         let help = did_you_mean(key, KEYS.iter().copied());
-        found
+        context
             .report(entry.key.span, format!("Docker ignores {}", code(key)))
             .note("Docker prints no warning about this key.")
             .help(help.unwrap_or_else(|| {

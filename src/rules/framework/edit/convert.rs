@@ -5,25 +5,25 @@ use swarm_plan_core::yaml::{Entry, Node, Value};
 
 use crate::rules::framework::diagnostic::Edit;
 use crate::rules::framework::edit::site::{own_entries, written};
-use crate::rules::framework::edit::{New, Patch, Site, layout};
+use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment, layout};
 
-impl Site<'_> {
+impl YamlCursor<'_> {
     /// Moves a single-line value to `path`, relative to the mapping that contains the entry. For
     /// example, moves `mem_limit` to `deploy.resources.limits.memory`.
     pub fn move_to(&self, path: &[&str]) -> Option<Patch> {
         if !self.is_single() {
             return None;
         }
-        self.move_as(path, New::Inline(self.as_written().to_owned()))
+        self.move_as(path, YamlFragment::Inline(self.as_written().to_owned()))
     }
 
-    /// Like [`Site::move_to`], but writes `value` at the new location.
-    pub fn move_as(&self, path: &[&str], value: New) -> Option<Patch> {
+    /// Like [`YamlCursor::move_to`], but writes `value` at the new location.
+    pub fn move_as(&self, path: &[&str], value: YamlFragment) -> Option<Patch> {
         self.remove()?.and(self.up()?.insert(path, value)?)
     }
 
     /// Moves the entry to `path` below `base`, a mapping that contains it. The last key of the path is its new name.
-    pub(crate) fn move_into(&self, base: &Site, path: &[&str]) -> Option<Patch> {
+    pub(crate) fn move_into(&self, base: &YamlCursor, path: &[&str]) -> Option<Patch> {
         // The value is written again, which would lose its comments and its anchor.
         if self.as_written().contains(['#', '&']) || self.has_anchor() {
             return None;
@@ -32,7 +32,7 @@ impl Site<'_> {
         let (first, rest) = path.split_first()?;
 
         if base.depth() + 1 == self.depth() && base.node().get(first).is_none() {
-            return self.replace_entry(first, New::nested(rest, value));
+            return self.replace_entry(first, YamlFragment::nested(rest, value));
         }
         // Removing the only entry of a mapping also removes its parents, which could include `base`.
         let has_siblings = own_entries(self.container()?).len() > 1;
@@ -40,18 +40,20 @@ impl Site<'_> {
     }
 
     /// Returns a value for writing it elsewhere, or `None` if it has a string of several lines.
-    fn copy_of(&self, node: &Node) -> Option<New> {
+    fn copy_of(&self, node: &Node) -> Option<YamlFragment> {
         let text = self.bytes(written(node));
         let is_block = node.place.via.is_none() && !self.is_flow(node);
         match &node.value {
-            Value::List(items) if is_block => {
-                items.iter().map(|it| self.copy_of(it)).collect::<Option<_>>().map(New::List)
-            }
+            Value::List(items) if is_block => items
+                .iter()
+                .map(|it| self.copy_of(it))
+                .collect::<Option<_>>()
+                .map(YamlFragment::List),
             Value::Map(map) if is_block => {
                 let copy = |it: &Entry| Some((it.key.text.clone(), self.copy_of(&it.node)?));
-                map.entries.iter().map(copy).collect::<Option<_>>().map(New::Map)
+                map.entries.iter().map(copy).collect::<Option<_>>().map(YamlFragment::Map)
             }
-            _ => (!text.contains('\n')).then(|| New::Inline(text.to_owned())),
+            _ => (!text.contains('\n')).then(|| YamlFragment::Inline(text.to_owned())),
         }
     }
 

@@ -2,9 +2,9 @@
 
 use swarm_plan_core::yaml::{Entry, Node};
 
-use crate::rules::framework::edit::{Patch, Site, layout};
+use crate::rules::framework::edit::{Patch, YamlCursor, layout};
 
-impl Site<'_> {
+impl YamlCursor<'_> {
     /// Moves the `entries` of `container`, a mapping at or below this entry, so that they follow this entry at its level.
     /// Returns `None` unless all are in block style.
     ///

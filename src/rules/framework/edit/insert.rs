@@ -6,18 +6,18 @@ use swarm_plan_core::yaml::{Node, Value};
 
 use crate::rules::framework::edit::scalar::quoted;
 use crate::rules::framework::edit::site::{own_entries, written};
-use crate::rules::framework::edit::{Patch, Site, layout};
+use crate::rules::framework::edit::{Patch, YamlCursor, layout};
 
 /// A value to insert.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum New {
+pub enum YamlFragment {
     /// One line of YAML that is inserted verbatim, such as `"true"`, `50M` or `{}`.
     Inline(String),
-    List(Vec<New>),
-    Map(Vec<(String, New)>),
+    List(Vec<YamlFragment>),
+    Map(Vec<(String, YamlFragment)>),
 }
 
-impl New {
+impl YamlFragment {
     /// Creates a string value, quoted if necessary.
     pub fn text(text: &str) -> Self {
         Self::Inline(quoted(text))
@@ -87,10 +87,10 @@ fn pair(key: &str, value: &str) -> String {
     text
 }
 
-impl Site<'_> {
+impl YamlCursor<'_> {
     /// Inserts `value` at `path` below this mapping, creating any missing parent keys. Returns
     /// `None` if the whole path already exists or cannot be edited safely.
-    pub fn insert(&self, path: &[&str], value: New) -> Option<Patch> {
+    pub fn insert(&self, path: &[&str], value: YamlFragment) -> Option<Patch> {
         let mut site = self.clone();
         for (at, key) in path.iter().enumerate() {
             if let Some(child) = site.child(key) {
@@ -102,18 +102,18 @@ impl Site<'_> {
                 return None;
             }
 
-            return site.insert_entry(key, New::nested(path.get(at + 1..)?, value));
+            return site.insert_entry(key, YamlFragment::nested(path.get(at + 1..)?, value));
         }
         None
     }
 
     /// Appends an item to this list.
-    pub fn append(&self, value: New) -> Option<Patch> {
+    pub fn append(&self, value: YamlFragment) -> Option<Patch> {
         self.append_all(vec![value])
     }
 
     /// Appends several items to this list.
-    pub(crate) fn append_all(&self, values: Vec<New>) -> Option<Patch> {
+    pub(crate) fn append_all(&self, values: Vec<YamlFragment>) -> Option<Patch> {
         let node = self.node();
         let items = node.as_list()?;
         if node.place.via.is_some() {
@@ -122,20 +122,20 @@ impl Site<'_> {
 
         if self.is_flow(node) {
             let last = items.last().map(|it| written(it).end());
-            let texts: Vec<_> = values.iter().map(New::flow).collect();
+            let texts: Vec<_> = values.iter().map(YamlFragment::flow).collect();
             return Some(self.insert_in_flow(node, last, &texts.join(", ")).changing(node.span()));
         }
 
         let dash = self.text.get(node.span().start()..)?.starts_with('-');
         let column = layout::before(self.text, node.span().start()).len();
-        let lines = self.lines(&New::List(values), column);
+        let lines = self.lines(&YamlFragment::List(values), column);
         dash.then(|| self.insert_below(node.span().end(), &lines).changing(node.span()))
     }
 
     /// Replaces this entry with one that has another key.
-    pub(super) fn replace_entry(&self, key: &str, value: New) -> Option<Patch> {
+    pub(super) fn replace_entry(&self, key: &str, value: YamlFragment) -> Option<Patch> {
         let old_key = self.key()?.span;
-        let entry = New::Map(vec![(key.to_owned(), value)]);
+        let entry = YamlFragment::Map(vec![(key.to_owned(), value)]);
         let text = if self.is_in_flow() {
             entry.flow().strip_prefix('{')?.strip_suffix('}')?.to_owned()
         } else {
@@ -149,13 +149,13 @@ impl Site<'_> {
 
     /// Adds `key: value` at the end of this mapping, in the mapping's own style. Returns `None` for an alias, whose
     /// text is elsewhere, and for a value that is neither a mapping nor empty.
-    fn insert_entry(&self, key: &str, value: New) -> Option<Patch> {
+    fn insert_entry(&self, key: &str, value: YamlFragment) -> Option<Patch> {
         let node = self.node();
         if node.place.via.is_some() {
             return None;
         }
 
-        let entry = New::Map(vec![(key.to_owned(), value)]);
+        let entry = YamlFragment::Map(vec![(key.to_owned(), value)]);
         match &node.value {
             Value::Map(_) if self.is_flow(node) => {
                 let last_entry = own_entries(node).last();
@@ -224,7 +224,7 @@ impl Site<'_> {
         above.lines().next_back().is_some_and(|it| it.trim().is_empty())
     }
 
-    fn lines(&self, new: &New, column: usize) -> Vec<String> {
+    fn lines(&self, new: &YamlFragment, column: usize) -> Vec<String> {
         let mut lines = Vec::new();
         new.block(column, self.step(), &mut lines);
         lines

@@ -1,6 +1,6 @@
 //! Format-preserving YAML edits, which rules use to build fixes.
 //!
-//! A rule gets the [`Site`] of the key or value that it reports, creates a [`Patch`] from it, and
+//! A rule gets the [`YamlCursor`] of the key or value that it reports, creates a [`Patch`] from it, and
 //! wraps the patch in a fix. Each step returns `None` if the YAML is written in a way that cannot
 //! be edited safely. The finding then has no fix:
 //!
@@ -38,7 +38,13 @@ mod sort;
 #[cfg(test)]
 mod tests;
 
-pub use insert::New;
+pub use insert::YamlFragment;
 pub use patch::Patch;
 pub use scalar::quoted;
-pub use site::Site;
+pub use site::YamlCursor;
+
+// The released API also has these names.
+#[doc(hidden)]
+pub use self::YamlCursor as Site;
+#[doc(hidden)]
+pub use self::YamlFragment as New;

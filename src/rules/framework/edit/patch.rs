@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use swarm_plan_core::source::{Place, Span, Written};
+use swarm_plan_core::source::{SourceMapping, Span, ValueLocation};
 
 use crate::rules::framework::diagnostic::{Change, Edit, Effect, Fix, Safety};
 use crate::rules::framework::edit::layout;
@@ -22,8 +22,8 @@ impl Patch {
 
     /// Replaces a byte range of a string value. Returns `None` if the value differs from its source
     /// text because of escapes, line folding or variables.
-    pub fn part(place: Place, range: &Range<usize>, replacement: &str) -> Option<Self> {
-        let verbatim = matches!(place.written, Written::Verbatim(_));
+    pub fn part(place: ValueLocation, range: &Range<usize>, replacement: &str) -> Option<Self> {
+        let verbatim = matches!(place.written, SourceMapping::Verbatim(_));
         verbatim.then(|| Self::raw(place.part(range.start, range.end), replacement))
     }
 

@@ -4,9 +4,9 @@ use swarm_plan_core::source::{SourceId, Span};
 use swarm_plan_core::yaml;
 
 use crate::rules::framework::edit::site::own_entries;
-use crate::rules::framework::edit::{Patch, Site, layout};
+use crate::rules::framework::edit::{Patch, YamlCursor, layout};
 
-impl Site<'_> {
+impl YamlCursor<'_> {
     /// Removes a key without a value, but keeps the comments around it, which are often its former
     /// items. If that would leave the parent without a value, writes `brackets` as the value instead.
     pub(crate) fn remove_empty_key(&self, brackets: &str) -> Option<Patch> {

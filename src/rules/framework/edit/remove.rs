@@ -6,13 +6,13 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::yaml::Value;
 
 use crate::rules::framework::edit::site::{own_entries, written};
-use crate::rules::framework::edit::{Patch, Site, layout};
+use crate::rules::framework::edit::{Patch, YamlCursor, layout};
 
 /// The depth of a service's or resource's own keys, as in `services.web.deploy`. Entries above this
 /// depth have a meaning even if they are empty.
 const OWN_KEY_DEPTH: usize = 3;
 
-impl Site<'_> {
+impl YamlCursor<'_> {
     /// Removes the entry or item. Parents that would become empty are removed too, up to and
     /// including the service's own keys.
     pub fn remove(&self) -> Option<Patch> {
@@ -55,7 +55,7 @@ impl Site<'_> {
     }
 
     /// Removes the only entry or item of a collection, leaving `{}` or `[]`.
-    fn empty(&self, holder: &Site) -> Option<Patch> {
+    fn empty(&self, holder: &YamlCursor) -> Option<Patch> {
         let container = self.container()?;
         let brackets = if self.key().is_some() { "{}" } else { "[]" };
         if self.is_flow(container) {

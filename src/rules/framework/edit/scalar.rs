@@ -3,9 +3,9 @@
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Value};
 
-use crate::rules::framework::edit::{Patch, Site};
+use crate::rules::framework::edit::{Patch, YamlCursor};
 
-impl Site<'_> {
+impl YamlCursor<'_> {
     /// Replaces this scalar with a string, keeping its quoting style if possible.
     pub fn replace(&self, value: &str) -> Option<Patch> {
         let written = self.bytes(self.node().span());

@@ -11,7 +11,7 @@ use swarm_plan_core::yaml::{Key, Node, Value};
 /// A site never leads through an alias. With `deploy: *defaults`, the second `child` returns `None`. [`Self::find`]
 /// finds such a value at its anchor, where an edit affects every use of the anchor.
 #[derive(Clone, Debug)]
-pub struct Site<'a> {
+pub struct YamlCursor<'a> {
     pub(super) source: SourceId,
     pub(super) text: &'a str,
     top: &'a Node,
@@ -19,7 +19,7 @@ pub struct Site<'a> {
     steps: Vec<(&'a Node, usize)>,
 }
 
-impl<'a> Site<'a> {
+impl<'a> YamlCursor<'a> {
     /// Creates the site of a file's root. The file must have parsed without errors.
     pub fn top(source: SourceId, text: &'a str, root: &'a Node) -> Self {
         Self { source, text, top: root, steps: Vec::new() }

@@ -6,7 +6,7 @@ use swarm_plan_core::yaml::Entry;
 
 use crate::rules::framework::diagnostic::Edit;
 use crate::rules::framework::edit::site::own_entries;
-use crate::rules::framework::edit::{Patch, Site, layout};
+use crate::rules::framework::edit::{Patch, YamlCursor, layout};
 
 /// An entry with its comments.
 struct Block<'a> {
@@ -15,7 +15,7 @@ struct Block<'a> {
     lines: Range<usize>,
 }
 
-impl Site<'_> {
+impl YamlCursor<'_> {
     /// Sorts the entries of this mapping by key. Comments move with their entries. Returns `None`
     /// if the mapping may contain anchors or aliases, since an alias must come after its anchor.
     pub fn sort_entries(&self) -> Option<Patch> {

@@ -3,19 +3,19 @@
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml;
 
-use crate::rules::framework::edit::{New, Patch, Site, quoted};
+use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment, quoted};
 
 /// Applies an edit at `path` and returns the new text, or `None` if the edit is not possible.
-fn edited(text: &str, path: &str, work: impl Fn(&Site) -> Option<Patch>) -> Option<String> {
+fn edited(text: &str, path: &str, work: impl Fn(&YamlCursor) -> Option<Patch>) -> Option<String> {
     let document = yaml::parse(SourceId::default(), text);
     assert!(document.errors.is_empty(), "{:?}", document.errors);
-    let mut site = Site::top(SourceId::default(), text, &document.root);
+    let mut site = YamlCursor::top(SourceId::default(), text, &document.root);
     for step in path.split('/').filter(|it| !it.is_empty()) {
         let node = match step.parse::<usize>() {
             Ok(at) => site.node().as_list()?.get(at)?.span(),
             Err(_) => site.node().as_map()?.entry(step)?.key.span,
         };
-        site = Site::top(SourceId::default(), text, &document.root).find(node)?;
+        site = YamlCursor::top(SourceId::default(), text, &document.root).find(node)?;
     }
     let made = work(&site)?;
     assert!(made.edits.is_sorted(), "{made:?}");
@@ -28,11 +28,11 @@ fn edited(text: &str, path: &str, work: impl Fn(&Site) -> Option<Patch>) -> Opti
     Some(after)
 }
 
-fn removed(site: &Site) -> Option<Patch> {
+fn removed(site: &YamlCursor) -> Option<Patch> {
     site.remove()
 }
 
-fn listed(site: &Site) -> Option<Patch> {
+fn listed(site: &YamlCursor) -> Option<Patch> {
     site.keys_to_list()
 }
 
@@ -124,7 +124,9 @@ fn renames_a_key_unless_the_new_one_exists() {
 #[test]
 fn inserts_a_value_and_its_missing_parents() {
     let put = |text: &str| {
-        edited(text, "s/w", |it| it.insert(&["deploy", "limits", "memory"], New::text("50M")))
+        edited(text, "s/w", |it| {
+            it.insert(&["deploy", "limits", "memory"], YamlFragment::text("50M"))
+        })
     };
     let inserts = |text: &str, expected: &str| assert_eq!(put(text).as_deref(), Some(expected));
     inserts(
@@ -152,7 +154,7 @@ fn inserts_a_value_and_its_missing_parents() {
 
 #[test]
 fn appends_an_item_in_the_style_of_the_list() {
-    let appended = |text: &str| edited(text, "a", |it| it.append(New::text("z")));
+    let appended = |text: &str| edited(text, "a", |it| it.append(YamlFragment::text("z")));
     assert_eq!(
         appended("a:\n  - x\n  - y\nb: 1\n").as_deref(),
         Some("a:\n  - x\n  - y\n  - z\nb: 1\n")
@@ -165,7 +167,7 @@ fn appends_an_item_in_the_style_of_the_list() {
 #[test]
 fn new_section_gets_a_blank_line_if_others_have_one() {
     let declared = |text: &str| {
-        edited(text, "", |it| it.insert(&["networks", "n"], New::Inline(String::new())))
+        edited(text, "", |it| it.insert(&["networks", "n"], YamlFragment::Inline(String::new())))
     };
     assert_eq!(declared("a:\n  b: 1\n").as_deref(), Some("a:\n  b: 1\nnetworks:\n  n:\n"));
     assert_eq!(
@@ -208,13 +210,16 @@ fn converts_a_mapping_to_a_list_of_keys() {
 #[test]
 fn orders_insertions_at_the_end_of_a_file_by_depth() {
     let text = "services:\n  db:\n    image: a\n";
-    let secret = || New::Map(vec![("external".to_owned(), New::Inline("true".to_owned()))]);
+    let secret = || {
+        YamlFragment::Map(vec![("external".to_owned(), YamlFragment::Inline("true".to_owned()))])
+    };
     let expected = "services:\n  db:\n    image: a\n    secrets:\n      - b\nsecrets:\n  b:\n    \
                     external: true\n";
     for top_first in [false, true] {
         let after = edited(text, "", |top| {
             let of_service = top.child("services")?.child("db")?;
-            let used = of_service.insert(&["secrets"], New::List(vec![New::text("b")]))?;
+            let used = of_service
+                .insert(&["secrets"], YamlFragment::List(vec![YamlFragment::text("b")]))?;
             let declared = top.insert(&["secrets", "b"], secret())?;
             if top_first { declared.and(used) } else { used.and(declared) }
         });

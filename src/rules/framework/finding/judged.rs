@@ -4,7 +4,7 @@ use std::ops::{Deref, DerefMut};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::{Impact, Stops};
+use crate::rules::framework::rule::{FailureScope, Impact};
 
 /// A [`Finding`] whose severity has been adjusted for uncertainty and for the user's settings.
 ///
@@ -22,7 +22,7 @@ use crate::rules::framework::rule::{Impact, Stops};
 pub(crate) struct JudgedFinding {
     pub stated: Finding,
     /// What does not work if it holds.
-    pub stops: Stops,
+    pub stops: FailureScope,
     /// How bad it is, for the order of a report.
     pub impact: Impact,
     /// Whether it is an error whatever the settings say.
@@ -41,7 +41,7 @@ pub(crate) struct JudgedFinding {
 
 impl JudgedFinding {
     /// Creates a finding that is not certain, and that stands for no other.
-    pub(crate) fn new(stated: Finding, stops: Stops, impact: Impact) -> Self {
+    pub(crate) fn new(stated: Finding, stops: FailureScope, impact: Impact) -> Self {
         Self {
             stated,
             stops,

@@ -24,7 +24,7 @@ use crate::models::subject::FindingSubject;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::change::ChangeDoubt;
 use crate::rules::framework::diagnostic::Diagnostic;
-use crate::rules::framework::rule::Stops;
+use crate::rules::framework::rule::FailureScope;
 use crate::rules::framework::shared_cause::SharedCause;
 
 /// What a rule states about a problem, before assumptions and settings adjust its severity.
@@ -50,7 +50,7 @@ pub(crate) struct Finding {
     /// What must be true for it to hold.
     pub assumptions: Vec<Assumption>,
     /// What it stops, if that differs from the usual finding of its rule.
-    pub stated_stops: Option<Stops>,
+    pub stated_stops: Option<FailureScope>,
     /// Whether it is only info, except in the change that adds it.
     pub is_mild_unless_added: bool,
     /// The words that tell it from a later finding on the same line. A comment that accepts it names them.

@@ -3,10 +3,10 @@
 use swarm_plan_core::source::Span;
 use swarm_plan_core::yaml::Node;
 
-use crate::rules::framework::edit::{Patch, Site};
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::edit::{Patch, YamlCursor};
+use crate::rules::framework::rule::RuleContext;
 
-impl Findings<'_> {
+impl RuleContext<'_> {
     /// Returns a patch that replaces the misspelled word `written` with `meant` in a key or value.
     /// Returns `None` if the word does not appear literally in the file, or if the fix would create
     /// a duplicate.
@@ -36,7 +36,7 @@ impl Findings<'_> {
 
 /// Returns whether the list that contains `site` already has an item called `name`. The site is an
 /// item or its `source`.
-fn is_listed(site: &Site, name: &str) -> bool {
+fn is_listed(site: &YamlCursor, name: &str) -> bool {
     let around = [site.up(), site.up().and_then(|it| it.up())];
     let lists = around.iter().flatten().filter_map(|it| it.node().as_list());
     let name_of = |item: &Node| {

@@ -9,7 +9,7 @@ use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Deployment, Findings, Group, Preset, RuleImpact};
+use crate::rules::framework::rule::{Group, Preset, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::framework::suppression::Directive;
 
 /// A lint rule. Its documentation is the module comment of its file.
@@ -168,23 +168,23 @@ impl Rule {
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Check {
     /// Runs for each problem from loading or converting the stack.
-    Problem(fn(&Problem, &mut Findings)),
+    Problem(fn(&Problem, &mut RuleContext)),
     /// Runs for each service.
-    Service(fn(&Named<Service>, &Stack, &mut Findings)),
+    Service(fn(&Named<Service>, &Stack, &mut RuleContext)),
     /// Runs for each location that exposes a secret.
-    Exposure(fn(&Exposure, &Stack, &mut Findings)),
+    Exposure(fn(&Exposure, &Stack, &mut RuleContext)),
     /// Runs once for the whole stack.
-    Stack(fn(&Stack, &mut Findings)),
+    Stack(fn(&Stack, &mut RuleContext)),
     /// Runs for each problem in the inventory.
-    Inventory(fn(&cluster::Problem, &mut Findings)),
+    Inventory(fn(&cluster::Problem, &mut RuleContext)),
     /// Runs once for the stack on its cluster. Requires an inventory.
-    Cluster(fn(&Deployment, &mut Findings)),
+    Cluster(fn(&StackOnCluster, &mut RuleContext)),
     /// Runs for each service on the cluster. Requires an inventory.
-    Placement(fn(&Named<Service>, &Deployment, &mut Findings)),
+    Placement(fn(&Named<Service>, &StackOnCluster, &mut RuleContext)),
     /// Runs once for the changes that the deploy makes. Requires the running state of the cluster.
-    Change(fn(&Diff, &Deployment, &mut Findings)),
+    Change(fn(&Diff, &StackOnCluster, &mut RuleContext)),
     /// Runs for each suppression comment, after all other rules.
-    Suppression(fn(&Directive, &mut Findings)),
+    Suppression(fn(&Directive, &mut RuleContext)),
     /// Runs several independent checks.
     Several(&'static [Check]),
 }

@@ -23,7 +23,7 @@ use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
 ///
 /// Stack discovery has a type of the same name, which only says where the inputs of a stack are.
 #[derive(Clone, Copy, Debug)]
-pub struct Deployment<'a> {
+pub struct StackOnCluster<'a> {
     pub cluster: &'a Cluster,
     pub stack: &'a Stack,
     /// The stack name, which prefixes the names of the objects that the deploy creates.
@@ -43,7 +43,7 @@ pub struct Deployment<'a> {
     pub diff: Option<&'a Diff<'a>>,
 }
 
-impl<'a> Deployment<'a> {
+impl<'a> StackOnCluster<'a> {
     /// Returns the spec that the deploy sends for a service.
     pub fn spec(&self, service: &Named<Service>) -> Option<&'a ServiceSpec> {
         self.all.services.get(&service.name.value)

@@ -10,7 +10,7 @@ use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::change::ChangeDoubt;
 use crate::rules::framework::diagnostic::{Severity, Spot};
 use crate::rules::framework::finding::{Finding, FindingCause, FindingOrigin};
-use crate::rules::framework::rule::{Findings, Stops};
+use crate::rules::framework::rule::{FailureScope, RuleContext};
 use crate::rules::framework::shared_cause::SharedCause;
 
 /// The facts of a finding that differ from those of its rule.
@@ -20,7 +20,7 @@ pub(super) struct FindingOverrides {
     pub(super) assumptions: Vec<Assumption>,
     pub(super) level: Option<Severity>,
     pub(super) is_mild_unless_added: bool,
-    pub(super) stops: Option<Stops>,
+    pub(super) stops: Option<FailureScope>,
     pub(super) origin: Option<FindingOrigin>,
     pub(super) losses: Vec<String>,
     pub(super) caveat: Option<String>,
@@ -36,14 +36,14 @@ pub(super) struct FindingOverrides {
 ///   stops tasks only if it keeps Traefik from starting.
 #[must_use]
 pub(crate) struct Draft<'f, 'a> {
-    found: &'f mut Findings<'a>,
+    context: &'f mut RuleContext<'a>,
     facts: FindingOverrides,
 }
 
-impl<'a> Findings<'a> {
+impl<'a> RuleContext<'a> {
     /// Starts a finding that has an assumption, a subject other than its key, or another effect than its rule.
     pub(crate) fn draft(&mut self) -> Draft<'_, 'a> {
-        Draft { found: self, facts: FindingOverrides::default() }
+        Draft { context: self, facts: FindingOverrides::default() }
     }
 
     /// Starts a finding whose condition may hold only with more nodes than are assumed.
@@ -98,7 +98,7 @@ impl<'f> Draft<'f, '_> {
     }
 
     /// States what the finding stops, at whatever level the rule reports it.
-    pub(crate) fn stopping(mut self, stops: Stops) -> Self {
+    pub(crate) fn stopping(mut self, stops: FailureScope) -> Self {
         self.facts.stops = Some(stops);
         self
     }
@@ -151,21 +151,21 @@ impl<'f> Draft<'f, '_> {
         self
     }
 
-    /// Like [`Findings::report`].
+    /// Like [`RuleContext::report`].
     pub(crate) fn report(self, at: impl Into<Spot>, message: impl Into<String>) -> &'f mut Finding {
-        self.found.add_if_known(at.into(), Sentence::new(message), self.facts)
+        self.context.add_if_known(at.into(), Sentence::new(message), self.facts)
     }
 
-    /// Like [`Findings::report_known_part`].
+    /// Like [`RuleContext::report_known_part`].
     pub(crate) fn report_known_part(
         self,
         at: impl Into<Spot>,
         message: impl Into<String>,
     ) -> &'f mut Finding {
-        self.found.add(at.into(), Sentence::new(message), self.facts)
+        self.context.add(at.into(), Sentence::new(message), self.facts)
     }
 
-    /// Like [`Findings::report_call`].
+    /// Like [`RuleContext::report_call`].
     pub(crate) fn report_call(
         self,
         call: &ServiceCall,

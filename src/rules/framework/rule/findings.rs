@@ -5,7 +5,7 @@ use std::ops::Range;
 use std::sync::{Arc, OnceLock};
 
 use swarm_plan_core::sentence::Sentence;
-use swarm_plan_core::source::{Named, Place, SourceId, Sources, Span};
+use swarm_plan_core::source::{Named, SourceId, Sources, Span, ValueLocation};
 use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::stack::unknown::UnknownValues;
 use swarm_plan_core::stack::{File, Search, Service, Stack};
@@ -17,24 +17,24 @@ use crate::models::reach::known_name;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::collected::CollectedFindings;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity, Spot};
-use crate::rules::framework::edit::Site;
+use crate::rules::framework::edit::YamlCursor;
 use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::found::MOST;
 use crate::rules::framework::rule::draft::FindingOverrides;
 use crate::rules::framework::rule::refusal::add_docker_notes;
-use swarm_plan_core::stack::fact::Fact;
+use swarm_plan_core::stack::fact::StackProblemDetails;
 
 use crate::rules::framework::rule::{Options, Rule, SimulationView};
 
-/// The context of one running rule, which each check receives as `found`.
+/// The context of one running rule, which each check receives as `context`.
 ///
-/// A check reports through it, and asks it for the rule's options, the source text and the [`Site`] for a fix. The
-/// list of findings is in `out`.
+/// A check reports through it, and asks it for the rule's options, the source text and the [`YamlCursor`] for a fix.
+/// The list of findings is in `out`.
 ///
-/// `found.report(place, message).help(…)` reports the usual finding of the rule. Start with [`Self::draft`] instead
+/// `context.report(place, message).help(…)` reports the usual finding of the rule. Start with [`Self::draft`] instead
 /// if this case is milder or less certain, or has a subject or a cause of its own.
 #[derive(Debug)]
-pub(crate) struct Findings<'a> {
+pub(crate) struct RuleContext<'a> {
     rule: &'static str,
     /// The usual severity of the rule.
     severity: Severity,
@@ -63,7 +63,7 @@ pub(crate) struct Findings<'a> {
     pub simulation: Option<&'a dyn SimulationView>,
 }
 
-impl<'a> Findings<'a> {
+impl<'a> RuleContext<'a> {
     /// Returns the swarm that a suggested command has to reach.
     pub(crate) fn swarm(&self) -> Arc<SwarmSelection> {
         self.out.swarm.clone().unwrap_or_default()
@@ -146,27 +146,28 @@ impl<'a> Findings<'a> {
 
     /// Returns the mapping entry or list item at `span` for building a fix with [`crate::rules::framework::edit`].
     /// The span must be that of a key or of a whole value.
-    pub(crate) fn site(&self, span: Span) -> Option<Site<'a>> {
+    pub(crate) fn site(&self, span: Span) -> Option<YamlCursor<'a>> {
         self.top(span.source)?.find(span)
     }
 
     /// Returns the file's root node for building a fix, or `None` if the rule has reached its limit
     /// of findings or the file has YAML errors.
-    pub(crate) fn top(&self, source: SourceId) -> Option<Site<'a>> {
+    pub(crate) fn top(&self, source: SourceId) -> Option<YamlCursor<'a>> {
         if self.is_full {
             return None;
         }
         let file = self.files.iter().find(|it| it.source == source)?;
         let is_valid = file.document.errors.is_empty() && file.document.duplicates.is_empty();
-        is_valid.then(|| Site::top(source, &self.sources.get(source).text, &file.document.root))
+        is_valid
+            .then(|| YamlCursor::top(source, &self.sources.get(source).text, &file.document.root))
     }
 
     /// Like [`Self::site`], but also works in files with YAML errors. Do not use the result for a
     /// fix.
-    pub(crate) fn seen(&self, span: Span) -> Option<Site<'a>> {
+    pub(crate) fn seen(&self, span: Span) -> Option<YamlCursor<'a>> {
         let file = self.files.iter().find(|it| it.source == span.source)?;
         let text = &self.sources.get(span.source).text;
-        Site::top(span.source, text, &file.document.root).find(span)
+        YamlCursor::top(span.source, text, &file.document.root).find(span)
     }
 
     /// Reports a finding, and returns it so that help, related locations and a fix can be added.
@@ -254,7 +255,9 @@ impl<'a> Findings<'a> {
         finding.origin = overrides.origin.unwrap_or(self.origin);
         finding.service = self.service.map(str::to_owned);
 
-        if let Some(Fact::ExternalMissing { name, .. }) = self.problem.map(|it| &it.fact) {
+        if let Some(StackProblemDetails::ExternalMissing { name, .. }) =
+            self.problem.map(|it| &it.fact)
+        {
             finding.cause.missing_object = Some(name.clone());
         }
         if let Some(caveat) = overrides.caveat {
@@ -277,7 +280,7 @@ impl<'a> Findings<'a> {
     }
 
     /// Returns the root node of each file for which [`Self::top`] has one.
-    pub(crate) fn tops(&self) -> impl Iterator<Item = Site<'a>> {
+    pub(crate) fn tops(&self) -> impl Iterator<Item = YamlCursor<'a>> {
         self.files.iter().filter_map(|it| self.top(it.source))
     }
 
@@ -317,7 +320,7 @@ impl<'a> Findings<'a> {
     }
 
     /// Returns the span of a byte range within a value. See [`Search::place`].
-    pub(crate) fn part(&self, value: &str, part: &Range<usize>, at: Place) -> Span {
+    pub(crate) fn part(&self, value: &str, part: &Range<usize>, at: ValueLocation) -> Span {
         Search::default().place(value, part, at, self.whole_text(at.span))
     }
 

@@ -9,7 +9,7 @@
 /// - They run but don't do their job, as for `route-removed`: `Breaks`.
 /// - Strangers get access, as for `database-without-password`: `Exposes`.
 ///
-/// [`Stops`] and [`Impact`] describe a single finding instead of a rule.
+/// [`FailureScope`] and [`Impact`] describe a single finding instead of a rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum RuleImpact {
     /// It neither stops, breaks nor exposes anything.
@@ -26,20 +26,20 @@ pub(crate) enum RuleImpact {
 
 impl RuleImpact {
     /// Returns what such a finding stops. A milder case stops nothing, unless its rule says otherwise.
-    pub(crate) fn stops(self) -> Stops {
+    pub(crate) fn stops(self) -> FailureScope {
         match self {
-            Self::Minor | Self::Exposes | Self::Breaks => Stops::Nothing,
-            Self::StopsTasks => Stops::Tasks,
-            Self::StopsDeploy => Stops::Deploy,
+            Self::Minor | Self::Exposes | Self::Breaks => FailureScope::Nothing,
+            Self::StopsTasks => FailureScope::Tasks,
+            Self::StopsDeploy => FailureScope::Deploy,
         }
     }
 
     /// Returns the impact of one finding of the rule, given what that finding `stops`.
-    pub(crate) fn of_finding(self, stops: Stops) -> Impact {
+    pub(crate) fn of_finding(self, stops: FailureScope) -> Impact {
         match (stops, self) {
-            (Stops::Deploy, _) => Impact::Refusal,
-            (Stops::Nothing, Self::Minor) => Impact::Other,
-            (Stops::Nothing, Self::Exposes) => Impact::Exposure,
+            (FailureScope::Deploy, _) => Impact::Refusal,
+            (FailureScope::Nothing, Self::Minor) => Impact::Other,
+            (FailureScope::Nothing, Self::Exposes) => Impact::Exposure,
             _ => Impact::Failure,
         }
     }
@@ -67,7 +67,7 @@ pub(crate) enum Impact {
 /// the `Tasks`, although the command succeeds. A password in `environment` stops `Nothing`. Unlike the severity,
 /// this doesn't depend on the settings or on how certain the finding is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Stops {
+pub(crate) enum FailureScope {
     /// The deploy ends and its tasks run, as with a leaked secret or a broken policy.
     Nothing,
     /// Docker or the manager refuses the deploy.

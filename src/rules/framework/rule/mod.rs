@@ -1,7 +1,7 @@
 //! Defines [`Rule`], a constant with a rule's properties and check function, and runs rules.
 //!
 //! Start with `definition`, whose properties come from `group` and `impact`. `run` calls each check with its input,
-//! such as a service or a [`Deployment`]. The check reports through `findings`, or through `draft` if a finding
+//! such as a service or a [`StackOnCluster`]. The check reports through `findings`, or through `draft` if a finding
 //! differs from the usual one of its rule. `refusal` adds Docker's own error.
 
 mod correction;
@@ -17,9 +17,9 @@ mod subject;
 
 pub(crate) use definition::{Check, Rule, RulePageSource};
 pub use definition::{Mark, Options};
-pub use deployment::Deployment;
 pub(crate) use deployment::SimulationView;
-pub(crate) use findings::Findings;
+pub use deployment::StackOnCluster;
+pub(crate) use findings::RuleContext;
 pub use group::{Group, Preset};
-pub(crate) use impact::{Impact, RuleImpact, Stops};
+pub(crate) use impact::{FailureScope, Impact, RuleImpact};
 pub use subject::Subjects;

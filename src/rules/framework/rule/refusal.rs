@@ -1,7 +1,7 @@
 //! Builds the notes for a finding that Docker rejects.
 
 use swarm_plan_core::sentence::Sentence;
-use swarm_plan_core::stack::fact::Fact;
+use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::problem::{Problem, Step};
 use swarm_plan_core::stack::refused::Refused;
 use swarm_plan_core::value::release::Release;
@@ -11,7 +11,7 @@ use crate::rules::framework::finding::Finding;
 /// Adds the effect of a problem on the deploy, and Docker's error. Does nothing if Docker accepts it.
 pub(super) fn add_docker_notes(problem: &Problem, finding: &mut Finding) {
     // An owner whose older client deploys this file every day would take the error for a false alarm.
-    if matches!(problem.fact, Fact::DuplicateKey { .. }) {
+    if matches!(problem.fact, StackProblemDetails::DuplicateKey { .. }) {
         finding.essential_note("Docker 28 and later will reject the file.".to_owned());
         return;
     }
@@ -45,12 +45,12 @@ pub(super) fn add_docker_notes(problem: &Problem, finding: &mut Finding) {
 /// an env file, or a value that could not be converted.
 fn error(problem: &Problem) -> Option<Sentence> {
     match problem.fact {
-        Fact::Interpolation { .. }
-        | Fact::Cast { .. }
-        | Fact::EnvFileLine { .. }
-        | Fact::Undecodable { .. }
-        | Fact::Syntax { repeats_value: true, .. }
-        | Fact::Refused { reason: Refused::Template { .. }, .. } => None,
+        StackProblemDetails::Interpolation { .. }
+        | StackProblemDetails::Cast { .. }
+        | StackProblemDetails::EnvFileLine { .. }
+        | StackProblemDetails::Undecodable { .. }
+        | StackProblemDetails::Syntax { repeats_value: true, .. }
+        | StackProblemDetails::Refused { reason: Refused::Template { .. }, .. } => None,
         // A fragment of a combined error, such as one of several duplicate keys, is meaningless
         // alone.
         _ if problem.is_told_with_others() => None,

@@ -12,7 +12,9 @@ use crate::rules::framework::collected::CollectedFindings;
 use crate::rules::framework::finding::FindingOrigin;
 use crate::rules::framework::suppression::Directive;
 
-use crate::rules::framework::rule::{Check, Deployment, Findings, Options, Rule, SimulationView};
+use crate::rules::framework::rule::{
+    Check, Options, Rule, RuleContext, SimulationView, StackOnCluster,
+};
 
 impl Rule {
     /// Runs the checks for a stack, its services, its problems and its exposed secrets. All rules share the `calls`.
@@ -24,26 +26,26 @@ impl Rule {
         options: &Options,
         out: &mut CollectedFindings,
     ) {
-        let found = Findings::new(self, sources, options, take(out));
-        let mut found = found.with_files(self, stack, calls);
+        let context = RuleContext::new(self, sources, options, take(out));
+        let mut found = context.with_files(self, stack, calls);
 
         for check in self.checks() {
             match check {
                 Check::Problem(check) => {
-                    found.each(&stack.problems, |problem, found| {
-                        found.service = problem.service.as_deref();
-                        found.problem = Some(problem);
-                        check(problem, found);
+                    found.each(&stack.problems, |problem, context| {
+                        context.service = problem.service.as_deref();
+                        context.problem = Some(problem);
+                        check(problem, context);
                     });
                     found.problem = None;
                 }
-                Check::Exposure(check) => found.each(&stack.exposures, |exposure, found| {
-                    found.service = exposure.service.as_deref();
-                    check(exposure, stack, found);
+                Check::Exposure(check) => found.each(&stack.exposures, |exposure, context| {
+                    context.service = exposure.service.as_deref();
+                    check(exposure, stack, context);
                 }),
-                Check::Service(check) => found.each(&stack.services, |service, found| {
-                    found.service = Some(service.name.value.as_str());
-                    check(service, stack, found);
+                Check::Service(check) => found.each(&stack.services, |service, context| {
+                    context.service = Some(service.name.value.as_str());
+                    check(service, stack, context);
                 }),
                 Check::Stack(check) => {
                     found.service = None;
@@ -68,27 +70,27 @@ impl Rule {
         options: &Options,
         out: &mut CollectedFindings,
     ) {
-        let mut found = Findings::new(self, sources, options, take(out));
+        let mut context = RuleContext::new(self, sources, options, take(out));
         for check in self.checks() {
             if let Check::Inventory(check) = check {
-                found.each(problems, check);
+                context.each(problems, check);
             }
         }
-        *out = found.out;
+        *out = context.out;
     }
 
     /// Runs the checks for changes if `deployment` has a diff, and those for the cluster and for placement otherwise.
     pub(crate) fn check_deployment(
         &self,
-        deployment: &Deployment,
+        deployment: &StackOnCluster,
         simulation: Option<&dyn SimulationView>,
         calls: &OnceLock<ServiceCalls>,
         sources: &Sources,
         options: &Options,
         out: &mut CollectedFindings,
     ) {
-        let found = Findings::new(self, sources, options, take(out));
-        let mut found = found.with_files(self, deployment.stack, calls);
+        let context = RuleContext::new(self, sources, options, take(out));
+        let mut found = context.with_files(self, deployment.stack, calls);
         found.simulation = simulation;
 
         for check in self.checks() {
@@ -99,13 +101,13 @@ impl Rule {
                 }
                 Check::Change(check) => {
                     found.origin = FindingOrigin::Change;
-                    found.each(deployment.diff, |diff, found| check(diff, deployment, found));
+                    found.each(deployment.diff, |diff, context| check(diff, deployment, context));
                     found.origin = FindingOrigin::State;
                 }
                 Check::Placement(check) if deployment.diff.is_none() => {
-                    found.each(&deployment.stack.services, |service, found| {
-                        found.service = Some(service.name.value.as_str());
-                        check(service, deployment, found);
+                    found.each(&deployment.stack.services, |service, context| {
+                        context.service = Some(service.name.value.as_str());
+                        check(service, deployment, context);
                     });
                 }
                 _ => {}
@@ -122,12 +124,12 @@ impl Rule {
         options: &Options,
         out: &mut CollectedFindings,
     ) {
-        let mut found = Findings::new(self, sources, options, take(out));
+        let mut context = RuleContext::new(self, sources, options, take(out));
         for check in self.checks() {
             if let Check::Suppression(check) = check {
-                found.each(directives, check);
+                context.each(directives, check);
             }
         }
-        *out = found.out;
+        *out = context.out;
     }
 }

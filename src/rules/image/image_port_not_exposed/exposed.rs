@@ -5,11 +5,11 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{command_line, known};
 use crate::models::words::together;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::image::image_port_not_exposed::routed_ports;
 use crate::rules::shared::listening::has_number;
 
-pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(config) = stack.images.config(service) else { return };
     let exposed: Vec<String> = config.tcp_ports().map(|it| it.to_string()).collect();
     // The table knows more than `EXPOSE`.
@@ -24,7 +24,7 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
             continue;
         }
         let exposed = together(exposed.iter().map(String::as_str));
-        found
+        context
             .report(label, format!("Traefik uses port {port}, but the image exposes {exposed}"))
             .help("use the port on which the application listens\nor add this one to `EXPOSE`");
     }

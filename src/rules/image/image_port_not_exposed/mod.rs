@@ -54,7 +54,7 @@ mod exposed;
 mod moved;
 mod served;
 
-use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::traefik::{TraefikLabels, TraefikProtocol, is_traefik, labels_of};
@@ -80,7 +80,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// Returns the places of the TCP ports to which Traefik sends requests, and those ports.
-fn routed_ports(service: &Named<Service>, stack: &Stack) -> Vec<(Place, u32)> {
+fn routed_ports(service: &Named<Service>, stack: &Stack) -> Vec<(ValueLocation, u32)> {
     if is_traefik(service) {
         return Vec::new();
     }

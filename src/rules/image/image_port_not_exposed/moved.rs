@@ -8,7 +8,7 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::models::services::named;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Deployment, Findings};
+use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::image::image_port_not_exposed::routed_ports;
 use crate::rules::shared::listening::may_name_port;
 
@@ -34,7 +34,7 @@ const BEFORE_PORT: &[&str] = &[
 
 /// Reports a change that makes a program listen on another port, while a Traefik label or the target of a published
 /// port still has the old one.
-pub(super) fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+pub(super) fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     for change in diff.changes().filter(|it| !it.fields.is_empty()) {
         let Some(service) = change.key.as_ref().and_then(|it| deployment.stack.service(it)) else {
             continue;
@@ -62,7 +62,7 @@ pub(super) fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) 
                 "{} moves from port {port} to {added_port}, but {usage_clause} {port}",
                 named(service)
             );
-            let finding = found.report(place, message);
+            let finding = context.report(place, message);
             finding.service = Some(service.name.value.clone());
             finding.help(format!("use port {added_port} here too")).at_least(Severity::Warning);
         }

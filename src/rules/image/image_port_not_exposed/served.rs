@@ -1,8 +1,8 @@
 //! A route, a call or a published port goes to a port that a known program does not serve.
 
-use swarm_plan_core::image::Known;
+use swarm_plan_core::image::RecognizedImage;
 use swarm_plan_core::image::program::{Program, Protocol};
-use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
@@ -11,7 +11,7 @@ use crate::models::services::{known, named};
 use crate::models::traefik::{TraefikSection, proxy_of, table};
 use crate::rules::advice::for_call;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::image::image_port_not_exposed::routed_ports;
 use crate::rules::shared::built::is_built;
 use crate::rules::shared::listening::{lacks_port, may_name_port, may_use_tls};
@@ -20,7 +20,7 @@ use crate::rules::shared::listening::{lacks_port, may_name_port, may_use_tls};
 const DASHBOARD: u32 = 8080;
 
 /// Returns the program of a service if it runs a public image.
-fn stock<'a>(service: &'a Service, stack: &Stack) -> Option<Known<'a>> {
+fn stock<'a>(service: &'a Service, stack: &Stack) -> Option<RecognizedImage<'a>> {
     known(service)
         .filter(|it| !it.is_copy() && !it.program().ports.is_empty() && !is_built(service, stack))
 }
@@ -33,12 +33,12 @@ fn advice(program: &Program) -> String {
 }
 
 /// Checks the routes and the published ports of a service.
-pub(super) fn check_own(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+pub(super) fn check_own(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(program) = stock(service, stack).map(|it| it.program()) else { return };
     let name = named(service);
     let routed = routed_ports(service, stack);
     for (label, port) in routed.iter().filter(|(_, port)| lacks_port(service, program, *port)) {
-        found
+        context
             .report(*label, format!("Traefik uses port {port}, on which {name} does not listen"))
             .help(advice(program))
             .at_least(Severity::Warning);
@@ -53,14 +53,14 @@ pub(super) fn check_own(service: &Named<Service>, stack: &Stack, found: &mut Fin
         let port = target.value;
         let message =
             format!("the published port leads to port {port}, on which {name} does not listen");
-        found.report(target.place, message).help(advice(program)).at_least(Severity::Warning);
+        context.report(target.place, message).help(advice(program)).at_least(Severity::Warning);
     }
 }
 
 /// Reports calls to a well-known image in this stack that use a port on which it doesn't listen, or the wrong one
 /// of `http` and `https`.
-pub(super) fn check_calls(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    for call in found.calls_of(service).iter().filter(|it| it.is_connection()) {
+pub(super) fn check_calls(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+    for call in context.calls_of(service).iter().filter(|it| it.is_connection()) {
         let target = call.target().filter(|it| it.others.is_empty() && !it.is_in_other_stack);
         let Some(server) = target.and_then(|it| stack.service(&it.service.service)) else {
             continue;
@@ -88,7 +88,7 @@ pub(super) fn check_calls(service: &Named<Service>, stack: &Stack, found: &mut F
             _ => continue,
         };
 
-        let finding = found.report_call(call, message);
+        let finding = context.report_call(call, message);
         finding.related(server.name.span(), "the other service").help(for_call(call, stack, help));
         // The deploy can replace the default of a variable.
         if !call.place.is_interpolated() {
@@ -98,7 +98,7 @@ pub(super) fn check_calls(service: &Named<Service>, stack: &Stack, found: &mut F
 }
 
 /// Reports a route or a published port for a dashboard which Traefik does not serve on that port.
-pub(super) fn check_dashboard(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+pub(super) fn check_dashboard(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(proxy) = proxy_of(service, stack).filter(|it| !it.is_open) else { return };
     let points = proxy.entry_points();
     let uses_only_other_ports = points
@@ -111,7 +111,7 @@ pub(super) fn check_dashboard(service: &Named<Service>, stack: &Stack, found: &m
     if let Some(place) = routed_dashboard_port(service, stack) {
         let message =
             format!("the router leads to port {DASHBOARD}, on which Traefik does not listen");
-        found
+        context
             .report(place, message)
             .help("for the dashboard, set the `service` of the router to `api@internal`")
             .at_least(Severity::Warning);
@@ -121,7 +121,7 @@ pub(super) fn check_dashboard(service: &Named<Service>, stack: &Stack, found: &m
     let Some(target) = targets.find(|it| it.value == DASHBOARD) else { return };
     if proxy.options.has("api") {
         let message = format!("Traefik does not serve its dashboard on port {DASHBOARD}");
-        found
+        context
             .report(target.place, message)
             .note(format!(
                 "It does so only with {}, which has no authentication.",
@@ -133,7 +133,7 @@ pub(super) fn check_dashboard(service: &Named<Service>, stack: &Stack, found: &m
 }
 
 /// Returns the label by which a router of Traefik's own service leads to the port of the dashboard.
-fn routed_dashboard_port(service: &Named<Service>, stack: &Stack) -> Option<Place> {
+fn routed_dashboard_port(service: &Named<Service>, stack: &Stack) -> Option<ValueLocation> {
     let view = table(stack).view_of(&service.name)?;
     let routers = view.entry(&service.name)?.definitions(TraefikSection::Routers);
 

@@ -2,11 +2,11 @@
 
 use swarm_plan_core::cluster::quorum::{quorum, tolerated};
 
-use crate::rules::framework::rule::{Deployment, Findings};
+use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::shared::inventory_facts::{managers, more_managers};
 
 /// Reports an even number of managers. The quorum is a majority, so 4 tolerate no more failures than 3.
-pub(super) fn check(deployment: &Deployment, found: &mut Findings) {
+pub(super) fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     let managers = managers(deployment.cluster);
     let count = managers.len();
     let Some(last) = managers.last() else { return };
@@ -22,7 +22,7 @@ pub(super) fn check(deployment: &Deployment, found: &mut Findings) {
     let fewer = count - 1;
     let message = format!("{count} managers tolerate {failures}, the same as {fewer}");
     let help = more_managers(1, deployment);
-    found
+    context
         .report(&last.role, message)
         .note(format!(
             "The quorum is {} of {count}. Without a quorum you cannot deploy, and Swarm does not \

@@ -6,9 +6,9 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{known, replicas};
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 
-pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let votes = known(service).is_some_and(|it| it.product.kind == Kind::Quorum);
     let FieldValue::Known(place) = service.replicas() else { return };
     if votes
@@ -17,6 +17,6 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         && count % 2 == 0
     {
         let message = format!("{count} members do not tolerate more failures than {}", count - 1);
-        found.report(place, message).help("use an odd number of replicas");
+        context.report(place, message).help("use an odd number of replicas");
     }
 }

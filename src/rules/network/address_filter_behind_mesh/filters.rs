@@ -2,7 +2,7 @@
 
 use std::net::{IpAddr, Ipv4Addr};
 
-use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::field::{FieldValue, known_items};
 
 use swarm_plan_core::stack::{Service, Stack};
@@ -29,7 +29,7 @@ const REAL_ADDRESS: &[&str] = &[
 pub(super) struct AddressFilter<'a> {
     pub matches: MatchedClients,
     /// The label, or the mount of the file.
-    pub place: Place,
+    pub place: ValueLocation,
     /// The name of the file and the one-based line.
     pub line: Option<(&'a str, usize)>,
     /// The ports of the container to which it applies. Empty if they are not known.

@@ -64,7 +64,7 @@ use crate::models::services::named;
 use crate::models::traefik::table;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::network::address_filter_behind_mesh::filters::{AddressFilter, MatchedClients};
 use crate::rules::network::mesh::mesh_ports;
 use crate::rules::shared::caddy;
@@ -98,7 +98,7 @@ fn label_filters(stack: &Stack) -> Vec<(PeerService<'_>, Vec<AddressFilter<'_>>)
 
 /// Reports the proxies that filter clients by IP address, although the routing mesh replaces each client's address
 /// with its own. A proxy gets one finding, even if it has filters in both labels and files.
-fn check(stack: &Stack, found: &mut Findings) {
+fn check(stack: &Stack, context: &mut RuleContext) {
     let proxies = stack.services.iter().filter(|it| mesh_ports(it).next().is_some());
     let file_filters = proxies.map(|proxy| {
         let mut filters = filters::of_files(proxy, stack);
@@ -123,7 +123,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         if matches!(proxy, PeerService::Neighbor(_)) || !filters::has_real_addresses(service, stack)
         {
             reported.push(service);
-            report(proxy, filter, port, found);
+            report(proxy, filter, port, context);
         }
     }
 }
@@ -145,7 +145,7 @@ fn entrance<'a>(proxy: &'a Service, filter: &AddressFilter) -> Option<&'a Port> 
 }
 
 /// Reports a filter whose clients come through a `port` in the routing mesh.
-fn report(proxy: PeerService, filter: &AddressFilter, port: &Port, found: &mut Findings) {
+fn report(proxy: PeerService, filter: &AddressFilter, port: &Port, context: &mut RuleContext) {
     let name = named(proxy.service());
     let message = match filter.matches {
         MatchedClients::Everyone => {
@@ -159,11 +159,11 @@ fn report(proxy: PeerService, filter: &AddressFilter, port: &Port, found: &mut F
     // The port is what has to change, but that of a proxy in another stack is not in these files.
     let finding = match proxy {
         PeerService::Own(service) => {
-            let finding = found.report(port.place, message);
+            let finding = context.report(port.place, message);
             finding.service = Some(service.name.value.clone());
             finding.related(filter.place.span, "the filter")
         }
-        PeerService::Neighbor(_) => found.report(filter.place, message),
+        PeerService::Neighbor(_) => context.report(filter.place, message),
     };
     if let Some((file, line)) = filter.line {
         finding.note(format!("The filter is in line {line} of `{file}`."));

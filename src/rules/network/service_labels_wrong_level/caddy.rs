@@ -10,13 +10,13 @@ use crate::models::constraints::has_unknown_constraint;
 use crate::models::services::has_one_node;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::caddy::{is_label, proxies};
 use crate::rules::shared::fixes::labels_to_deploy;
 
 /// Reports Caddy labels under `labels` instead of `deploy.labels`. They end up on the container, so they work only
 /// if a proxy runs on the same node.
-pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(first) = service.labels.iter().find(|it| is_label(&it.name.value)) else { return };
     let mut deploy_labels = service.deploy.iter().flat_map(|it| &it.labels);
     if deploy_labels.any(|it| is_label(&it.name.value) || could_start_with(&it.name, "caddy")) {
@@ -28,14 +28,14 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
         return;
     }
 
-    let patch = labels_to_deploy(found, service, is_label);
+    let patch = labels_to_deploy(context, service, is_label);
     // The same constraints can mean the same node.
     let may_share_node = |proxy: &Service| {
         !constraints(proxy).is_empty() && constraints(proxy) == constraints(service)
     };
     let may_be_read = proxies.iter().all(|it| may_share_node(it.service()));
 
-    found
+    context
         .draft()
         .assuming_if(may_be_read, Assumption::Possible)
         .report(first.name.place, "Caddy reads `labels` only of containers on its own node")

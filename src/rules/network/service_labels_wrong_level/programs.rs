@@ -6,7 +6,7 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::fixes::labels_to_deploy;
 
 /// Label prefixes, each with the tool that reads them.
@@ -17,7 +17,7 @@ const READERS: &[(&str, &str)] = &[
     ("gantry.", "`gantry`"),
 ];
 
-pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for (prefix, program) in READERS {
         let starts = |it: &&Named<Text>| it.name.value.starts_with(prefix);
         let seen = service
@@ -27,10 +27,10 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             .any(|it| starts(&it) || could_start_with(&it.name, prefix));
 
         if !seen && let Some(first) = service.labels.iter().find(starts) {
-            let patch = labels_to_deploy(found, service, |it| it.starts_with(prefix));
+            let patch = labels_to_deploy(context, service, |it| it.starts_with(prefix));
             let message =
                 format!("{program} ignores labels under `labels`; it reads `deploy.labels`");
-            found
+            context
                 .report(first.name.place, message)
                 .help("move these labels to `deploy.labels`")
                 .fix(Patch::risky(patch, "move the labels to `deploy.labels`"));

@@ -12,12 +12,12 @@ use crate::models::traefik::{
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::fixes::labels_to_deploy;
 
 /// Reports Traefik labels under `labels`, which go on the containers. The Swarm provider only reads those of the
 /// service, from `deploy.labels`.
-pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(first) = service.labels.iter().find(|it| is_label(&it.name)) else { return };
     let table = table(stack);
     let labels = TraefikLabels::read(&service.labels, ReleaseRange::default());
@@ -37,11 +37,11 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
     if surely_uses_swarm_provider {
         // The fix creates `deploy.labels`, and can't merge two sets of labels.
         let patch = if service_labels.is_none() {
-            labels_to_deploy(found, service, is_label)
+            labels_to_deploy(context, service, is_label)
         } else {
             None
         };
-        let finding = found
+        let finding = context
             .draft()
             .of_route_faults([fault])
             .report(
@@ -60,7 +60,7 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
         let help = format!(
             "move the Traefik labels to `deploy.labels` if Traefik uses the Swarm provider{port_help}"
         );
-        found
+        context
             .draft()
             .of_route_faults([fault])
             .assuming(Assumption::Likely)

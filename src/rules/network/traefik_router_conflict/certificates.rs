@@ -8,14 +8,14 @@ use crate::models::services::replicas;
 use crate::models::traefik::{is_traefik, options};
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::texts;
 
 const STORES: &[&str] = &["boltdb", "consul", "etcd", "zookeeper"];
 
 /// Reports several instances of Traefik that use an HTTP or TLS challenge for certificates. Only the instance that
 /// started such a challenge can answer it.
-pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     if !is_traefik(service) || !has_several_tasks(service, stack) {
         return;
     }
@@ -36,8 +36,8 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
 
     let message =
         format!("each instance of {} requests its own certificates", code(&service.name.value));
-    found
-        .report(texts::word(option, found), message)
+    context
+        .report(texts::word(option, context), message)
         .note("Let's Encrypt might reach the wrong instance, which makes the challenge fail.")
         .help(
             SuggestedAction::RunOne(service, stack)

@@ -106,7 +106,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Several(&[
-        Check::Stack(|stack, found| report(FaultTopic::Conflict, stack, found)),
+        Check::Stack(|stack, context| report(FaultTopic::Conflict, stack, context)),
         Check::Service(certificates::check),
     ]),
     formerly: &["traefik-acme-replicas"],

@@ -6,10 +6,10 @@ use swarm_plan_core::value::constraint::Key;
 
 use crate::models::constraints::parsed_constraints;
 use crate::models::words::code;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::placement::constraint_unsatisfiable::pattern::has_wildcard;
 
-pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for parsed in parsed_constraints(service) {
         let value = &parsed.constraint.value;
         // The `pattern` check reports wildcards.
@@ -20,7 +20,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let at = parsed.part(value);
         let message =
             format!("no node matches {}, because it is not an IP address", code(&value.text));
-        found
+        context
             .report(at, message)
             .help("use an address, such as `10.0.0.3`, or a subnet, such as `10.0.0.0/24`");
     }

@@ -8,9 +8,9 @@ use swarm_plan_core::value::constraint::Key;
 use crate::models::constraints::parsed_constraints;
 use crate::models::words::code;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 
-pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for parsed in parsed_constraints(service) {
         if parsed.constraint.key != Key::Arch {
             continue;
@@ -21,7 +21,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let message =
             format!("nodes report the architecture {}, not {}", code(reported), code(&value.text));
         let patch = Patch::part(parsed.text.place, &value.range, reported);
-        found
+        context
             .report(parsed.part(value), message)
             .help(format!("use {}", code(reported)))
             .fix(Patch::risky(patch, format!("replace it with {}", code(reported))));

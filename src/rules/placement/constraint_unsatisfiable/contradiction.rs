@@ -5,13 +5,13 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::constraints::{ParsedConstraint, parsed_constraints};
 use crate::models::words::code;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 
 /// The maximum number of earlier constraints that each one is compared with, to bound the time on
 /// huge inputs.
 const MAX_COMPARED: usize = 500;
 
-pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let all = parsed_constraints(service);
     for (at, second) in all.iter().enumerate() {
         let earlier = &all[..at.min(MAX_COMPARED)];
@@ -22,7 +22,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             code(&first.text.value),
             code(&second.text.value)
         );
-        found
+        context
             .report(second.text.place, message)
             .related(first.text.place.span, "the other constraint")
             .help("remove one of the constraints; a node must match all of them");

@@ -9,33 +9,33 @@ use crate::models::constraints::{ParsedConstraint, parsed_constraints};
 use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Deployment, Findings};
+use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::placement::constraint_unsatisfiable::pattern::has_wildcard;
 
 /// Swarm generates IDs of 25 letters and digits. Docker's manual has one of this length.
 const SHORTEST_ID: usize = 13;
 
-pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     if matches!(stack.surroundings.nodes, SwarmNodes::Known { .. }) {
         return;
     }
 
     for parsed in parsed_constraints(service).into_iter().filter(is_name) {
-        report(&parsed, None, found);
+        report(&parsed, None, context);
     }
 }
 
 /// Reports a name that matches only because it stands in for the `id` that the inventory lacks.
 pub(super) fn check_on_nodes(
     service: &Named<Service>,
-    deployment: &Deployment,
-    found: &mut Findings,
+    deployment: &StackOnCluster,
+    context: &mut RuleContext,
 ) {
     for parsed in parsed_constraints(service).into_iter().filter(is_name) {
         let mut without_id =
             deployment.cluster.nodes.iter().filter(|it| it.id.span() == it.name.span());
         if without_id.any(|node| node.name.eq_ignore_ascii_case(&parsed.constraint.value.text)) {
-            report(&parsed, Some(Assumption::Likely), found);
+            report(&parsed, Some(Assumption::Likely), context);
         }
     }
 }
@@ -49,10 +49,10 @@ fn is_name(parsed: &ParsedConstraint) -> bool {
         && !has_wildcard(value)
 }
 
-fn report(parsed: &ParsedConstraint, doubt: Option<Assumption>, found: &mut Findings) {
+fn report(parsed: &ParsedConstraint, doubt: Option<Assumption>, context: &mut RuleContext) {
     let value = &parsed.constraint.value;
     let patch = Patch::part(parsed.text.place, &parsed.constraint.key_part.range, "node.hostname");
-    found
+    context
         .draft()
         .assuming(doubt)
         .report(parsed.part(value), format!("no node has the ID {}", code(&value.text)))

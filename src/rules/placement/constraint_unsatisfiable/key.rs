@@ -7,23 +7,23 @@ use swarm_plan_core::value::constraint::{KEYS, Key};
 use crate::models::constraints::{ParsedConstraint, RESERVE, is_resource, parsed_constraints};
 use crate::models::words::{change_to, code, guess};
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::engines::closed_list;
 
-pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for parsed in parsed_constraints(service) {
         if parsed.constraint.key == Key::Unknown {
-            report(&parsed, stack, found);
+            report(&parsed, stack, context);
         }
     }
 }
 
-fn report(parsed: &ParsedConstraint, stack: &Stack, found: &mut Findings) {
+fn report(parsed: &ParsedConstraint, stack: &Stack, context: &mut RuleContext) {
     let key = &parsed.constraint.key_part;
     let meant = meant(&key.text);
     let patch = meant.as_ref().and_then(|meant| Patch::part(parsed.text.place, &key.range, meant));
 
-    let finding = found
+    let finding = context
         .draft()
         .assuming(closed_list(stack))
         .report(parsed.part(key), format!("Swarm does not know {}", code(&key.text)));

@@ -8,19 +8,23 @@ use crate::models::constraints::{ParsedConstraint, parsed_constraints};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Deployment, Findings};
+use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::placement::placing::key_label_in_other_case;
 
-pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
+pub(super) fn check(
+    service: &Named<Service>,
+    deployment: &StackOnCluster,
+    context: &mut RuleContext,
+) {
     for parsed in parsed_constraints(service) {
         if let Some(label) = key_label_in_other_case(&parsed.constraint.key, deployment.cluster) {
-            report(&parsed, &label, found);
+            report(&parsed, &label, context);
         }
     }
 }
 
 /// Reports a constraint whose label the nodes spell as `label`.
-fn report(parsed: &ParsedConstraint, label: &str, found: &mut Findings) {
+fn report(parsed: &ParsedConstraint, label: &str, context: &mut RuleContext) {
     let key = &parsed.constraint.key_part;
     let (prefix, written) = key.text.split_at(key.text.len().saturating_sub(label.len()));
     let message = format!("nodes have the label {}, not {}", code(label), code(written));
@@ -29,7 +33,7 @@ fn report(parsed: &ParsedConstraint, label: &str, found: &mut Findings) {
 
     let matches_all = parsed.constraint.operator == Operator::NotEqual;
     let finding =
-        found.draft().milder_if(matches_all, Severity::Warning).report(parsed.part(key), message);
+        context.draft().milder_if(matches_all, Severity::Warning).report(parsed.part(key), message);
     finding.help(format!("use {}", code(&meant)));
     if matches_all {
         finding.note("Every node matches the constraint as it is now.");

@@ -20,7 +20,7 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Deployment, Findings};
+use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::framework::shared_cause::SharedCause;
 use crate::rules::placement::placing::{Obstacle, is_blocked_by, ready_nodes};
 use crate::rules::shared::amounts::nodes_named;
@@ -38,14 +38,18 @@ struct Culprit<'a> {
     are_down: bool,
 }
 
-pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
+pub(super) fn check(
+    service: &Named<Service>,
+    deployment: &StackOnCluster,
+    context: &mut RuleContext,
+) {
     if !is_blocked_by(service, deployment, Obstacle::UnmatchedConstraints) {
         return;
     }
 
     let constraints = parsed_constraints(service);
     if let Some(culprit) = find_culprit(&constraints, deployment.cluster) {
-        report(service, &culprit, deployment, found);
+        report(service, &culprit, deployment, context);
     }
 }
 
@@ -80,15 +84,15 @@ fn matches_all(node: &Node, constraints: &[ParsedConstraint]) -> bool {
 fn report(
     service: &Named<Service>,
     culprit: &Culprit,
-    deployment: &Deployment,
-    found: &mut Findings,
+    deployment: &StackOnCluster,
+    context: &mut RuleContext,
 ) {
     let correction = correction(culprit.parsed, &culprit.values, deployment.cluster);
     let meant = correction.map(|(_, meant)| meant);
-    let patch = correction.and_then(|(written, meant)| patch(culprit, written, meant, found));
-    let help = advice(culprit, service, deployment, found);
+    let patch = correction.and_then(|(written, meant)| patch(culprit, written, meant, context));
+    let help = advice(culprit, service, deployment, context);
 
-    let mut draft = found.draft();
+    let mut draft = context.draft();
     if culprit.fails_alone {
         // One missing label is one mistake, however many services need it.
         let constraint = with_spaces(&culprit.parsed.text.value);
@@ -161,15 +165,15 @@ fn add_notes(finding: &mut Finding, service: &Service, culprit: &Culprit) {
 }
 
 /// Replaces the misspelled label or value `written` with `meant`.
-fn patch(culprit: &Culprit, written: &str, meant: &str, found: &Findings) -> Option<Patch> {
+fn patch(culprit: &Culprit, written: &str, meant: &str, context: &RuleContext) -> Option<Patch> {
     let span = culprit.parsed.text.span();
     // The name of a label is only the end of a word.
     let key = &culprit.parsed.constraint.key_part.text;
     match key.strip_suffix(written) {
         Some(start) if culprit.values.is_empty() => {
-            found.corrected(span, key, &format!("{start}{meant}"))
+            context.corrected(span, key, &format!("{start}{meant}"))
         }
-        _ => found.corrected(span, written, meant),
+        _ => context.corrected(span, written, meant),
     }
 }
 
@@ -196,12 +200,12 @@ fn correction<'a>(
 fn advice(
     culprit: &Culprit,
     service: &Named<Service>,
-    deployment: &Deployment,
-    found: &Findings,
+    deployment: &StackOnCluster,
+    context: &RuleContext,
 ) -> Help {
     let constraint = culprit.parsed.constraint;
     if let Some(node) = culprit.unavailable.first() {
-        let activation = activation(service, deployment, found)
+        let activation = activation(service, deployment, context)
             .map(|it| format!(" with `{it}`"))
             .unwrap_or_default();
         let help = Help::from(format!("make {} available again{activation}", code(node)));
@@ -221,7 +225,7 @@ fn advice(
         return Help::from("correct the constraint").or("add a node that matches it");
     };
     let labeling =
-        labeling(&(name.clone(), constraint.value.text.clone()), culprit, deployment, found);
+        labeling(&(name.clone(), constraint.value.text.clone()), culprit, deployment, context);
     // If the label is in use, the command can overwrite a value that other services rely on.
     if culprit.values.is_empty() {
         labeling.or("correct the constraint")
@@ -233,17 +237,17 @@ fn advice(
 /// Returns the command that makes the drained or paused nodes of a service active, if its tasks then run.
 fn activation(
     service: &Named<Service>,
-    deployment: &Deployment,
-    found: &Findings,
+    deployment: &StackOnCluster,
+    context: &RuleContext,
 ) -> Option<String> {
-    let plan = &found.simulation?.remedies(Shortage::Now)?;
+    let plan = &context.simulation?.remedies(Shortage::Now)?;
     let index = plan.place_of(&deployment.spec(service)?.name)?;
     let remedy = plan
         .pending_of(index)?
         .remedies
         .iter()
         .find(|it| matches!(it.fix, Fix::Activate { .. }))?;
-    RemedyWriter { plan, swarm: &found.swarm(), service: &plan.services[index] }
+    RemedyWriter { plan, swarm: &context.swarm(), service: &plan.services[index] }
         .command(&remedy.fix)
 }
 
@@ -252,8 +256,8 @@ fn activation(
 fn labeling(
     label: &(String, String),
     culprit: &Culprit,
-    deployment: &Deployment,
-    found: &Findings,
+    deployment: &StackOnCluster,
+    context: &RuleContext,
 ) -> Help {
     let constraint = with_spaces(&culprit.parsed.text.value);
     let needs_label = |spec: &&ServiceSpec| {
@@ -270,7 +274,7 @@ fn labeling(
         specs.filter(|it| Workload::of_spec(it).node_with_data().is_some()).collect();
 
     let general =
-        format!("run `{} NODE`", label_command(&found.swarm(), std::slice::from_ref(label)));
+        format!("run `{} NODE`", label_command(&context.swarm(), std::slice::from_ref(label)));
     // Only the owner knows which node has the data.
     if !with_data.is_empty() && deployment.cluster.nodes.len() > 1 {
         let services = together(with_data.iter().map(|it| it.name.as_str()));
@@ -279,12 +283,12 @@ fn labeling(
         )
         .into();
     }
-    tried_labeling(label, found).map_or(general, |it| format!("run `{it}`")).into()
+    tried_labeling(label, context).map_or(general, |it| format!("run `{it}`")).into()
 }
 
 /// Returns the command that gives a `label` to enough nodes for the service that needs the most.
-fn tried_labeling(label: &(String, String), found: &Findings) -> Option<String> {
-    let plan = &found.simulation?.remedies(Shortage::Now)?;
+fn tried_labeling(label: &(String, String), context: &RuleContext) -> Option<String> {
+    let plan = &context.simulation?.remedies(Shortage::Now)?;
     let remedies = plan
         .pending
         .iter()
@@ -296,7 +300,7 @@ fn tried_labeling(label: &(String, String), found: &Findings) -> Option<String> 
         _ => None,
     });
     let (_, service, fix) = labelings.max_by_key(|(nodes, ..)| *nodes)?;
-    RemedyWriter { plan, swarm: &found.swarm(), service: &plan.services[service] }.command(fix)
+    RemedyWriter { plan, swarm: &context.swarm(), service: &plan.services[service] }.command(fix)
 }
 
 /// Returns the values that the nodes have for the key of a constraint.

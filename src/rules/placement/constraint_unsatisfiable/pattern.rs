@@ -6,14 +6,14 @@ use swarm_plan_core::value::constraint::Key;
 
 use crate::models::constraints::parsed_constraints;
 use crate::models::words::code;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 
-pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for parsed in parsed_constraints(service) {
         let value = &parsed.constraint.value;
         if has_wildcard(&value.text) {
             let message = format!("Swarm does not support the wildcard in {}", code(&value.text));
-            found
+            context
                 .report(parsed.part(value), message)
                 .help(help(&parsed.constraint.key, &value.text));
         }

@@ -7,9 +7,9 @@ use swarm_plan_core::value::constraint::Key;
 use crate::models::constraints::parsed_constraints;
 use crate::models::words::code;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 
-pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for parsed in parsed_constraints(service) {
         let value = &parsed.constraint.value;
         if parsed.constraint.key != Key::Role || is_role(&value.text) {
@@ -25,7 +25,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             _ => None,
         };
 
-        found
+        context
             .report(parsed.part(value), format!("no node has the role {}", code(&value.text)))
             .fix(Patch::risky(patch, "correct the role"))
             .help(if means_manager { "use `manager`" } else { "use `manager` or `worker`" });

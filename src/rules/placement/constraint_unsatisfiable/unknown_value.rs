@@ -8,9 +8,13 @@ use crate::models::services::may_be_global;
 use crate::models::words::code;
 use crate::rules::advice::{Workload, label_command};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Deployment, Findings};
+use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 
-pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
+pub(super) fn check(
+    service: &Named<Service>,
+    deployment: &StackOnCluster,
+    context: &mut RuleContext,
+) {
     let nodes = &deployment.cluster.nodes;
     for constraint in service.constraints() {
         let Some((key, _)) = known_start(constraint).and_then(|it| it.split_once("==")) else {
@@ -21,10 +25,10 @@ pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &m
             continue;
         }
 
-        let update = label_command(&found.swarm(), &[(label.to_owned(), "VALUE".to_owned())]);
+        let update = label_command(&context.swarm(), &[(label.to_owned(), "VALUE".to_owned())]);
         let node = Workload::of(service, deployment.stack).node_with_data();
         let node = node.map(|it| format!(" for {it}")).unwrap_or_default();
-        found
+        context
             .draft()
             .milder_if(may_be_global(service), Severity::Warning)
             .report_known_part(

@@ -75,7 +75,7 @@ use std::collections::BTreeMap;
 
 use swarm_plan_core::cluster::Node;
 use swarm_plan_core::image::facts::Access;
-use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::model::{Port, Text, is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
@@ -88,7 +88,9 @@ use crate::models::services::{
 use crate::models::words::together;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact, Stops};
+use crate::rules::framework::rule::{
+    Check, FailureScope, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
+};
 use crate::rules::placement::engine_fault::table::{
     AffectedFeature, EngineFault, EngineRemedy, FAULTS,
 };
@@ -111,7 +113,7 @@ type Nodes<'a> = Vec<&'a Named<Node>>;
 
 /// Reports each known bug of the nodes' Docker versions once, at the first place where the stack uses the affected
 /// feature on a node with such a version.
-fn check(deployment: &Deployment, found: &mut Findings) {
+fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     let ready: Nodes = ready_nodes(deployment.cluster).collect();
     for fault in FAULTS {
         let is_faulty = |version: Version| fault.versions.iter().any(|it| it.contains(&version));
@@ -119,7 +121,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
             continue;
         }
 
-        for (place, nodes) in feature_uses(fault.feature, deployment, &ready, found) {
+        for (place, nodes) in feature_uses(fault.feature, deployment, &ready, context) {
             let faulty = running(&nodes, is_faulty);
             let unaffected = running(&nodes, |it| !is_faulty(it));
             // This kind of bug only occurs between an affected node and an unaffected one, so the message names
@@ -132,19 +134,25 @@ fn check(deployment: &Deployment, found: &mut Findings) {
                 _ => String::new(),
             };
             if !faulty.is_empty() {
-                report(fault, place, &faulty, &peer_clause, found);
+                report(fault, place, &faulty, &peer_clause, context);
                 break;
             }
         }
     }
 }
 
-fn report(fault: &EngineFault, place: Place, nodes: &Nodes, peer: &str, found: &mut Findings) {
+fn report(
+    fault: &EngineFault,
+    place: ValueLocation,
+    nodes: &Nodes,
+    peer: &str,
+    context: &mut RuleContext,
+) {
     let is_refusal = matches!(fault.feature, AffectedFeature::NetworkName(_));
-    let finding = found
+    let finding = context
         .draft()
         .milder(fault.severity)
-        .stopping(if is_refusal { Stops::Deploy } else { Stops::Nothing })
+        .stopping(if is_refusal { FailureScope::Deploy } else { FailureScope::Nothing })
         .report(place, format!("{} {}{peer}", described(nodes[0]), fault.effect));
     if nodes.len() > 1 {
         let others = together(nodes[1..].iter().map(|it| it.name.value.as_str()));
@@ -161,11 +169,11 @@ fn report(fault: &EngineFault, place: Place, nodes: &Nodes, peer: &str, found: &
 /// Returns each place where the stack uses a feature, with the nodes that take part.
 fn feature_uses<'a>(
     feature: AffectedFeature,
-    deployment: &Deployment<'a>,
+    deployment: &StackOnCluster<'a>,
     ready: &Nodes<'a>,
-    found: &Findings,
-) -> Vec<(Place, Nodes<'a>)> {
-    let Deployment { stack, cluster, .. } = deployment;
+    context: &RuleContext,
+) -> Vec<(ValueLocation, Nodes<'a>)> {
+    let StackOnCluster { stack, cluster, .. } = deployment;
     let services = stack
         .services
         .iter()
@@ -191,7 +199,7 @@ fn feature_uses<'a>(
         }
         AffectedFeature::CallThroughOwnNode => {
             let calls =
-                services.flat_map(|it| found.calls_of(it).iter().map(move |call| (it, call)));
+                services.flat_map(|it| context.calls_of(it).iter().map(move |call| (it, call)));
             calls.filter_map(|(caller, call)| through_own_node(caller, call, deployment)).collect()
         }
         AffectedFeature::Encryption
@@ -250,8 +258,8 @@ fn members_by_network<'a>(
 fn through_own_node<'a>(
     caller: &Named<Service>,
     call: &ServiceCall,
-    deployment: &Deployment<'a>,
-) -> Option<(Place, Nodes<'a>)> {
+    deployment: &StackOnCluster<'a>,
+) -> Option<(ValueLocation, Nodes<'a>)> {
     let port = u32::from(match call.scheme.as_str() {
         "http" => call.port.unwrap_or(80),
         "https" => call.port.unwrap_or(443),
@@ -290,10 +298,10 @@ fn on_network<'a>(
     feature: AffectedFeature,
     key: &str,
     members: &[&Named<Service>],
-    deployment: &Deployment<'a>,
+    deployment: &StackOnCluster<'a>,
     ready: &Nodes<'a>,
-) -> Option<(Place, Nodes<'a>)> {
-    let Deployment { stack, cluster, .. } = deployment;
+) -> Option<(ValueLocation, Nodes<'a>)> {
+    let StackOnCluster { stack, cluster, .. } = deployment;
     let declared = network(stack, key);
     let name_and_driver = declared.iter().flat_map(|it| [&it.value.name, &it.driver]).flatten();
     if key == "host" || name_and_driver.into_iter().any(|it| stack.is_unknown(it.span())) {

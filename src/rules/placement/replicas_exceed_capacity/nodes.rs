@@ -6,14 +6,18 @@ use swarm_plan_core::stack::Service;
 
 use crate::models::services::has_one_node;
 use crate::models::words::code;
-use crate::rules::framework::rule::{Deployment, Findings};
+use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::placement::placing::{
     Obstacle, ReplicaLimit, eligible, is_blocked_by, replica_limit,
 };
 use crate::rules::placement::tried_help::tried_help;
 use crate::rules::shared::amounts::count;
 
-pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
+pub(super) fn check(
+    service: &Named<Service>,
+    deployment: &StackOnCluster,
+    context: &mut RuleContext,
+) {
     // The `one_node` check reports services that are pinned to a single node.
     if has_one_node(service) || !is_blocked_by(service, deployment, Obstacle::ReplicaLimit) {
         return;
@@ -30,8 +34,8 @@ pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &m
     let nodes = count(nodes.len() as u64, "node");
     let message = format!("{name} has {desired} replicas, but {nodes} can run only {allowed}");
 
-    let help = tried_help(Shortage::Now, service, deployment, found);
-    let finding = found.report(place, message);
+    let help = tried_help(Shortage::Now, service, deployment, context);
+    let finding = context.report(place, message);
     finding.help(help.unwrap_or_else(|| {
         format!("run at most {}\nor increase `max_replicas_per_node`", count(allowed, "replica"))
     }));

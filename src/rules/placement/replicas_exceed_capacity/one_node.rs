@@ -6,9 +6,9 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{has_one_node, replicas};
 use crate::models::words::code;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 
-pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let FieldValue::Known(most) = service.max_replicas_per_node() else { return };
     let (Some(count), FieldValue::Known(place)) = (replicas(service), service.replicas()) else {
         return;
@@ -21,7 +21,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             "{waiting} of {count} replicas of {name} will stay pending: 1 node can run only {}",
             most.value
         );
-        found
+        context
             .report(place, message)
             .related(most.span(), "the limit for each node")
             .help("run fewer replicas, or allow more nodes");

@@ -15,7 +15,7 @@ use crate::models::calls::TASKS;
 use crate::models::services::{named, variable};
 use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::rollout::healthcheck_misread::names::NAMES_NOTE;
 use crate::rules::shared::built::known_or_base;
 use crate::rules::shared::health::HealthCommand;
@@ -31,7 +31,7 @@ struct NeededHost<'a> {
     reason: &'static str,
 }
 
-pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let hosts = [
         controller(service, stack),
         advertised_listener(service, stack),
@@ -45,7 +45,7 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
         named(service),
         code(host)
     );
-    found
+    context
         .draft()
         .assuming(Assumption::Likely)
         .report(setting, message)

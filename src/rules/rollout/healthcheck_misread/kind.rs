@@ -7,11 +7,11 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 
 const KINDS: &[&str] = &["CMD", "CMD-SHELL", "NONE"];
 
-pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(check) = service.healthcheck.as_ref().filter(|it| !it.test_is_shell) else { return };
     let Some(first) = check.test.first() else { return };
     let word = first.value.as_str();
@@ -23,11 +23,11 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let is_script = check.test.len() == 1 && word.contains(' ');
     let kind = meant.copied().unwrap_or(if is_script { "CMD-SHELL" } else { "CMD" });
     let patch = match meant {
-        Some(meant) => found.site(first.span()).and_then(|it| it.replace(meant)),
-        None => begun_with(kind, first.span(), found),
+        Some(meant) => context.site(first.span()).and_then(|it| it.replace(meant)),
+        None => begun_with(kind, first.span(), context),
     };
 
-    found
+    context
         .draft()
         .milder(Severity::Warning)
         .report(first, format!("the health check of {} will never run", code(&service.name.value)))
@@ -37,16 +37,16 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 }
 
 /// Returns a patch that inserts `kind` before the first item of a list.
-fn begun_with(kind: &str, first: Span, found: &Findings) -> Option<Patch> {
-    let list = found.site(first)?.up()?.written();
-    let text = found.text(list);
-    let rest = found.text(first);
+fn begun_with(kind: &str, first: Span, context: &RuleContext) -> Option<Patch> {
+    let list = context.site(first)?.up()?.written();
+    let text = context.text(list);
+    let rest = context.text(first);
     let after = text.get(first.start().checked_sub(list.start())?..)?;
     if text.starts_with('[') {
         return Some(Patch::raw(list, format!("[{kind}, {after}")));
     }
 
-    let whole = found.whole_text(list);
+    let whole = context.whole_text(list);
     let line = whole.get(..list.start())?.rfind('\n')? + 1;
     let indent = whole.get(line..list.start())?;
     let is_block = text.starts_with("- ") && indent.trim().is_empty() && !rest.is_empty();

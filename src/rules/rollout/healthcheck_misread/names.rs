@@ -12,7 +12,7 @@ use crate::models::calls::{CallSource, DnsAnswer, ServiceCall};
 use crate::models::services::{known, replicas};
 use crate::models::words::{code, together};
 use crate::rules::framework::assumption::Assumption;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::rollout::healthcheck_misread::kafka;
 use crate::rules::shared::health::HealthCommand;
 
@@ -28,18 +28,18 @@ const OF_CLUSTER: &[&str] = &[
     "mc ready",
 ];
 
-pub(super) fn check(stack: &Stack, found: &mut Findings) {
+pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
     for service in &stack.services {
-        let asks_itself = check_names(service, stack, found);
+        let asks_itself = check_names(service, stack, context);
         if !asks_itself {
-            check_cluster(service, stack, found);
-            kafka::check(service, stack, found);
+            check_cluster(service, stack, context);
+            kafka::check(service, stack, context);
         }
     }
 }
 
 /// Reports a check of a cluster's member that needs the other members.
-fn check_cluster(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn check_cluster(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(check) = &service.healthcheck else { return };
     let line: Vec<_> = check.test.iter().map(|it| it.value.as_str()).collect();
     let line = line.join(" ");
@@ -47,7 +47,7 @@ fn check_cluster(service: &Named<Service>, stack: &Stack, found: &mut Findings) 
     if let Some(sign) = OF_CLUSTER.iter().find(|it| line.contains(**it))
         && is_member(service, stack)
     {
-        found
+        context
             .draft()
             .assuming(Assumption::Likely)
             .report(
@@ -64,14 +64,14 @@ const LONGEST_CIRCLE: usize = 8;
 
 /// Reports a check that waits for its own service, directly or through the checks of others. Returns
 /// whether it does.
-fn check_names(service: &Named<Service>, stack: &Stack, found: &mut Findings) -> bool {
-    let Some((call, circle)) = circle(service, stack, found) else { return false };
+fn check_names(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) -> bool {
+    let Some((call, circle)) = circle(service, stack, context) else { return false };
 
     if circle.is_empty() {
-        report_own_name(call, found);
+        report_own_name(call, context);
     } else if circle.iter().all(|it| it.caller > call.caller) {
         // Every service of a circle finds it, so only the first one reports it.
-        report_circle(call, &circle, found);
+        report_circle(call, &circle, context);
     }
     true
 }
@@ -79,14 +79,14 @@ fn check_names(service: &Named<Service>, stack: &Stack, found: &mut Findings) ->
 pub(super) const NAMES_NOTE: &str =
     "Docker publishes the name of a task only after its health check passes.";
 
-fn report_own_name(call: &ServiceCall, found: &mut Findings) {
+fn report_own_name(call: &ServiceCall, context: &mut RuleContext) {
     let message = format!(
         "this health check will always fail, because it uses the name {}",
         code(&call.host)
     );
     // Only the program knows whether it connects to a plain word.
     let may_be_word = call.scheme.is_empty() || call.source == CallSource::ImageHealthCheck;
-    found
+    context
         .draft()
         .assuming_if(may_be_word, Assumption::Likely)
         .report(call, message)
@@ -94,10 +94,10 @@ fn report_own_name(call: &ServiceCall, found: &mut Findings) {
         .help("use `localhost`");
 }
 
-fn report_circle(call: &ServiceCall, circle: &[&ServiceCall], found: &mut Findings) {
+fn report_circle(call: &ServiceCall, circle: &[&ServiceCall], context: &mut RuleContext) {
     let names =
         std::iter::once(call).chain(circle.iter().copied()).map(|it| it.caller.service.as_str());
-    let finding = found
+    let finding = context
         .draft()
         .assuming(Assumption::Likely)
         .report_call(call, format!("the health checks of {} wait for each other", together(names)))
@@ -114,10 +114,10 @@ fn report_circle(call: &ServiceCall, circle: &[&ServiceCall], found: &mut Findin
 fn circle<'a>(
     service: &Named<Service>,
     stack: &Stack,
-    found: &Findings<'a>,
+    context: &RuleContext<'a>,
 ) -> Option<(&'a ServiceCall, Vec<&'a ServiceCall>)> {
     let mut paths: VecDeque<_> =
-        awaited(service, stack, found).map(|it| (it, Vec::new())).collect();
+        awaited(service, stack, context).map(|it| (it, Vec::new())).collect();
     let mut seen = FxHashSet::default();
 
     while let Some((first, rest)) = paths.pop_front() {
@@ -126,7 +126,7 @@ fn circle<'a>(
             return Some((first, rest));
         }
         if rest.len() + 1 < LONGEST_CIRCLE && seen.insert(key) {
-            let next = awaited(stack.service(key)?, stack, found);
+            let next = awaited(stack.service(key)?, stack, context);
             paths.extend(next.map(|it| (first, [&rest[..], &[it]].concat())));
         }
     }
@@ -137,7 +137,7 @@ fn circle<'a>(
 fn awaited<'a>(
     service: &Named<Service>,
     stack: &Stack,
-    found: &Findings<'a>,
+    context: &RuleContext<'a>,
 ) -> impl Iterator<Item = &'a ServiceCall> {
     let is_awaited = |call: &&ServiceCall| {
         call.source.is_health_check()
@@ -148,7 +148,7 @@ fn awaited<'a>(
             })
             && HealthCommand::for_service(service, stack).is_some_and(|it| !it.has_alternative())
     };
-    found.calls_of(service).iter().filter(is_awaited).collect::<Vec<_>>().into_iter()
+    context.calls_of(service).iter().filter(is_awaited).collect::<Vec<_>>().into_iter()
 }
 
 /// Whether the service is one of several members of a cluster.

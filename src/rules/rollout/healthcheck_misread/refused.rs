@@ -1,26 +1,26 @@
 //! Health checks that Docker or the manager refuses.
 
-use swarm_plan_core::stack::fact::Fact;
+use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::stack::refused::Refused;
 
 use crate::models::words::code;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 
-pub(super) fn check(problem: &Problem, found: &mut Findings) {
+pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
     match &problem.fact {
-        Fact::TestAndDisable => {
-            let test = found.site(problem.span).and_then(|it| it.child("test"));
+        StackProblemDetails::TestAndDisable => {
+            let test = context.site(problem.span).and_then(|it| it.child("test"));
             let patch = test.and_then(|it| it.remove());
-            found
+            context
                 .report(problem, "the health check has both `disable: true` and a `test`")
                 .help("remove `test` or `disable: true`")
                 .fix(Patch::safe(patch, "remove `test`"));
         }
-        Fact::Refused { reason: Refused::HealthTime(time), .. } => {
+        StackProblemDetails::Refused { reason: Refused::HealthTime(time), .. } => {
             let key = code(time.key());
-            found
+            context
                 .report(problem, format!("{key} of the health check is shorter than 1ms"))
                 .help("use a longer time, such as `30s`");
         }

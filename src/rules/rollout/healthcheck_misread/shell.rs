@@ -5,7 +5,7 @@ use swarm_plan_core::stack::model::Text;
 use crate::rules::compose::command_in_one_word;
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 
 /// The path prefix through which bash opens TCP connections. Other shells do not support it.
 pub(super) const SOCKETS: &str = "/dev/tcp/";
@@ -59,10 +59,10 @@ pub(super) fn as_text(
     kind: &Text,
     program: &Text,
     arguments: &[Text],
-    found: &Findings,
+    context: &RuleContext,
 ) -> Option<Fix> {
-    let list = found.site(kind.span())?.up()?.written();
-    let written = found.text(list);
+    let list = context.site(kind.span())?.up()?.written();
+    let written = context.text(list);
     let words = || std::iter::once(program).chain(arguments).map(|it| it.value.as_str());
     let is_flow = written.starts_with('[') && !written.contains('#');
     let patch = (is_flow && words().all(needs_no_quotes))

@@ -8,7 +8,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::rollout::healthcheck_misread::shell;
 
 /// The command that a node runs for a health check.
@@ -37,20 +37,20 @@ impl<'a> TestCommand<'a> {
     }
 }
 
-pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(check) = &service.healthcheck else { return };
     if has_unknown(&check.test) {
         return;
     }
 
     match TestCommand::of(check) {
-        Some(TestCommand::Nothing(kind)) => report_no_command(kind, found),
-        Some(TestCommand::Line(line)) => check_line(line, found),
+        Some(TestCommand::Nothing(kind)) => report_no_command(kind, context),
+        Some(TestCommand::Line(line)) => check_line(line, context),
         Some(TestCommand::Script { kind, script, arguments }) => {
-            check_script(kind, script, arguments, found);
+            check_script(kind, script, arguments, context);
         }
         Some(TestCommand::Program { kind, program, arguments }) => {
-            check_program(kind, program, arguments, found);
+            check_program(kind, program, arguments, context);
         }
         None => {}
     }
@@ -58,22 +58,22 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 
 const NO_PROGRAM: &str = "add a command, or write `disable: true`";
 
-fn report_no_command(kind: &Text, found: &mut Findings) {
+fn report_no_command(kind: &Text, context: &mut RuleContext) {
     let message = if kind.value == "CMD" {
         "the first health check will crash the Docker daemon of the node"
     } else {
         "every health check will fail, because there is no command"
     };
-    found.report(kind, message).help(NO_PROGRAM);
+    context.report(kind, message).help(NO_PROGRAM);
 }
 
 /// Reports a string that uses the syntax of the list form, such as `CMD curl …`.
-fn check_line(test: &Text, found: &mut Findings) {
+fn check_line(test: &Text, context: &mut RuleContext) {
     let line = test.value.trim();
     let is_kind = |it: &str| matches!(it, "CMD" | "CMD-SHELL");
 
     if test.value == "NONE" {
-        found
+        context
             .report(
                 test,
                 "every health check will fail, because the shell runs `NONE` as a command",
@@ -82,8 +82,8 @@ fn check_line(test: &Text, found: &mut Findings) {
     } else if let Some((kind, rest)) = line.split_once(' ')
         && is_kind(kind)
     {
-        let patch = found.site(test.span()).and_then(|it| it.replace(rest.trim()));
-        found
+        let patch = context.site(test.span()).and_then(|it| it.replace(rest.trim()));
+        context
             .report(test, format!("the shell tries to run {} as a command", code(kind)))
             .help(format!("remove {}; a string always runs in a shell", code(kind)))
             .fix(Patch::risky(patch, format!("remove {}", code(kind))));
@@ -92,10 +92,10 @@ fn check_line(test: &Text, found: &mut Findings) {
     {
         // The value is a list in quotes, such as `'["CMD", "true"]'`. Dropping them is enough only if the source
         // has no escapes.
-        let written = found.text(test.span());
+        let written = context.text(test.span());
         let between_quotes = written.get(1..written.len().saturating_sub(1));
         let patch = (between_quotes == Some(line)).then(|| Patch::raw(test.span(), line));
-        found
+        context
             .report(test, "the quotes turn this list into a string, which the shell cannot run")
             .help("remove the quotes around the list")
             .fix(Patch::risky(patch, "remove the quotes"));
@@ -103,7 +103,7 @@ fn check_line(test: &Text, found: &mut Findings) {
 }
 
 /// Reports `CMD-SHELL` followed by several items, of which the shell runs only the first.
-fn check_script(kind: &Text, script: &Text, arguments: &[Text], found: &mut Findings) {
+fn check_script(kind: &Text, script: &Text, arguments: &[Text], context: &mut RuleContext) {
     // If the first item is a whole command line, the check works. The rest is usually just
     // `|| exit 1`.
     if arguments.is_empty() || script.value.contains(char::is_whitespace) {
@@ -111,16 +111,16 @@ fn check_script(kind: &Text, script: &Text, arguments: &[Text], found: &mut Find
     }
 
     let fix = if arguments.iter().any(|it| shell::is_operator(&it.value)) {
-        shell::as_text(kind, script, arguments, found)
+        shell::as_text(kind, script, arguments, context)
     } else {
-        let patch = found.site(kind.span()).and_then(|it| it.replace("CMD"));
+        let patch = context.site(kind.span()).and_then(|it| it.replace("CMD"));
         Patch::risky(patch, "replace `CMD-SHELL` with `CMD`")
     };
 
     let message = format!("the shell runs {} without its arguments", code(&script.value));
     // Other programs may do something useful without arguments.
     let may_work = !matches!(script.value.as_str(), "curl" | "wget");
-    let finding = found.draft().assuming_if(may_work, Assumption::Likely).report(kind, message);
+    let finding = context.draft().assuming_if(may_work, Assumption::Likely).report(kind, message);
     finding
         .help("replace `CMD-SHELL` with `CMD`\nor write the whole command as one string")
         .fix(fix);
@@ -130,14 +130,14 @@ fn check_script(kind: &Text, script: &Text, arguments: &[Text], found: &mut Find
 ///
 /// That is either a whole command in one item, as in `[CMD, "curl -f localhost"]`, or an operator such as `||`
 /// among the `arguments`. `kind` is the item `CMD`.
-fn check_program(kind: &Text, program: &Text, arguments: &[Text], found: &mut Findings) {
+fn check_program(kind: &Text, program: &Text, arguments: &[Text], context: &mut RuleContext) {
     if program.value.trim().contains(' ') {
         let patch = if arguments.is_empty() {
-            found.site(kind.span()).and_then(|it| it.replace("CMD-SHELL"))
+            context.site(kind.span()).and_then(|it| it.replace("CMD-SHELL"))
         } else {
             None
         };
-        found
+        context
             .report(
                 program,
                 "every health check will fail, because Docker reads the whole command as an \
@@ -150,12 +150,12 @@ fn check_program(kind: &Text, program: &Text, arguments: &[Text], found: &mut Fi
 
     let Some((word, sign)) = shell::sign(program, arguments) else { return };
     let needs_bash = arguments.iter().any(|it| it.value.contains(shell::SOCKETS));
-    let fix = if needs_bash { None } else { shell::as_text(kind, program, arguments, found) };
+    let fix = if needs_bash { None } else { shell::as_text(kind, program, arguments, context) };
     let program = code(&program.value);
     let sign = code(sign);
     let message =
         format!("{program} gets {sign} as an argument, because `CMD` does not use a shell");
-    found
+    context
         .draft()
         .assuming(Assumption::Likely)
         .report(word, message)

@@ -10,10 +10,10 @@ use crate::models::services::{
 };
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::lifetime::restarts_on_failure;
 
-pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     if service.healthcheck.is_some()
         || may_be_job(service)
         || stack.images.health_check(service).is_some()
@@ -26,7 +26,7 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
     // matter.
     let is_rolling = replicas(service).map_or(update(service).is_some(), |it| it > 1);
     if (relies_on_health(service) || is_rolling) && !looks_for_peers(service, image) {
-        report(service, image, stack, found);
+        report(service, image, stack, context);
     }
 }
 
@@ -52,7 +52,7 @@ fn inherits_no_check(service: &Named<Service>, stack: &Stack) -> bool {
 }
 
 /// Reports the missing check at the setting that relies on it, or else at the image.
-fn report(service: &Named<Service>, image: &Text, stack: &Stack, found: &mut Findings) {
+fn report(service: &Named<Service>, image: &Text, stack: &Stack, context: &mut RuleContext) {
     let setting =
         start_first(service).or_else(|| update(service).and_then(|it| it.failure_action.as_ref()));
     let name = code(&service.name.value);
@@ -66,7 +66,7 @@ fn report(service: &Named<Service>, image: &Text, stack: &Stack, found: &mut Fin
         && (is_official(image) || known(service).is_some());
     let is_minor = !relies_on_health(service) || is_stock || !image_has_none;
 
-    let finding = found
+    let finding = context
         .draft()
         .mild_unless_added()
         .milder_if(is_minor, Severity::Info)

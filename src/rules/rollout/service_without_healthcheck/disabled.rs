@@ -4,10 +4,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::words::code;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::rollout::service_without_healthcheck::absent::relies_on_health;
 
-pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(healthcheck) = &service.healthcheck else { return };
     let is_disabled = healthcheck.test.first().is_some_and(|it| it.value == "NONE")
         || service.disables_healthcheck().is(|it| *it);
@@ -17,7 +17,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             "updates of {} need a health check, but it is disabled",
             code(&service.name.value)
         );
-        found
+        context
             .draft()
             .mild_unless_added()
             .report(healthcheck.place, message)

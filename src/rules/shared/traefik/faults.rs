@@ -1,6 +1,6 @@
 //! Turns the faults of a routing table into findings.
 
-use swarm_plan_core::source::{Place, Spanned};
+use swarm_plan_core::source::{Spanned, ValueLocation};
 use swarm_plan_core::stack::Stack;
 
 use crate::models::calls::config::traefik::tree::{TraefikLocation, TraefikOrigin};
@@ -16,7 +16,7 @@ use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::{Finding, Help};
-use crate::rules::framework::rule::{Findings, Stops};
+use crate::rules::framework::rule::{FailureScope, RuleContext};
 use crate::rules::shared::texts;
 
 impl FaultEffect {
@@ -48,8 +48,8 @@ impl TraefikFault {
     }
 
     /// Reports the fault, which is one of `all`. If its value `is_hidden`, the finding quotes none of it.
-    fn report(&self, all: &[Self], is_hidden: bool, stack: &Stack, found: &mut Findings) {
-        let place = self.at.narrowed(found);
+    fn report(&self, all: &[Self], is_hidden: bool, stack: &Stack, context: &mut RuleContext) {
+        let place = self.at.narrowed(context);
         // Output masks a secret only as a whole, so no piece of it may be quoted.
         let (message, help) = if is_hidden {
             ("Traefik cannot use this setting", "check its value, which is hidden here")
@@ -57,13 +57,16 @@ impl TraefikFault {
             (self.message.as_str(), self.help.as_str())
         };
         let meant = self.spelling.as_ref().map(|(_, meant)| meant.as_str());
-        let fix = Patch::risky(self.patch(place, found), change_to(meant));
+        let fix = Patch::risky(self.patch(place, context), change_to(meant));
 
         // All findings about a file are at its mount.
         let of_file = || self.at.file().map(|_| FindingSubject::named(&self.message));
-        let stops =
-            if self.effect == FaultEffect::DoesNotStart { Stops::Tasks } else { Stops::Nothing };
-        let draft = found
+        let stops = if self.effect == FaultEffect::DoesNotStart {
+            FailureScope::Tasks
+        } else {
+            FailureScope::Nothing
+        };
+        let draft = context
             .draft()
             .about(self.subject.clone().or_else(of_file))
             .of_route_faults(self.id_with_repeats(all))
@@ -117,7 +120,7 @@ impl TraefikFault {
         }
     }
 
-    fn patch(&self, place: Place, found: &Findings) -> Option<Patch> {
+    fn patch(&self, place: ValueLocation, context: &RuleContext) -> Option<Patch> {
         let (written, meant) = self.spelling.as_ref()?;
         match self.at.origin {
             TraefikOrigin::Label(start) => {
@@ -127,7 +130,7 @@ impl TraefikFault {
             TraefikOrigin::Whole | TraefikOrigin::Flag(_)
                 if self.topic == FaultTopic::EntryPoint =>
             {
-                found.corrected(place.span, written, meant)
+                context.corrected(place.span, written, meant)
             }
             _ => None,
         }
@@ -136,10 +139,10 @@ impl TraefikFault {
 
 impl TraefikLocation {
     /// Returns the narrowest place in the stack file.
-    pub(in crate::rules) fn narrowed(&self, found: &Findings) -> Place {
+    pub(in crate::rules) fn narrowed(&self, context: &RuleContext) -> ValueLocation {
         match &self.origin {
             TraefikOrigin::Flag(word) => {
-                texts::word(&Spanned::new(word.to_string(), self.place), found)
+                texts::word(&Spanned::new(word.to_string(), self.place), context)
             }
             _ => self.place,
         }
@@ -165,8 +168,8 @@ impl TraefikLocation {
 }
 
 /// Reports the faults of a stack that have a topic. A certain outage is an error.
-pub(crate) fn report(topic: FaultTopic, stack: &Stack, found: &mut Findings) {
-    report_among(faults(stack), topic, stack, found);
+pub(crate) fn report(topic: FaultTopic, stack: &Stack, context: &mut RuleContext) {
+    report_among(faults(stack), topic, stack, context);
 }
 
 /// Like [`report`], for some faults of the stack.
@@ -174,11 +177,11 @@ pub(super) fn report_among(
     faults: &[TraefikFault],
     topic: FaultTopic,
     stack: &Stack,
-    found: &mut Findings,
+    context: &mut RuleContext,
 ) {
     let mut hidden = None;
     for fault in faults.iter().filter(|it| it.topic == topic && !it.is_repeat) {
-        let hidden = hidden.get_or_insert_with(|| HiddenPlaces::new(stack, found.sources()));
-        fault.report(faults, hidden.overlaps(fault.at.place.span), stack, found);
+        let hidden = hidden.get_or_insert_with(|| HiddenPlaces::new(stack, context.sources()));
+        fault.report(faults, hidden.overlaps(fault.at.place.span), stack, context);
     }
 }

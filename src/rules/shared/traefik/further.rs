@@ -10,11 +10,15 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 use crate::models::traefik::fault::{FaultTopic, TraefikFault};
 use crate::models::traefik::labels::written;
 use crate::models::traefik::tables::faults;
-use crate::rules::framework::rule::{Deployment, Findings};
+use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::shared::traefik::faults::report_among;
 
 /// Reports the first further router for each entry point that the stack already named in vain.
-pub(crate) fn report_further_routers(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+pub(crate) fn report_further_routers(
+    diff: &Diff,
+    deployment: &StackOnCluster,
+    context: &mut RuleContext,
+) {
     let stack = deployment.stack;
     let mut reported = FxHashSet::default();
     let mut further = Vec::new();
@@ -31,7 +35,7 @@ pub(crate) fn report_further_routers(diff: &Diff, deployment: &Deployment, found
         }
     }
 
-    report_among(&further, FaultTopic::EntryPoint, stack, found);
+    report_among(&further, FaultTopic::EntryPoint, stack, context);
 }
 
 /// Whether the router of a fault joins others that had it. Returns `None` if it is not in the labels of a service.

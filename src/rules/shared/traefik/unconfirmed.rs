@@ -18,7 +18,7 @@ use crate::models::traefik::labels::{TraefikLabels, TraefikProtocol, TraefikSect
 use crate::models::traefik::tables::{faults, table};
 use crate::models::traefik::view::{ProviderEntry, ProxyView, VisibleProxy};
 use crate::models::words::{code, is_misspelling, nearest};
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::traefik::faults::report_among;
 
 /// The names that most people choose. A change from a similar name to one of these is a repair.
@@ -102,7 +102,7 @@ struct NewUse<'a> {
 ///
 /// The names are those of entry points, middlewares and certificate resolvers. If the files don't show whether
 /// Traefik has `websecur`, the evidence of a typo is that other labels have `websecure`.
-pub(crate) fn report(diff: &Diff, stack: &Stack, found: &mut Findings) {
+pub(crate) fn report(diff: &Diff, stack: &Stack, context: &mut RuleContext) {
     let mut new_names = undecided_names(stack);
     if new_names.is_empty() {
         return;
@@ -136,7 +136,7 @@ pub(crate) fn report(diff: &Diff, stack: &Stack, found: &mut Findings) {
         let old = old_labels_by_service.get(first_user.as_str());
         fault_if_suspect(name, uses, old.map_or(&[], |it| &it[..]), &working_names, stack)
     });
-    report_among(&unconfirmed.collect::<Vec<_>>(), FaultTopic::Unconfirmed, stack, found);
+    report_among(&unconfirmed.collect::<Vec<_>>(), FaultTopic::Unconfirmed, stack, context);
 }
 
 /// Returns the names in the labels of a stack of which no table knows whether Traefik has them, with their uses.

@@ -17,7 +17,7 @@ use crate::models::services::named;
 use crate::models::words::{code, listed};
 use crate::rules::framework::acceptance;
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::{Deployment, Findings};
+use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::storage::data_left_behind::moved::{AddedConstraints, NodeStorage, node_storage};
 
 /// A replicated service with data on its nodes, whose tasks show which nodes those are.
@@ -25,7 +25,7 @@ pub(super) struct DataHomes<'a> {
     running: &'a RunningService,
     new: &'a ServiceSpec,
     service: &'a Named<Service>,
-    deployment: &'a Deployment<'a>,
+    deployment: &'a StackOnCluster<'a>,
     storage: NodeStorage<'a>,
     /// The ids of the nodes.
     homes: BTreeSet<&'a str>,
@@ -37,7 +37,7 @@ impl<'a> DataHomes<'a> {
         old: &ServiceSpec,
         new: &'a ServiceSpec,
         service: &'a Named<Service>,
-        deployment: &'a Deployment<'a>,
+        deployment: &'a StackOnCluster<'a>,
     ) -> Option<Self> {
         let running = deployment.cluster.running.as_ref()?.services.get(&old.name)?;
         let homes = running.versions().last_nodes();
@@ -54,9 +54,9 @@ impl<'a> DataHomes<'a> {
 
     /// Reports that the service can no longer run on a *home*, a node that has its data, and returns `true`. If it
     /// can still use all of them, checks whether it has moved earlier, and returns `false`.
-    pub(super) fn check(&self, change: &Change, found: &mut Findings) -> bool {
+    pub(super) fn check(&self, change: &Change, context: &mut RuleContext) -> bool {
         let Some(home) = self.homes.iter().find(|it| self.is_closed(it)) else {
-            self.check_past_move(found);
+            self.check_past_move(context);
             return false;
         };
 
@@ -78,12 +78,12 @@ impl<'a> DataHomes<'a> {
         };
 
         let needs_no_deploy = change.fields.is_empty() && self.running.spec.name == self.new.name;
-        self.report(&self.running.spec, message, needs_no_deploy, found).help(help);
+        self.report(&self.running.spec, message, needs_no_deploy, context).help(help);
         true
     }
 
     /// Reports a service that already runs elsewhere, because it can no longer run where it did at first.
-    fn check_past_move(&self, found: &mut Findings) {
+    fn check_past_move(&self, context: &mut RuleContext) {
         let versions = self.running.versions();
         let Some(task) = versions.first_served().find(|it| self.is_closed(&it.node)) else {
             return;
@@ -100,7 +100,7 @@ impl<'a> DataHomes<'a> {
             code(name),
             if self.is_down(&task.node) { ", which is down" } else { "" }
         );
-        let finding = self.report(&earlier, message, true, found);
+        let finding = self.report(&earlier, message, true, context);
         // A report offers the comment by itself only if the finding fails the command.
         let comment = acceptance::comment(&finding.name_in_comment());
         finding.help(format!(
@@ -114,7 +114,7 @@ impl<'a> DataHomes<'a> {
         earlier: &ServiceSpec,
         message: String,
         needs_no_deploy: bool,
-        found: &'f mut Findings,
+        context: &'f mut RuleContext,
     ) -> &'f mut Finding {
         let added = AddedConstraints::between(earlier, self.new, self.service);
         let (span, accepted) = added.map_or_else(
@@ -122,7 +122,7 @@ impl<'a> DataHomes<'a> {
             |it| (it.span, it.destinations),
         );
 
-        let draft = found.draft().giving_up(accepted).of_every_restart_if(needs_no_deploy);
+        let draft = context.draft().giving_up(accepted).of_every_restart_if(needs_no_deploy);
         let finding = draft.report(span, message);
         finding.service = Some(self.service.name.value.clone());
         finding.note(self.storage.note)

@@ -81,7 +81,7 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::shared::data::data_mounts;
 use crate::rules::storage::data_left_behind::home::DataHomes;
 
@@ -100,7 +100,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Looks for the two ways in which a deploy separates a service from its data: it mounts other storage, or its task
 /// starts on another node.
-fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     for change in diff.changes().filter(|it| it.object == Object::Service) {
         let Some(key) = &change.key else { continue };
         let Some(new) = diff.specs.services.get(key) else { continue };
@@ -114,20 +114,20 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             .or_else(|| in_other_stack(key, new, diff, deployment.stack))
             .or_else(|| replaced_service(new, diff));
         if let Some(old) = previous {
-            replaced::check(change, old, new, service, diff, found);
+            replaced::check(change, old, new, service, diff, context);
         }
 
         // Data belongs to a volume, whichever service has written it.
         let Some(old) = volume_writer(new, previous, diff).or(previous) else { continue };
         // Go from the most specific explanation to the least: a return to an earlier node, a move off the node with
         // the data, and last a restart that merely might move the task.
-        let is_reported = returns::to_earlier_node(change, old, service, deployment, found)
+        let is_reported = returns::to_earlier_node(change, old, service, deployment, context)
             || match DataHomes::find(old, new, service, deployment) {
-                Some(homes) => homes.check(change, found),
-                None => moved::by_constraint(change, old, new, service, deployment, found),
+                Some(homes) => homes.check(change, context),
+                None => moved::by_constraint(change, old, new, service, deployment, context),
             };
         if !is_reported {
-            restart::of_change(change, old, service, deployment, found);
+            restart::of_change(change, old, service, deployment, context);
         }
     }
 }

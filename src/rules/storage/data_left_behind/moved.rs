@@ -13,7 +13,7 @@ use crate::models::mounts::{data_mount, host_path, local_volume};
 use crate::models::services;
 use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
-use crate::rules::framework::rule::{Deployment, Findings};
+use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::shared::data::is_scratch;
 
 /// Reports a local volume or a data directory that stays on a node which the new constraints exclude. Returns whether it did.
@@ -22,8 +22,8 @@ pub(super) fn by_constraint(
     old: &ServiceSpec,
     new: &ServiceSpec,
     service: &Named<Service>,
-    deployment: &Deployment,
-    found: &mut Findings,
+    deployment: &StackOnCluster,
+    context: &mut RuleContext,
 ) -> bool {
     let stack = deployment.stack;
     let before = constraints(old);
@@ -58,7 +58,7 @@ pub(super) fn by_constraint(
     // whether the constraint names the right node.
     let gets_first_pin = !before.iter().any(pins) && after.iter().any(pins);
     let is_repair = gets_first_pin && !excludes_old_node && !knows_tasks;
-    let finding = found
+    let finding = context
         .draft()
         .giving_up(added.destinations)
         .assuming_if(is_repair, Assumption::Possible)

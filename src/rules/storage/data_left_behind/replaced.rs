@@ -13,7 +13,7 @@ use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
 use crate::models::mounts::holds;
 use crate::models::words::{code, path};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::data::{
     DataDirectory, chosen_directory, data_mounts, gets_same_data, major_jump, storage,
 };
@@ -42,7 +42,7 @@ pub(super) fn check(
     new: &ServiceSpec,
     service: &Named<Service>,
     diff: &Diff,
-    found: &mut Findings,
+    context: &mut RuleContext,
 ) {
     let has_unknown_mount = may_hold_data_in_unknown_mount(old, new, service);
     let mut losses = replaced_mounts(old, new);
@@ -80,7 +80,7 @@ pub(super) fn check(
 
         let undoes_last_deploy =
             reverted == Some(RevertedMove::Latest) && loss.destination.is_some();
-        let finding = found
+        let finding = context
             .draft()
             .giving_up([loss.storage])
             .milder_if(undoes_last_deploy, Severity::Info)

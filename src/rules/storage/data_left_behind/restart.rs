@@ -14,28 +14,28 @@ use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 use crate::models::services::named;
 use crate::models::words::code;
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::{Deployment, Findings};
+use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 
 /// Checks a service whose change is known. `old` is the spec that runs.
 pub(super) fn of_change(
     change: &Change,
     old: &ServiceSpec,
     service: &Named<Service>,
-    deployment: &Deployment,
-    found: &mut Findings,
+    deployment: &StackOnCluster,
+    context: &mut RuleContext,
 ) {
     if change.outcome == Outcome::Create
         || change.outcome == Outcome::Restart && change.replaced() != Some(0)
     {
-        check(old, service, deployment, found);
+        check(old, service, deployment, context);
     }
 }
 
 /// Checks a service of which only an inventory tells what runs.
 pub(super) fn of_listed_tasks(
     service: &Named<Service>,
-    deployment: &Deployment,
-    found: &mut Findings,
+    deployment: &StackOnCluster,
+    context: &mut RuleContext,
 ) {
     let cluster = deployment.cluster;
     if cluster.running.is_some() {
@@ -44,7 +44,7 @@ pub(super) fn of_listed_tasks(
 
     let Some(spec) = deployment.spec(service) else { return };
     if local_volumes(spec).next().is_some() && replaces_all_tasks(spec, cluster) {
-        check(spec, service, deployment, found);
+        check(spec, service, deployment, context);
     }
 }
 
@@ -52,8 +52,8 @@ pub(super) fn of_listed_tasks(
 fn check(
     old: &ServiceSpec,
     service: &Named<Service>,
-    deployment: &Deployment,
-    found: &mut Findings,
+    deployment: &StackOnCluster,
+    context: &mut RuleContext,
 ) {
     let Some(new) = deployment.spec(service) else { return };
     let has_tasks =
@@ -78,7 +78,7 @@ fn check(
         && old.name == new.name
         && old.task_template.placement == new.task_template.placement;
 
-    let finding = found
+    let finding = context
         .given(can_move)
         .giving_up([format!("{}(restart)", volume.source)])
         .of_every_restart_if(could_already_move)
@@ -101,7 +101,7 @@ fn check(
 fn can_move(
     service: &Named<Service>,
     homes: &BTreeSet<usize>,
-    deployment: &Deployment,
+    deployment: &StackOnCluster,
 ) -> HoldsOnNodes {
     match deployment.schedule.zip(deployment.scheduled(service)) {
         Some((schedule, scheduled)) => {
@@ -150,7 +150,7 @@ fn advise_pin(
 }
 
 /// Returns the indices of the nodes on which tasks of a service run.
-fn nodes_with_tasks(service: &str, deployment: &Deployment) -> BTreeSet<usize> {
+fn nodes_with_tasks(service: &str, deployment: &StackOnCluster) -> BTreeSet<usize> {
     let cluster = deployment.cluster;
     let own = cluster.tasks.iter().flatten().filter(|it| it.service.value == service);
     let listed = own.filter(|it| it.state <= TaskState::Running).filter_map(|it| it.node_index);

@@ -9,7 +9,7 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::models::services::named;
 use crate::models::words::code;
-use crate::rules::framework::rule::{Deployment, Findings};
+use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 
 /// Reports that both nodes have a volume if the only node that a service may use is one that it has left.
 /// Returns whether it did. Copying the volume would overwrite the older data there.
@@ -17,8 +17,8 @@ pub(super) fn to_earlier_node(
     change: &Change,
     old: &ServiceSpec,
     service: &Named<Service>,
-    deployment: &Deployment,
-    found: &mut Findings,
+    deployment: &StackOnCluster,
+    context: &mut RuleContext,
 ) -> bool {
     let cluster = deployment.cluster;
     let running = cluster.running.as_ref().and_then(|it| it.services.get(&old.name));
@@ -42,7 +42,7 @@ pub(super) fn to_earlier_node(
         named(service),
         code(&volume.source)
     );
-    let finding = found.draft().giving_up([name(target)]).report(service.name.place, message);
+    let finding = context.draft().giving_up([name(target)]).report(service.name.place, message);
     finding.service = Some(service.name.value.clone());
     finding.note(format!("What it has written since it moved stays on {current_node}."));
     finding.help(format!(

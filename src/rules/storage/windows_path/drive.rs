@@ -6,11 +6,11 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::mounts::{drive, volume};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Findings, Stops};
+use crate::rules::framework::rule::{FailureScope, RuleContext};
 use crate::rules::storage::windows_path::path::may_be_for_windows;
 
 /// Reports a mount such as `d:/data`, where Docker takes a volume name of one letter for a Windows drive.
-pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for mount in &service.volumes {
         let Some(name) = drive(mount) else { continue };
         let declared = volume(stack, name);
@@ -27,8 +27,8 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
             code(&format!("{name}:")),
             code(name)
         );
-        let stops = if is_on_linux { Stops::Tasks } else { Stops::Nothing };
-        let finding = found.draft().stopping(stops).report(mount.place, message);
+        let stops = if is_on_linux { FailureScope::Tasks } else { FailureScope::Nothing };
+        let finding = context.draft().stopping(stops).report(mount.place, message);
         if is_on_linux {
             finding.note("A Linux node will reject each task, because that path is not absolute.");
         }

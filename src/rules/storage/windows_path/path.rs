@@ -7,9 +7,9 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::mounts::bind_source;
 use crate::models::services::may_be_on_windows;
 use crate::models::words::code;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 
-pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     if may_be_for_windows(service) {
         return;
     }
@@ -18,7 +18,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let Some(source) = bind_source(mount) else { continue };
         let target = text(mount.target.as_ref());
         if starts_with_drive(&source.value) && !starts_with_drive(target) {
-            found
+            context
                 .report(source, format!("no Linux node has the path {}", code(&source.value)))
                 .note("A Linux node will reject each task.")
                 .help("write a path that the nodes have, such as `/srv/data`");

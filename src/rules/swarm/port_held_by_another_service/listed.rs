@@ -2,7 +2,7 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::cluster;
-use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::spec::PortConfig;
 use swarm_plan_core::value::namespace::Namespace;
@@ -10,7 +10,7 @@ use swarm_plan_core::value::namespace::Namespace;
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::words::code;
 use crate::rules::advice::SuggestedAction;
-use crate::rules::framework::rule::{Deployment, Findings};
+use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::shared::inventory_facts::published_places;
 
 /// The running services that publish one port, by publish mode.
@@ -27,7 +27,7 @@ impl<'a> PortOwners<'a> {
     }
 }
 
-pub(super) fn check(deployment: &Deployment, found: &mut Findings) {
+pub(super) fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     let taken = taken_ports(deployment);
 
     for service in &deployment.stack.services {
@@ -38,14 +38,14 @@ pub(super) fn check(deployment: &Deployment, found: &mut Findings) {
             let key = (port.published_port, port.transport());
             if let Some(other) = taken.get(&key).and_then(|owners| owners.conflicting(port)) {
                 let at = places.get(&key).copied().unwrap_or(service.name.place);
-                report(service, port, at, other, deployment, found);
+                report(service, port, at, other, deployment, context);
             }
         }
     }
 }
 
 /// Returns the running services that publish each port, by its number and protocol.
-fn taken_ports<'a>(deployment: &Deployment<'a>) -> FxHashMap<(u32, &'a str), PortOwners<'a>> {
+fn taken_ports<'a>(deployment: &StackOnCluster<'a>) -> FxHashMap<(u32, &'a str), PortOwners<'a>> {
     // Skip the stack's own services, because the deploy replaces them.
     let own: FxHashSet<&str> =
         deployment.specs.services.values().map(|it| it.name.as_str()).collect();
@@ -67,17 +67,17 @@ fn taken_ports<'a>(deployment: &Deployment<'a>) -> FxHashMap<(u32, &'a str), Por
 fn report(
     service: &Named<Service>,
     port: &PortConfig,
-    at: Place,
+    at: ValueLocation,
     other: &Named<cluster::Service>,
-    deployment: &Deployment,
-    found: &mut Findings,
+    deployment: &StackOnCluster,
+    context: &mut RuleContext,
 ) {
     let name = &other.name.value;
     let number = format!("{}/{}", port.published_port, port.transport());
     let message = format!("port {number} is already used by the running service {}", code(name));
-    let swarm = found.swarm();
+    let swarm = context.swarm();
 
-    let finding = found.report(at, message);
+    let finding = context.report(at, message);
     finding.service = Some(service.name.value.clone());
     finding.related(other.name.place.span, "the running service");
 

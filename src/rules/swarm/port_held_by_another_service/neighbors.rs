@@ -1,18 +1,18 @@
 //! A port is published by a service of another stack in the same swarm.
 
 use swarm_plan_core::cluster::Cluster;
-use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::model::{Port, text};
 use swarm_plan_core::stack::neighborhood::{IndexedService, NeighborKey};
 use swarm_plan_core::stack::neighbors::NeighborService;
-use swarm_plan_core::stack::neighbors::{NeighborStack, Tie};
+use swarm_plan_core::stack::neighbors::{NeighborStack, SameSwarmEvidence};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::services::replicas;
 use crate::models::subject::FindingSubject;
 use crate::models::words::code;
-use crate::rules::framework::rule::{Deployment, Findings};
+use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::placement::placing::eligible;
 use crate::rules::shared::claims::second_is_refused;
 
@@ -21,7 +21,7 @@ struct PortOwner<'a> {
     stack: &'a NeighborStack,
     service: &'a Named<Service>,
     port: PublishedPort,
-    tie: Tie,
+    tie: SameSwarmEvidence,
     order: (usize, usize),
 }
 
@@ -32,7 +32,7 @@ struct PublishedPort {
     transport: &'static str,
     /// Whether only the nodes of its tasks listen on it.
     is_host: bool,
-    at: Place,
+    at: ValueLocation,
 }
 
 /// A [`PublishedPort`] without its place.
@@ -56,16 +56,16 @@ impl NeighborKey for PortKey {
 }
 
 /// Checks against the other stacks that use the same inventory.
-pub(super) fn on_nodes(deployment: &Deployment, found: &mut Findings) {
-    check(deployment.stack, Some(deployment.cluster), found);
+pub(super) fn on_nodes(deployment: &StackOnCluster, context: &mut RuleContext) {
+    check(deployment.stack, Some(deployment.cluster), context);
 }
 
 /// Checks against the other stacks of the swarm that have no common inventory.
-pub(super) fn by_one_script(stack: &Stack, found: &mut Findings) {
-    check(stack, None, found);
+pub(super) fn by_one_script(stack: &Stack, context: &mut RuleContext) {
+    check(stack, None, context);
 }
 
-fn check(stack: &Stack, cluster: Option<&Cluster>, found: &mut Findings) {
+fn check(stack: &Stack, cluster: Option<&Cluster>, context: &mut RuleContext) {
     if stack.neighborhood().is_alone() {
         return;
     }
@@ -74,13 +74,14 @@ fn check(stack: &Stack, cluster: Option<&Cluster>, found: &mut Findings) {
         for port in published(service) {
             if let Some(user) = first_conflict(stack, cluster, port) {
                 // The deploy of the other stack may set a variable to another value.
-                let is_sure = user.tie > Tie::Named && !user.port.at.is_interpolated();
-                report_refused(service, port, &user, user.conflict(stack), is_sure, found);
+                let is_sure =
+                    user.tie > SameSwarmEvidence::Named && !user.port.at.is_interpolated();
+                report_refused(service, port, &user, user.conflict(stack), is_sure, context);
             } else if let Some(cluster) = cluster {
                 let mut on_host =
                     users(stack, Some(cluster), PortKey { is_host: true, ..port.key() });
                 if let Some(user) = on_host.find(|it| are_crowded(service, it, cluster)) {
-                    report_pending(service, port, &user, user.conflict(stack), found);
+                    report_pending(service, port, &user, user.conflict(stack), context);
                 }
             }
         }
@@ -106,7 +107,7 @@ fn users<'a>(
     key: PortKey,
 ) -> impl Iterator<Item = PortOwner<'a>> {
     let all = stack.neighborhood().services(key);
-    let all = all.filter(move |it| (it.tie == Tie::Nodes) == cluster.is_some());
+    let all = all.filter(move |it| (it.tie == SameSwarmEvidence::Nodes) == cluster.is_some());
     all.filter_map(move |IndexedService { stack, service, tie, order }| {
         let service = &service.service;
         let port = published(service).find(|it| it.key() == key)?;
@@ -146,7 +147,7 @@ fn report_refused(
     user: &PortOwner,
     subject: FindingSubject,
     is_sure: bool,
-    found: &mut Findings,
+    context: &mut RuleContext,
 ) {
     let PublishedPort { number, transport, at, .. } = port;
     let name = user.name();
@@ -154,12 +155,12 @@ fn report_refused(
     let message =
         format!("port {number}/{transport} is also published by {} of {file}", code(&name));
 
-    let finding = second_is_refused(found, subject, is_sure, at, message);
+    let finding = second_is_refused(context, subject, is_sure, at, message);
     finding.service = Some(service.name.value.clone());
     finding.help("publish a different port in the stack that does not run yet");
 
     let how = if user.port.is_host { "a host-published port" } else { "an ingress port" };
-    found.quote_docker(format!(
+    context.quote_docker(format!(
         "port '{number}' is already in use by service '{name}' (ID) as {how}"
     ));
 }
@@ -189,13 +190,13 @@ fn report_pending(
     port: PublishedPort,
     user: &PortOwner,
     subject: FindingSubject,
-    found: &mut Findings,
+    context: &mut RuleContext,
 ) {
     let name = code(&user.name());
     let file = code(&user.stack.file);
     let number = port.number;
 
-    let finding = found
+    let finding = context
         .draft()
         .about(subject)
         .report(port.at, format!("{name} of {file} needs port {number} of the same nodes"));
@@ -203,5 +204,5 @@ fn report_pending(
     finding
         .note("Some tasks will stay pending.")
         .help("publish a different port in one of the stacks\nor run them on different nodes");
-    found.quote_docker("host-mode port already in use");
+    context.quote_docker("host-mode port already in use");
 }

@@ -4,11 +4,11 @@ use swarm_plan_core::plan::diff::{Diff, Remark};
 
 use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
-use crate::rules::framework::rule::{Deployment, Findings, Stops};
+use crate::rules::framework::rule::{FailureScope, RuleContext, StackOnCluster};
 
 /// Reports a port that a running service still has when the deploy gives it to another. Even moving a port from
 /// `web` to `proxy` in one deploy can fail, because Docker may update `proxy` first.
-pub(super) fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+pub(super) fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     for change in diff.changes() {
         let freed = change.remarks.iter().find_map(|remark| match remark {
             Remark::PortFreed { port, by } | Remark::PortSwapped { port, by } => Some((port, by)),
@@ -30,9 +30,9 @@ pub(super) fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) 
         let Some(span) = port.and_then(|it| it.span).or(change.span) else { continue };
 
         // Docker may update the other service first.
-        let finding = found
+        let finding = context
             .draft()
-            .stopping(Stops::Deploy)
+            .stopping(FailureScope::Deploy)
             .assuming_if(change.may_fail(), Assumption::Likely)
             .report(span, message);
         finding.service.clone_from(&change.key);
@@ -42,7 +42,7 @@ pub(super) fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) 
             if change.may_fail() {
                 finding.note("The deploy might fail, depending on the order of the updates.");
             }
-            found.quote_docker(error);
+            context.quote_docker(error);
         }
     }
 }

@@ -6,9 +6,9 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::template::{FIELDS, placeholders};
 
 use crate::models::words::code;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 
-pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let words = [&service.command, &service.entrypoint].into_iter().flatten().flatten();
     let labels = service.deploy.iter().flat_map(|it| &it.labels).chain(&service.labels);
     let health = service.healthcheck.iter().flat_map(|it| &it.test);
@@ -24,11 +24,11 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         .chain(health.map(|it| (it, "a health check")))
         .chain(plain);
     for (text, place) in all {
-        report(text, place, found);
+        report(text, place, context);
     }
 }
 
-fn report(text: &Text, place: &str, found: &mut Findings) {
+fn report(text: &Text, place: &str, context: &mut RuleContext) {
     if !text.value.contains("{{") {
         return;
     }
@@ -39,9 +39,9 @@ fn report(text: &Text, place: &str, found: &mut Findings) {
         .find(|placeholder| placeholder.fields.iter().any(|it| FIELDS.contains(&it.text.as_str())));
     let Some(own) = own else { return };
 
-    let span = found.part(&text.value, &own.range, text.place);
+    let span = context.part(&text.value, &own.range, text.place);
     let placeholder = text.value.get(own.range.clone()).unwrap_or_default();
-    found
+    context
         .report(span, format!("Swarm does not replace {} in {place}", code(placeholder)))
         .help("use an environment variable, the hostname or a mount instead");
 }

@@ -1,15 +1,15 @@
 //! Paths with `~` without a home directory.
 
-use swarm_plan_core::stack::fact::Fact;
+use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::problem::Problem;
 
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 
-pub(super) fn check(problem: &Problem, found: &mut Findings) {
-    if !matches!(problem.fact, Fact::HomeUnset) {
+pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
+    if !matches!(problem.fact, StackProblemDetails::HomeUnset) {
         return;
     }
-    found
+    context
         .report(problem, "Docker cannot replace `~`, because `HOME` is not set")
         .help("write the full path, or set `HOME`");
 }

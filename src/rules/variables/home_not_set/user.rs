@@ -3,10 +3,10 @@
 use swarm_plan_core::stack::Stack;
 
 use crate::models::words::code;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::texts::{self, KeyOrText};
 
-pub(super) fn check(stack: &Stack, found: &mut Findings) {
+pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
     texts::of_services(stack, &["volumes"], &mut |path, item| {
         let KeyOrText::Text(text, node) = item else { return };
         let is_source = matches!(
@@ -21,7 +21,7 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
         let user = rest.split(['/', ':']).next().unwrap_or_default();
         if !user.is_empty() {
             let message = format!("Docker does not know the home directory of {}", code(user));
-            found
+            context
                 .report(node.place, message)
                 .note("It replaces only `~`, with the home directory of the user who deploys.")
                 .help("write the full path");

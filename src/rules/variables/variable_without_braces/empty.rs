@@ -4,12 +4,12 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::words::code;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 
-pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for variable in service.environment.iter().filter(|it| it.from_shell) {
         let name = variable.name.value.as_str();
-        let written = found.text(variable.place.span);
+        let written = context.text(variable.place.span);
         // A bare `NAME` or a null value requests the shell's value on purpose.
         let is_empty = matches!(written, "\"\"" | "''")
             || written.trim_matches(['"', '\'']) == format!("{name}=");
@@ -19,7 +19,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 "{} will get its value from the shell, because its own value is empty",
                 code(name)
             );
-            found.report(variable.place, message).help(format!(
+            context.report(variable.place, message).help(format!(
                 "run {} before the deploy, or remove the line",
                 code(&format!("unset {name}"))
             ));

@@ -3,15 +3,15 @@
 use swarm_plan_core::stack::Stack;
 
 use crate::models::words::code;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::texts::{self, KeyOrText};
 
 /// Mappings with keys of any name.
 const FREE: &[&str] =
     &["args", "driver_opts", "environment", "extra_hosts", "labels", "options", "sysctls"];
 
-pub(super) fn check(stack: &Stack, found: &mut Findings) {
-    if !texts::hold(stack, b'$', found) {
+pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
+    if !texts::hold(stack, b'$', context) {
         return;
     }
 
@@ -23,7 +23,7 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
         let begins = key.split("${").nth(1).and_then(|it| it.chars().next());
         if is_free && begins.is_some_and(|it| it == '_' || it.is_ascii_alphabetic()) {
             let message = format!("Docker does not replace the variable in the key {}", code(key));
-            found.report(entry.key.span, message).help("write the list form: `- NAME=VALUE`");
+            context.report(entry.key.span, message).help("write the list form: `- NAME=VALUE`");
         }
     });
 }

@@ -1,6 +1,6 @@
 //! Messages of required variables that contain `-`.
 
-use swarm_plan_core::source::Place;
+use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::interpolation::{Operator, VariableUse};
 
@@ -8,21 +8,26 @@ use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::texts;
 
 /// A longer word might be the end of a password, which masking would not recognize without its start.
 const LONGEST_QUOTED_WORD: usize = 8;
 
-pub(super) fn check(stack: &Stack, found: &mut Findings) {
-    texts::each_variable(stack, found, check_variable);
+pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
+    texts::each_variable(stack, context, check_variable);
 }
 
 /// Reports a `-` in the message of a required variable, as in `${KEY:?set the api-key}`.
 ///
 /// Docker splits the expression at the `-`. It looks up a variable called `KEY:?set the api`, and so always uses
 /// the default `key`.
-fn check_variable(variable: &VariableUse, text: &str, place: Place, found: &mut Findings) {
+fn check_variable(
+    variable: &VariableUse,
+    text: &str,
+    place: ValueLocation,
+    context: &mut RuleContext,
+) {
     // `name` is what Docker looks up, and `written` is the name that the author meant.
     let has_longer_name = variable.name.len() > variable.written.len();
     let rest = variable.name.get(variable.written.len()..).unwrap_or_default();
@@ -35,7 +40,7 @@ fn check_variable(variable: &VariableUse, text: &str, place: Place, found: &mut 
     let range = variable.name_range.end..variable.range.end;
     let without_dashes = text.get(range.clone()).unwrap_or_default().replace('-', " ");
     let patch = Patch::part(place, &range, &without_dashes);
-    let span = found.part(text, &variable.range, place);
+    let span = context.part(text, &variable.range, place);
     let name = code(&variable.written);
     let value = if variable.argument.is_empty() {
         "an empty value".to_owned()
@@ -47,7 +52,7 @@ fn check_variable(variable: &VariableUse, text: &str, place: Place, found: &mut 
     let help = Help::from("write the message without `-`").with_caveat(
         "If this is already deployed, the fix changes the value. Check first whether stored data depends on the old one.",
     );
-    found
+    context
         .report(
             span,
             format!("Docker will use {value} instead of {name}, even if the variable is set"),

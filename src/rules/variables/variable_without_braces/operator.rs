@@ -1,29 +1,30 @@
 //! Reports text after a variable without braces that Docker reads as a default or an error message.
 
 use rustc_hash::FxHashSet;
-use swarm_plan_core::source::Place;
+use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::interpolation::VariableUse;
 
 use crate::models::words::code;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::texts;
 
-pub(super) fn check(stack: &Stack, found: &mut Findings) {
+pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
     // `unescaped-dollar` reports the dollar signs in a password.
-    let stray = stack.exposures.iter().flat_map(|it| it.stray_variables(found.whole_text(it.span)));
+    let stray =
+        stack.exposures.iter().flat_map(|it| it.stray_variables(context.whole_text(it.span)));
     let stray: FxHashSet<_> = stray.map(|it| (it.source, it.start())).collect();
-    texts::each_variable(stack, found, |variable, _, place, found| {
+    texts::each_variable(stack, context, |variable, _, place, context| {
         let span = place.part(variable.range.start, variable.range.end);
         if !stray.contains(&(span.source, span.start())) {
-            check_variable(variable, place, found);
+            check_variable(variable, place, context);
         }
     });
 }
 
 /// Reports a variable such as `$NAME-suffix`, whose suffix Docker takes for a default or a message.
-fn check_variable(variable: &VariableUse, place: Place, found: &mut Findings) {
+fn check_variable(variable: &VariableUse, place: ValueLocation, context: &mut RuleContext) {
     // If the text has spaces, it is probably an intended default or message.
     let is_intended = variable.argument.contains(char::is_whitespace);
     let has_bare_operator = !variable.braced && variable.operator.is_some();
@@ -35,7 +36,7 @@ fn check_variable(variable: &VariableUse, place: Place, found: &mut Findings) {
     let name = variable.name_range.clone();
     let patch = Patch::part(place, &name, &format!("{{{}}}", variable.written));
     let span = place.part(variable.range.start, variable.range.end);
-    found
+    context
         .report(
             span,
             format!(

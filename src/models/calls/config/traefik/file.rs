@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
 
-use swarm_plan_core::source::{Place, SourceId};
+use swarm_plan_core::source::{SourceId, ValueLocation};
 use swarm_plan_core::yaml;
 use toml::de::{DeTable, DeValue};
 
@@ -41,7 +41,7 @@ pub(crate) struct TraefikFileSource<'a> {
     /// The absolute path in the repository.
     pub path: &'a str,
     /// Where a service mounts it.
-    pub place: Place,
+    pub place: ValueLocation,
     pub is_toml: bool,
     /// Whether something replaces `{{ … }}` before the file is parsed.
     pub is_template: bool,

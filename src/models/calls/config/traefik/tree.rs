@@ -4,7 +4,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use swarm_plan_core::image::traefik::{TraefikKey, TraefikKeyType, TraefikValueKind};
-use swarm_plan_core::source::Place;
+use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::value::duration;
 
 /// The number of levels that are read. No key of Traefik is nearly as deep.
@@ -17,7 +17,7 @@ pub(crate) const MAX_SETTINGS: usize = 4000;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct TraefikLocation {
     /// The place in the stack file. For a file, that of its config or mount.
-    pub place: Place,
+    pub place: ValueLocation,
     pub origin: TraefikOrigin,
 }
 
@@ -54,7 +54,7 @@ impl TraefikFileRange {
 }
 
 impl TraefikLocation {
-    pub(crate) fn at(place: Place) -> Self {
+    pub(crate) fn at(place: ValueLocation) -> Self {
         Self { place, origin: TraefikOrigin::Whole }
     }
 
