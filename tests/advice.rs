@@ -31,9 +31,11 @@ fn unchecked_advice(source: &str) -> Vec<String> {
             .unwrap()
     });
     let code = DESCRIPTION.replace_all(source.split("#[cfg(test)]").next().unwrap(), "");
-    let plain = code
-        .split(";\n")
-        .filter(|it| ![".advise(", ".in_help(", ".offer("].iter().any(|call| it.contains(call)));
+    let plain = code.split(";\n").filter(|it| {
+        ![".sentence_with_caveats(", ".help_with_caveats(", ".if_harmless("]
+            .iter()
+            .any(|call| it.contains(call))
+    });
     plain.filter_map(|it| DESTRUCTIVE.find(it)).map(|it| it.as_str().to_owned()).collect()
 }
 
@@ -58,7 +60,7 @@ fn plain_help_is_never_destructive() {
 #[test]
 fn reports_ask_for_the_cost_of_destructive_commands() {
     let command = Regex::new(r#"Command::((remove|restart)_service|docker\([^"]*"(\w+ rm|service (rollback|scale|update)|node update))"#).unwrap();
-    let asks = Regex::new(r"\.(advise|offer|losses)\(").unwrap();
+    let asks = Regex::new(r"\.(sentence_with_caveats|if_harmless|losses)\(").unwrap();
     let sources = ["src/analysis", "src/cli", "src/deploy", "src/lsp", "src/output"]
         .into_iter()
         .flat_map(files);

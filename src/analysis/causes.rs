@@ -4,7 +4,7 @@ use std::borrow::BorrowMut;
 use std::cmp::Reverse;
 
 use indexmap::IndexMap;
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 
 use crate::models::subject::FindingSubject;
 use crate::models::traefik::route_change::{RouteChange, RouteEvent};
@@ -40,7 +40,7 @@ pub(super) fn join_port_ranges(findings: &mut Vec<JudgedFinding>) {
         if !others.is_empty() {
             first.add_effect(format!(
                 "this also applies to {} of this range",
-                count(others.len(), "more port")
+                format_count(others.len(), "more port")
             ));
         }
         // With the subject of each port, a wider range is a new finding.

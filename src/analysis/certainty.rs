@@ -83,8 +83,9 @@ impl<'a> Uncertainty<'a> {
         }
 
         let unknown = &self.stack.unknown;
-        let are_inputs_known =
-            self.stack.given.is_empty() && !unknown.variables && unknown.partial.is_none();
+        let are_inputs_known = self.stack.unknown_value_spans.is_empty()
+            && !unknown.variables
+            && unknown.partial.is_none();
         if are_inputs_known {
             return;
         }
@@ -115,7 +116,7 @@ impl<'a> Uncertainty<'a> {
                 .then_some(Assumption::LeftOutStack);
         }
 
-        (self.stack.surroundings.nodes.are_for_development()
+        (self.stack.context.nodes.are_for_development()
             && rules::definition(finding.rule).needs_visitors)
             .then_some(Assumption::Reachable)
     }
@@ -179,7 +180,7 @@ impl<'a> Uncertainty<'a> {
         };
 
         stack.unknown.partial.is_some()
-            || stack.given.iter().any(covers)
+            || stack.unknown_value_spans.iter().any(covers)
             || stack.unknown_uses().any(is_in_covered_service)
             || !stack.files_elsewhere.is_empty()
                 && (names(rules::id::MISSING_FILE) || names(rules::id::ENV_FILE_MISSING))

@@ -24,7 +24,7 @@ use crate::analysis::unparsed::UnparsedLines;
 use crate::analysis::{JudgmentScope, PreparedDeploy, manual_changes};
 use crate::models::subject::FindingSubject;
 use crate::models::traefik::route_change;
-use crate::models::words::together;
+use crate::models::words::backticked_short_list;
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::change::ChangeFacts;
@@ -113,7 +113,7 @@ fn change_facts(diff: &Diff, stack: &Stack, observer: Option<ChangeObserver>) ->
         return observe(diff);
     }
 
-    let routes = route_change::of_deploy(diff, &stack.surroundings.routing, None, stack);
+    let routes = route_change::of_deploy(diff, &stack.context.routing, None, stack);
     ChangeFacts { routes, ..ChangeFacts::default() }
 }
 
@@ -262,7 +262,7 @@ fn name_rivals(finding: &mut Finding, in_swarm: &StackInSwarm, simulation: &Simu
     }
 
     stacks.insert(&in_swarm.member().name);
-    let names = together(stacks.iter().copied());
+    let names = backticked_short_list(stacks.iter().copied());
     finding.essential_note(format!(
         "The stacks {names} do not fit together. Whichever is deployed last will lack room."
     ));

@@ -21,7 +21,7 @@ pub(super) fn find(
 ) -> Vec<Span> {
     let mut marker_line_by_path: BTreeMap<PathBuf, usize> = context.method.conflicts.clone();
 
-    let contents = &stack.surroundings.config_contents;
+    let contents = &stack.context.config_contents;
     for (path, text) in contents {
         marker_line_by_path.extend(first_line(text).map(|line| (path.into(), line)));
     }

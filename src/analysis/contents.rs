@@ -5,7 +5,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use swarm_plan_core::cluster::running::DeployedState;
-use swarm_plan_core::source::{Files, clean};
+use swarm_plan_core::source::{Files, normalize_path};
 use swarm_plan_core::stack::model::is_true;
 use swarm_plan_core::stack::{Object, Problem, Stack, StackProblemDetails};
 use swarm_plan_core::swarm::convert::Existing;
@@ -68,7 +68,7 @@ pub struct Remembered<'a> {
 
 impl Files for Remembered<'_> {
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
-        if self.shared.contains(&clean(path)) {
+        if self.shared.contains(&normalize_path(path)) {
             return Ok(LOST.to_vec());
         }
         self.disk.read(path).or_else(|_| Ok(LOST.to_vec()))

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use swarm_plan_core::image::repository;
+use swarm_plan_core::image::image_repository_name;
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::environment::Environment;
@@ -123,7 +123,7 @@ fn hash_around(span: Span, hashes: &BTreeMap<Span, u64>) -> Option<u64> {
 /// Returns a hash of the repository of each service's image, unless a variable hides it.
 fn image_hashes(stack: &Stack) -> BTreeMap<&str, u64> {
     let hashes = stack.services.iter().filter_map(|service| {
-        let name = repository(&service.image.as_ref()?.value);
+        let name = image_repository_name(&service.image.as_ref()?.value);
         (!name.contains('$')).then(|| (service.name.value.as_str(), step(0, name)))
     });
     hashes.collect()

@@ -67,8 +67,9 @@ impl<'a> Inventory<'a> {
 /// Counts the nodes of the swarm, and those that each constrained service can run on.
 fn known_nodes(stack: &Stack, cluster: &Cluster) -> SwarmNodes {
     let constrained = stack.services.iter().filter(|it| !it.constraints().is_empty());
-    let eligible: Vec<_> =
-        constrained.map(|it| (&it.name.value, rules::eligible(it, cluster))).collect();
+    let eligible: Vec<_> = constrained
+        .map(|it| (&it.name.value, rules::nodes_matching_constraints(it, cluster)))
+        .collect();
     let on_workers = eligible.iter().filter(|(_, nodes)| {
         !nodes.is_empty() && nodes.iter().all(|it| it.role.value != Role::Manager)
     });

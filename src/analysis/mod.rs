@@ -168,7 +168,7 @@ pub fn analyze_all<'a>(subjects: impl IntoIterator<Item = Subject<'a>>) -> Vec<A
     let mut analyses: Vec<_> = checked.into_iter().map(Analysis::of).collect();
     for (Analysis { stack, .. }, neighbors) in analyses.iter_mut().zip(lists) {
         stack.neighbors = Arc::clone(neighbors);
-        stack.surroundings.neighborhood.take();
+        stack.context.neighborhood.take();
     }
     analyses
 }

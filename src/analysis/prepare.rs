@@ -8,7 +8,7 @@ use std::sync::{Arc, LazyLock, Mutex, OnceLock};
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::plan::diff::{self, Diff, ExtraDiffInputs};
-use swarm_plan_core::source::{Sources, clean};
+use swarm_plan_core::source::{Sources, normalize_path};
 use swarm_plan_core::stack::neighborhood::Neighborhood;
 use swarm_plan_core::stack::nodes::NodeSigns;
 use swarm_plan_core::stack::{
@@ -167,13 +167,13 @@ fn find_secrets(stack: &mut Stack, sources: &mut Sources, context: &DeployContex
     let env_files = context.variable_origins.into_iter().flat_map(VariableOrigins::env_files);
     #[expect(clippy::disallowed_methods, reason = "these paths are as the user sees them")]
     let paths = env_files.filter_map(|it| std::path::absolute(it).ok());
-    let paths: BTreeSet<_> = paths.map(|it| clean(&it)).collect();
+    let paths: BTreeSet<_> = paths.map(|it| normalize_path(&it)).collect();
     for path in &paths {
         let found = exposure::in_loaded_file(path, stack, environment, sources, disk);
         stack.exposures.extend(found);
     }
 
-    stack.surroundings.conflicts = super::conflicts::find(stack, context, &paths, sources);
+    stack.context.conflicts = super::conflicts::find(stack, context, &paths, sources);
 }
 
 /// Returns the specs with each unknown value taken from what runs, if there are such values.
@@ -300,14 +300,14 @@ fn read_surroundings(stack: &mut Stack, context: &DeployContext) {
     if may_load_dotenv(stack, context) {
         stack.beside.dotenv.clear();
     }
-    stack.surroundings.routing =
+    stack.context.routing =
         crate::models::traefik::read(stack, &context.method.builds, request.disk);
-    stack.surroundings.config_targets = crate::models::traefik::files(stack);
+    stack.context.config_targets = crate::models::traefik::files(stack);
 
     let (config_contents, unread_configs, marked_configs) =
         calls::config::contents(stack, request.disk);
 
-    stack.surroundings = beside::StackContext {
+    stack.context = beside::StackContext {
         config_contents,
         unread_configs,
         is_established: context.node_signs.is_complete,
@@ -318,24 +318,23 @@ fn read_surroundings(stack: &mut Stack, context: &DeployContext) {
         marked_configs,
         existing_undeclared_networks: existing_undeclared_networks(stack, context),
         // The loader of the deploy has recorded these two.
-        refused_commands: stack.surroundings.refused_commands.clone(),
-        has_working_command: stack.surroundings.has_working_command,
+        refused_commands: stack.context.refused_commands.clone(),
+        has_working_command: stack.context.has_working_command,
         is_deployed_by_powershell: context.method.is_in_powershell,
-        config_targets: stack.surroundings.config_targets.clone(),
-        routing: stack.surroundings.routing.clone(),
+        config_targets: stack.context.config_targets.clone(),
+        routing: stack.context.routing.clone(),
         neighborhood: context.neighbors.clone().into(),
         ..beside::StackContext::read(stack, request.stack_name, request.disk)
     };
 
     if !context.method.builds.unpushed.is_empty() {
-        stack.surroundings.given_variables =
-            request.environment.given().names.iter().cloned().collect();
+        stack.context.given_variables = request.environment.given().names.iter().cloned().collect();
     }
     if stack.variables.iter().any(|it| !it.is_set) {
-        stack.surroundings.set_variables = request.environment.keys().cloned().collect();
+        stack.context.set_variables = request.environment.keys().cloned().collect();
     }
     // The application's source code is searched only if a finding depends on it.
-    stack.surroundings.reads_secret_paths = match &context.method.source_code {
+    stack.context.reads_secret_paths = match &context.method.source_code {
         Some(code) if rules::depends_on_source_code(stack) => code.reads_secret_paths(request.disk),
         _ => None,
     };

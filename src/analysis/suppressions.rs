@@ -54,11 +54,11 @@ fn env_file_comments(id: SourceId, source: &Source) -> Vec<Comment> {
 pub(super) fn offer_comments(findings: &mut [JudgedFinding], request: &Request) {
     for finding in findings {
         let losses: IndexSet<_> = finding
-            .losses
+            .acceptance_keys
             .iter()
             .map(|it| acceptance::word(&portable(it, request), request.stack_name))
             .collect();
-        finding.losses = losses.into_iter().collect();
+        finding.acceptance_keys = losses.into_iter().collect();
 
         finding.offer_ignore_comment();
     }
@@ -101,7 +101,7 @@ pub(super) fn apply(
 
     // A standing property, such as a caller that retries, has nothing to name.
     let is_standing =
-        |finding: &JudgedFinding| finding.can_be_planned() && finding.losses.is_empty();
+        |finding: &JudgedFinding| finding.can_be_planned() && finding.acceptance_keys.is_empty();
     let is_impact = |finding: &&JudgedFinding| {
         finding.origin == FindingOrigin::Change && finding.severity >= Severity::Warning
     };

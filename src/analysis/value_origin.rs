@@ -8,7 +8,7 @@ use indexmap::IndexSet;
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::Stack;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules;
 use crate::rules::framework::finding::JudgedFinding;
 
@@ -53,7 +53,7 @@ pub(super) fn add_notes(
 
         let located = names.into_iter().filter_map(|name| locations.get_key_value(name));
         for (name, EnvFileLocation { file, line }) in located.take(MAX_VARIABLES) {
-            finding.essential_note(format!("{} is set at {file}:{line}.", code(name)));
+            finding.essential_note(format!("{} is set at {file}:{line}.", backticked(name)));
         }
     }
 }

@@ -12,7 +12,7 @@ use crate::change::unused_inputs::StackText;
 use crate::change::{ChangeProximity, ChangeRequest, destination};
 use crate::deploy::report::{Baseline, StacksToCheck};
 use crate::deploy::{
-    InputError, ParseCache, SharedFileSource, StackDeploy, Workspace, full_path, relative,
+    InputError, ParseCache, SharedFileSource, StackDeploy, Workspace, full_path, relativize_path,
 };
 use crate::repository::discovery::{Inventories, Origin, Project, Reason};
 
@@ -209,13 +209,13 @@ impl ChangeBase {
     /// Takes over today's loaded stacks for those that read the same.
     pub(super) fn reuse(&self, today: &StacksToCheck, is_same: impl Fn(usize) -> bool) {
         let same = (0..today.chosen.len()).filter(|at| is_same(*at)).map(|at| &today.chosen[at]);
-        self.stacks.workspace.memory.copy_from(&today.workspace.memory, same);
+        self.stacks.workspace.parse_cache.copy_from(&today.workspace.parse_cache, same);
     }
 }
 
 /// Returns the line of a script that has the deploy command of a stack, as it is written.
 fn command_line(deploy: &StackDeploy, files: &dyn Files) -> Option<String> {
-    let Some(Origin::Deployed { line, .. }) = &deploy.source.from else { return None };
+    let Some(Origin::Deployed { line, .. }) = &deploy.source.origin else { return None };
     let script = read::text(files, &deploy.source.root.join(deploy.script()?))?;
     script.lines().nth(line.checked_sub(1)?).map(|it| it.trim().to_owned())
 }
@@ -290,14 +290,14 @@ fn stacks_of_commit(
         .or_log("the base is checked without its baseline")
         .unwrap_or_default();
     let memory = Arc::new(ParseCache::of_whole_stacks());
-    let workspace = Workspace { memory, ..Workspace::of(files) };
+    let workspace = Workspace { parse_cache: memory, ..Workspace::of(files) };
     StacksToCheck { chosen, others, baselines, workspace }
 }
 
 /// Returns a deploy with its paths as the user sees them.
 fn with_relative_paths(mut deploy: StackDeploy) -> StackDeploy {
     deploy.swarm.make_paths_relative();
-    deploy.map_paths(relative)
+    deploy.map_paths(relativize_path)
 }
 
 /// Rebuilds an `old` stack with today's settings, in case a typo in its file or script hides the stack from discovery.

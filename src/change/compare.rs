@@ -311,7 +311,7 @@ fn add_edits_outside_specs(
 
 /// Returns what a deploy does to the routes, with the secrets of the old files masked.
 fn changed_routes(old: &OldState, stack: &Stack, diff: &Diff) -> Vec<RouteChange> {
-    let earlier = old.stack.as_ref().map_or(&stack.surroundings.routing, |it| &it.routing);
+    let earlier = old.stack.as_ref().map_or(&stack.context.routing, |it| &it.routing);
     let mut routes = route_change::of_deploy(diff, earlier, old.others.as_ref(), stack);
     if let Some(old) = &old.stack {
         for route in &mut routes {

@@ -15,7 +15,7 @@ use crate::analysis::debug_log::rule_and_location;
 use crate::analysis::outcome::{DeployStatus, status_of_deploy};
 use crate::change::{ChangeProximity, RepositoryChange};
 use crate::deploy::report::RepositoryReport;
-use crate::deploy::{StackDeploy, relative};
+use crate::deploy::{StackDeploy, relativize_path};
 use crate::repository::disk::revision::Revision;
 use crate::rules::framework::age::Age;
 use crate::rules::framework::diagnostic::Severity;
@@ -31,7 +31,7 @@ fn files_of(deploy: &StackDeploy) -> String {
         .source
         .files
         .iter()
-        .map(|file| relative(file.clone()).display().to_string())
+        .map(|file| relativize_path(file.clone()).display().to_string())
         .collect();
     files.join(" + ")
 }

@@ -1,6 +1,6 @@
 //! Finds a deploy that goes to another swarm than before.
 
-use crate::deploy::{StackDeploy, relative};
+use crate::deploy::{StackDeploy, relativize_path};
 use crate::deploy_tools::Tool;
 use crate::repository::discovery::DeployRoute;
 use crate::rules::framework::change::NewDestination;
@@ -24,7 +24,7 @@ pub(super) fn between(old: &StackDeploy, new: &StackDeploy) -> Option<NewDestina
         old: from.name().cloned(),
         new: to.name().cloned(),
         is_certain: from.differs_from(to) && !has_variable,
-        script: relative(new.source.root.join(script)).display().to_string(),
+        script: relativize_path(new.source.root.join(script)).display().to_string(),
     })
 }
 

@@ -157,7 +157,7 @@ impl EarlierProject {
 
     /// The neighbors of each stack of the revision. Fails if their settings cannot be read.
     pub(crate) fn neighbors(&mut self, today: &Workspace) -> Result<Vec<Neighborhood>, InputError> {
-        let workspace = Workspace { memory: Arc::default(), ..today.with_files(self.texts()) };
+        let workspace = Workspace { parse_cache: Arc::default(), ..today.with_files(self.texts()) };
         let mut deploys = self.deploys()?;
         neighbors::swarms(&mut deploys, &[], &workspace);
         Ok(deploys.into_iter().map(|it| it.swarm.neighbors).collect())

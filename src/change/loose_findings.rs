@@ -14,7 +14,7 @@ use crate::change::reach::deploy_start;
 use crate::change::read::{self, OrLog};
 use crate::change::{ChangeRequest, RepositoryChange};
 use crate::deploy::report::{StackReport, StacksToCheck};
-use crate::deploy::{StackDeploy, full_path, relative};
+use crate::deploy::{StackDeploy, full_path, relativize_path};
 use crate::repository::discovery::{Inventories, Origin, Project};
 use crate::rules;
 use crate::rules::advice::SuggestedAction;
@@ -150,7 +150,7 @@ fn neighbors(removed: &StackDeploy, remaining: &[(&StackDeploy, Specs)]) -> Spec
 impl BrokenCommand {
     /// Whether it is the command that deploys a stack.
     pub(super) fn is_of(&self, deploy: &StackDeploy) -> bool {
-        let is_its_origin = matches!(&deploy.source.from, Some(Origin::Deployed { path, line })
+        let is_its_origin = matches!(&deploy.source.origin, Some(Origin::Deployed { path, line })
             if *line == self.line && full_path(self.script.as_ref()) == deploy.source.root.join(path));
         is_its_origin || self.stack.as_ref().is_some_and(|it| *it == deploy.label())
     }
@@ -192,7 +192,7 @@ impl Draft {
         finding.span = keep_only_deploy_command(&mut sources, id, line_index);
 
         Some(LooseFinding {
-            deploy: deploy.map_paths(relative),
+            deploy: deploy.map_paths(relativize_path),
             report: StackReport::of_file(stack_label, sources, finding),
         })
     }

@@ -14,14 +14,14 @@ use crate::change::prose::is_document;
 use crate::change::reach::required::{is_optional, is_required};
 use crate::change::read;
 use crate::deploy::report::StackReport;
-use crate::deploy::{StackDeploy, full_path, relative};
+use crate::deploy::{StackDeploy, full_path, relativize_path};
 use crate::repository::discovery::{AbsentFile, DeployEvidence, Origin, Project};
 use crate::repository::disk::revision::Revision;
 use crate::repository::disk::{Checkout, ReadAhead};
 use crate::rules::framework::change::{LostInput, UnreadEnvFile};
 
 fn display_path(path: &Path) -> String {
-    relative(path.to_owned()).display().to_string()
+    relativize_path(path.to_owned()).display().to_string()
 }
 
 /// Whether a file of the repository at `root` is missing, and not left out of Git on purpose.
@@ -251,7 +251,7 @@ pub(super) fn inputs(
     }
 
     // A new wrapper such as `doppler run` might provide the variables that the script used to set.
-    let has_unread_variables = |deploy: &StackDeploy| deploy.source.given.others;
+    let has_unread_variables = |deploy: &StackDeploy| deploy.source.deploy_time_variables.others;
     let gains_unread_variables =
         has_unread_variables(new.deploy) && !has_unread_variables(old.deploy);
     if is_only_documented || gains_unread_variables {
@@ -329,7 +329,7 @@ fn is_optional_for(deploy: &StackDeploy, file: &Path, checkout: &Checkout) -> bo
 
     let name = file.file_name().unwrap_or_default().to_string_lossy();
     let callers = deploy.source.routes.iter().filter_map(|it| it.run.split(' ').next());
-    let libraries = deploy.source.method.loaded.files.iter().map(|it| it.path.as_str());
+    let libraries = deploy.source.method.loaded_env_files.files.iter().map(|it| it.path.as_str());
     callers.chain(deploy.script()).chain(libraries).any(|script| {
         let text = read::bytes(checkout, &deploy.source.root.join(script)).unwrap_or_default();
         is_optional(&name, script, &String::from_utf8_lossy(&text))
@@ -401,7 +401,7 @@ fn lost_variables(old: ReportedVersion, new: ReportedVersion) -> Vec<LostInput> 
     let mut lost = Vec::new();
     for (name, is_set) in &new.report.variables {
         let was_set = old.report.variables.get(name) == Some(&true);
-        if was_set && !is_set && !new.deploy.source.given.names.contains(name) {
+        if was_set && !is_set && !new.deploy.source.deploy_time_variables.names.contains(name) {
             lost.push(LostInput::Variable(name.clone()));
         }
     }

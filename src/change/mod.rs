@@ -67,7 +67,7 @@ use crate::change::history::{BaseBranch, StackHistory};
 use crate::change::lost_inputs::BrokenCommand;
 use crate::change::paths::ChangedPaths;
 use crate::deploy::report::StacksToCheck;
-use crate::deploy::{InputError, ParseCache, SharedFileSource, StackDeploy, relative};
+use crate::deploy::{InputError, ParseCache, SharedFileSource, StackDeploy, relativize_path};
 use crate::repository::discovery::Project;
 use crate::repository::disk::ReadAhead;
 use crate::repository::disk::revision::{Revision, TreeSource};
@@ -168,7 +168,7 @@ impl RepositoryChange {
         debug_log::bases(&revisions);
         let mut change = Self::of_paths(request, revisions.first().cloned(), today, project);
         // The following steps load each stack several times, so keep the parsed stacks in the cache.
-        today.workspace.memory = Arc::new(ParseCache::of_whole_stacks());
+        today.workspace.parse_cache = Arc::new(ParseCache::of_whole_stacks());
         change.relate_by_paths(today);
 
         // Searching a base is costly, and needless if the change can reach no stack.
@@ -222,7 +222,9 @@ impl RepositoryChange {
         // There is no directory if the user asks only about specific stacks, as in `diff -c shop.yml`.
         if let Some(directory) = &request.directory {
             let files = files_without_stack.into_iter().filter(|(it, _)| it.starts_with(directory));
-            reasons.extend(files.map(|(it, reason)| (relative(it).display().to_string(), reason)));
+            reasons.extend(
+                files.map(|(it, reason)| (relativize_path(it).display().to_string(), reason)),
+            );
         }
         let mut gaps = NotChecked::default();
         gaps.add(GapKind::ChangedFiles, reasons.keys());

@@ -194,7 +194,7 @@ impl OldState {
         let mut prepared = analysis::prepare(&mut sources, context);
 
         let secrets_to_mask = secrets(inputs, &sources, &prepared.stack, depth);
-        let routing = prepared.stack.surroundings.routing.clone();
+        let routing = prepared.stack.context.routing.clone();
         // A network with an invalid subnet never existed, so fixing the subnet must not look like an update.
         remove_uncreatable_objects(&mut prepared.specs, &prepared.stack);
         let specs = std::mem::take(&mut prepared.specs);

@@ -131,7 +131,7 @@ impl DeployInputs {
         let stack = self.clone().load();
         // Docker cannot change the mode of a service either. Without the old service, the new one is created.
         for service in &stack.services {
-            let name = Namespace(&self.name).name_of(&service.name.value);
+            let name = Namespace(&self.name).qualify(&service.name.value);
             let mode = service.deploy.as_ref().and_then(|it| it.mode.as_ref());
             let mode = mode.map_or("replicated", |it| it.value.as_str());
             let is_other_mode =
@@ -147,12 +147,12 @@ impl DeployInputs {
         ] {
             for declaration in declarations {
                 let key = &declaration.name.value;
-                let name = Namespace(&self.name).name_of(key);
+                let name = Namespace(&self.name).qualify(key);
                 let is_edited = objects.get(&name).is_some_and(|old| {
                     self.read_content(declaration).is_some_and(|new| new != old.content)
                 });
                 if is_edited && let Some(object) = objects.remove(&name) {
-                    let old_object_name = Namespace(earlier_name).name_of(key);
+                    let old_object_name = Namespace(earlier_name).qualify(key);
                     for service in running.services.values_mut() {
                         rename_references(&mut service.spec, is_secret, &name, &old_object_name);
                     }

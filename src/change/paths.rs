@@ -243,7 +243,7 @@ impl ChangedPaths {
     ) -> ChangeProximity {
         let mut changed_stack_files =
             deploy.source.files.iter().filter(|it| self.has(it)).peekable();
-        let is_script_changed = match &deploy.source.from {
+        let is_script_changed = match &deploy.source.origin {
             Some(Origin::Deployed { path, .. }) if self.counts_any_script_edit => {
                 self.has(&deploy.source.root.join(path))
             }

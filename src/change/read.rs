@@ -7,7 +7,7 @@ use log::debug;
 use swarm_plan_core::source::{Files, decode};
 
 use crate::deploy::InputError;
-use crate::repository::disk::shown;
+use crate::repository::disk::path_for_display;
 
 /// Replaces `Result::ok` where an error must leave a trace.
 pub(super) trait OrLog<T> {
@@ -38,7 +38,11 @@ pub(super) fn if_readable(result: io::Result<Vec<u8>>, path: &Path) -> Option<Ve
                 | ErrorKind::InvalidInput
         );
         if !is_absent {
-            debug!("cannot read {}, so it counts as missing: {}", shown(path), error.kind());
+            debug!(
+                "cannot read {}, so it counts as missing: {}",
+                path_for_display(path),
+                error.kind()
+            );
         }
     };
     result.inspect_err(log).ok()
@@ -52,7 +56,7 @@ pub(super) fn bytes(tree: &dyn Files, path: &Path) -> Option<Vec<u8>> {
 /// Like [`bytes`], for a text file.
 pub(super) fn text(tree: &dyn Files, path: &Path) -> Option<String> {
     decode(bytes(tree, path)?)
-        .inspect_err(|_| debug!("{} is not text, so it is not analyzed", shown(path)))
+        .inspect_err(|_| debug!("{} is not text, so it is not analyzed", path_for_display(path)))
         .ok()
 }
 

@@ -33,9 +33,9 @@ struct Edited<'a> {
 fn load(deploy: &StackDeploy, workspace: &Workspace) -> Option<(Stack, Neighbors)> {
     let LoadedStack { inputs, mut stack, .. } = LoadedStack::read(deploy.clone(), workspace)
         .or_log("the routes of a stack are not compared")?;
-    stack.surroundings.routing = traefik::read(&stack, &deploy.source.method.builds, inputs.tree());
-    stack.surroundings.neighborhood = deploy.swarm.neighbors.clone().into();
-    stack.surroundings.stack_name = inputs.name;
+    stack.context.routing = traefik::read(&stack, &deploy.source.method.builds, inputs.tree());
+    stack.context.neighborhood = deploy.swarm.neighbors.clone().into();
+    stack.context.stack_name = inputs.name;
     Some((stack, deploy.swarm.neighbors.all()))
 }
 

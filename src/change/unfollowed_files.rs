@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 
 use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
-use swarm_plan_core::source::{Files, clean};
+use swarm_plan_core::source::{Files, normalize_path};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::{Mount, text};
 use swarm_plan_core::stack::unknown::PartialStack;
@@ -20,7 +20,7 @@ use crate::change::debug_log;
 use crate::change::reach::{DeployUnknowns, ReloadKind, ScriptedReloads};
 use crate::change::read;
 use crate::deploy_tools::jinja;
-use crate::models::words::together;
+use crate::models::words::backticked_short_list;
 use crate::repository::discovery::{DeployEvidence, Origin, path};
 use crate::repository::disk;
 use crate::repository::disk::changes::changes_below;
@@ -125,7 +125,10 @@ impl ChangedDeploy<'_> {
         let already_shown = self.files_of_new_objects(stack, diff);
         let mounted = services_by_edited_file.into_iter().map(|(path, services)| {
             let verb = if services.len() == 1 { "mounts" } else { "mount" };
-            UncheckedFile { path, reason: format!("which {} {verb}", together(services)) }
+            UncheckedFile {
+                path,
+                reason: format!("which {} {verb}", backticked_short_list(services)),
+            }
         });
         let indirect = self.changed_indirect_inputs(stack, old).into_iter();
         let unfollowed = mounted.chain(indirect.filter(|it| !already_shown.contains(&it.path)));
@@ -171,7 +174,7 @@ impl ChangedDeploy<'_> {
         }
 
         let if_altered = |file: &PathBuf| {
-            let path = clean(&disk::absolute(file).ok()?);
+            let path = normalize_path(&disk::absolute(file).ok()?);
             let before = read::text(old, &path)?;
             let after = read::text(self.tree(), &path)?;
             (jinja::controlled_lines(&before) != jinja::controlled_lines(&after)).then_some(path)
@@ -204,7 +207,7 @@ impl ChangedDeploy<'_> {
         let mut commands = DeployUnknowns::default();
         if self.deploy.source.evidence == DeployEvidence::Deployed {
             commands.runs = self.deploy.source.routes.iter().map(|it| it.run.clone()).collect();
-            if let Some(Origin::Deployed { path, line }) = &self.deploy.source.from {
+            if let Some(Origin::Deployed { path, line }) = &self.deploy.source.origin {
                 commands.deploy_command = Some((path.clone(), *line));
             }
         }
@@ -230,7 +233,7 @@ impl ChangedDeploy<'_> {
                     spans.contains(&file.span()) || names.contains(text(it.value.name.as_ref()));
                 is_created.then_some(file)
             })
-            .map(|file| self.shown_path(clean(&self.working_dir.join(&file.value))))
+            .map(|file| self.shown_path(normalize_path(&self.working_dir.join(&file.value))))
             .collect()
     }
 
@@ -254,7 +257,7 @@ impl ChangedDeploy<'_> {
 
         let mut variables = self.unresolved_variables(stack);
         // Strings such as `__TAG__`, which a script replaces before the deploy.
-        let mut placeholders = stack.unknown.marks.clone();
+        let mut placeholders = stack.unknown.substitution_markers.clone();
         // Programs that might edit the stack file before Docker reads it, as in `render stack.yml`.
         let rewriters = stack.unknown.steps.clone();
         let has_unresolved_variables = !variables.is_empty();
@@ -282,7 +285,8 @@ impl ChangedDeploy<'_> {
         }
 
         let relative_to_root = |path: &PathBuf| path_from(&deploy.source.root, path);
-        let loaded_by_scripts = deploy.source.method.loaded.files.iter().map(|it| it.path.clone());
+        let loaded_by_scripts =
+            deploy.source.method.loaded_env_files.files.iter().map(|it| it.path.clone());
         let env_files =
             loaded_by_scripts.chain(deploy.all_env_files().filter_map(relative_to_root)).collect();
         script_tracer.of_deploy(&DeployUnknowns {
@@ -334,7 +338,7 @@ impl ChangedDeploy<'_> {
     /// Returns the joined text of the stack files in another `tree`, or `None` if one cannot be read there.
     fn stack_text_in(&self, tree: &dyn Files) -> Option<String> {
         let read = |file: &PathBuf| {
-            let path = clean(&disk::absolute(file).ok()?);
+            let path = normalize_path(&disk::absolute(file).ok()?);
             read::text(tree, &path)
         };
         self.deploy.source.files.iter().map(read).collect()
@@ -394,7 +398,7 @@ fn keeps_tasks(outcome: Outcome) -> bool {
 
 /// Returns the path of a file from `root`, with forward slashes, or `None` if it is outside.
 fn path_from(root: &Path, file: &Path) -> Option<String> {
-    let absolute = clean(&disk::absolute(file).ok()?);
+    let absolute = normalize_path(&disk::absolute(file).ok()?);
     Some(absolute.strip_prefix(root).ok()?.to_string_lossy().replace('\\', "/"))
 }
 

@@ -100,8 +100,8 @@ impl DeployInputs {
 ///
 /// Only then can a line that we cannot interpret affect the deploy without causing a finding.
 fn may_be_preprocessed(stack: &Stack) -> bool {
-    let has_placeholders = !stack.unknown.marks.is_empty();
-    has_placeholders || !stack.unknown.is_final()
+    let has_placeholders = !stack.unknown.substitution_markers.is_empty();
+    has_placeholders || !stack.unknown.reaches_docker_unchanged()
 }
 
 /// Returns the name in each `${NAME:-default}` and `${NAME-default}` of a text.
@@ -146,7 +146,7 @@ fn has_unread_line(lines: &[WrittenLine], file: YamlText, stack: &Stack) -> bool
         // An unknown key such as `include` is skipped with all that is below it.
         let is_affected = |span: Span| overlap(span, line.span) || line.parents.contains(&span);
         text.starts_with("{%")
-            || stack.unknown.marks.iter().any(|mark| text.contains(mark))
+            || stack.unknown.substitution_markers.iter().any(|mark| text.contains(mark))
             || skipped.clone().any(is_affected)
     })
 }

@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use swarm_plan_core::shell::is_name;
+use swarm_plan_core::shell::is_shell_identifier;
 use swarm_plan_core::source::Files;
 
 use crate::change::read;
@@ -20,7 +20,7 @@ impl StackText {
         // A step such as `envsubst` or `docker compose config` can add uses that the text does not have.
         let is_whole = deploy.source.unknown.steps.is_empty()
             && deploy.source.unknown.partial.is_none()
-            && deploy.source.unknown.marks.is_empty()
+            && deploy.source.unknown.substitution_markers.is_empty()
             && deploy.source.rendering.rewritten_by.is_none()
             && method.pipeline.is_none()
             && method.inline.is_none()
@@ -67,8 +67,8 @@ pub(super) fn edits_only_unused_variables(
             return true;
         };
         // Quotes, spaces and operators can change how a shell reads the rest of the file.
-        let is_plain_assignment =
-            is_name(name) && value.chars().all(|it| it.is_alphanumeric() || "-_.:/@".contains(it));
+        let is_plain_assignment = is_shell_identifier(name)
+            && value.chars().all(|it| it.is_alphanumeric() || "-_.:/@".contains(it));
         !is_plain_assignment || stack.may_use(name) || referenced.contains(name)
     };
 

@@ -74,7 +74,7 @@ impl Scale {
         Self {
             old_side: OldSide::Revision { is_same: true },
             is_guess: deploy.source.evidence == DeployEvidence::Resembles
-                && deploy.source.from.is_some(),
+                && deploy.source.origin.is_some(),
             is_old_rejected: false,
             least: Severity::Warning,
         }

@@ -7,10 +7,10 @@ use std::path::{Path, PathBuf};
 use swarm_plan_core::value::shell;
 
 use crate::cli::args::StackArgs;
-use crate::cli::error::{Error, shown};
+use crate::cli::error::{Error, path_for_display};
 use crate::cli::project::{OpenProjects, SearchDepth, indexes_below};
 use crate::deploy::{self, StackDeploy};
-use crate::output::shortened;
+use crate::output::join_at_most;
 use crate::repository::discovery::{Inventories, Origin, StackDefinition, is_in_label, name_of};
 use crate::repository::disk::{self, history};
 use crate::rules::near;
@@ -35,7 +35,7 @@ pub(super) fn one(
         return Err(Error::usage(format!(
             "found {} stacks; choose one {how} ({}), or pass its files with `-c`",
             deploys.len(),
-            shortened(&names, MAX_NAMED, "and")
+            join_at_most(&names, MAX_NAMED, "and")
         )));
     }
 
@@ -67,7 +67,7 @@ pub(super) fn all(
     let mut deploys = if !args.files.is_empty() {
         vec![of_files(args, projects)?]
     } else if words.is_empty() {
-        below_directory(&projects.here.clone(), args.name.as_deref(), projects)?
+        below_directory(&projects.current_dir.clone(), args.name.as_deref(), projects)?
     } else {
         of_words(words, args, projects)?
     };
@@ -131,7 +131,7 @@ pub(super) fn with_stack_name(words: &[PathBuf], args: &StackArgs) -> Result<Sta
         [word] if is_file(word) => Err(Error::usage(format!(
             "with `-c`, the last argument is the name of the stack; if {0} is a stack file, write \
              `-c {0}`",
-            shown(word)
+            path_for_display(word)
         ))),
         [word] => {
             let name = args.name.clone().unwrap_or_else(|| word.to_string_lossy().into_owned());
@@ -139,7 +139,7 @@ pub(super) fn with_stack_name(words: &[PathBuf], args: &StackArgs) -> Result<Sta
         }
         [_, more, ..] => Err(Error::usage(format!(
             "after `-c FILE`, pass only the name of the stack, not {}",
-            shown(more)
+            path_for_display(more)
         ))),
     }
 }
@@ -161,8 +161,8 @@ pub(super) fn named(name: &Path, projects: &mut OpenProjects) -> Result<Vec<Stac
         return Ok(Vec::new());
     };
 
-    let here = projects.here.clone();
-    let project = &*projects.around(&here, SearchDepth::Whole)?;
+    let here = projects.current_dir.clone();
+    let project = &*projects.project_containing(&here, SearchDepth::Whole)?;
     let root = project.root.clone();
     let below = indexes_below(project, &here);
 
@@ -194,7 +194,7 @@ fn of_name_or_directory(
 ) -> Result<Vec<StackDeploy>, Error> {
     let mut found = named(word, projects)?;
     if found.is_empty() && word.is_dir() {
-        let directory = disk::clean(&disk::absolute(word)?);
+        let directory = disk::normalize_path(&disk::absolute(word)?);
         found = below_directory(&directory, args.name.as_deref(), projects)?;
     }
     if found.is_empty() {
@@ -212,7 +212,7 @@ pub(super) fn below_directory(
     name: Option<&str>,
     projects: &mut OpenProjects,
 ) -> Result<Vec<StackDeploy>, Error> {
-    let project = projects.around(directory, SearchDepth::Whole)?;
+    let project = projects.project_containing(directory, SearchDepth::Whole)?;
     let root = project.root.clone();
     let mut indexes = indexes_below(project, directory);
 
@@ -266,7 +266,7 @@ pub(super) fn using_file(
     projects: &mut OpenProjects,
 ) -> Result<Vec<StackDeploy>, Error> {
     let absolute = disk::absolute(path)?;
-    let project = projects.around(absolute.parent().unwrap_or(&absolute), reach)?;
+    let project = projects.project_containing(absolute.parent().unwrap_or(&absolute), reach)?;
     let root = project.root.clone();
 
     let indexes: Vec<_> =
@@ -282,7 +282,7 @@ pub(super) fn using_file(
     for deploy in found {
         let mut deploy = deploy?;
         // A deploy command or the settings say what the stack is, whatever the user names.
-        if deploy.source.from == Some(Origin::Look) {
+        if deploy.source.origin == Some(Origin::Look) {
             deploy = deploy.with_known_inputs();
             deploy.options.is_named = true;
         }
@@ -307,7 +307,7 @@ pub(super) fn of_files(
 ) -> Result<StackDeploy, Error> {
     let given = with_quoted_commas(&args.files);
     let directory = deploy::directory_of(given.first().map(PathBuf::as_path))?;
-    let project = projects.around(&directory, SearchDepth::Near)?;
+    let project = projects.project_containing(&directory, SearchDepth::Near)?;
     let root = project.root.clone();
 
     let mut files = Vec::new();
@@ -380,8 +380,8 @@ pub(super) fn unknown(name: &str, projects: &mut OpenProjects) -> Error {
 
 /// Says what to type instead of a name that selects no stack. Fails if the repository cannot be searched.
 pub(super) fn instead_of(name: &str, projects: &mut OpenProjects) -> Result<String, Error> {
-    let here = projects.here.clone();
-    let project = &*projects.around(&here, SearchDepth::Whole)?;
+    let here = projects.current_dir.clone();
+    let project = &*projects.project_containing(&here, SearchDepth::Whole)?;
     let root = &project.root;
     let labels: Vec<_> = (0..project.stacks.len()).map(|at| project.label(at)).collect();
     let names: Vec<_> = project.stacks.iter().filter_map(|it| name_of(root, it)).collect();
@@ -396,7 +396,7 @@ pub(super) fn instead_of(name: &str, projects: &mut OpenProjects) -> Result<Stri
         "pass the files of a stack with `-c FILE`".to_owned()
     } else {
         let quoted: Vec<_> = labels.iter().map(|it| format!("`{it}`")).collect();
-        format!("the repository has {}", shortened(&quoted, MAX_NAMED, "and"))
+        format!("the repository has {}", join_at_most(&quoted, MAX_NAMED, "and"))
     };
     if history::commit_of(root, name).is_some() {
         let revision = shell::word(name);
@@ -416,6 +416,6 @@ fn ambiguous(name: &str, alternatives: &[&StackDeploy]) -> Error {
     Error::usage(format!(
         "found {} stacks called `{name}`; choose one with {}",
         alternatives.len(),
-        shortened(&choices, MAX_NAMED, "or"),
+        join_at_most(&choices, MAX_NAMED, "or"),
     ))
 }

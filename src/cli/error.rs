@@ -7,7 +7,7 @@ use thiserror::Error;
 
 use crate::deploy;
 use crate::repository::disk::decode::Undecodable;
-pub(super) use crate::repository::disk::shown;
+pub(super) use crate::repository::disk::path_for_display;
 use swarm_plan_core::source::without_number;
 
 use crate::remote::engine;
@@ -17,16 +17,16 @@ use crate::remote::engine;
 pub enum Error {
     #[error("{0}")]
     Usage(String),
-    #[error("cannot read {}: {}", shown(path), without_number(source))]
+    #[error("cannot read {}: {}", path_for_display(path), without_number(source))]
     Read { path: PathBuf, source: io::Error },
-    #[error("cannot read {}: {source}", shown(path))]
+    #[error("cannot read {}: {source}", path_for_display(path))]
     Decode { path: PathBuf, source: Undecodable },
     /// A fixed file cannot be written.
-    #[error("cannot fix {}: {}", shown(path), without_number(source))]
+    #[error("cannot fix {}: {}", path_for_display(path), without_number(source))]
     Fix { path: PathBuf, source: io::Error },
     #[error("cannot write: {}", without_number(.0))]
     Write(#[from] io::Error),
-    #[error("cannot write {}: {}", shown(path), without_number(source))]
+    #[error("cannot write {}: {}", path_for_display(path), without_number(source))]
     Create { path: PathBuf, source: io::Error },
     /// The swarm cannot be read.
     #[error(transparent)]

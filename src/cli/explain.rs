@@ -15,7 +15,7 @@ use crate::cli::rules as listing;
 use crate::cli::terminal::{self, Terminal};
 use crate::deploy_tools::command::SwarmSelection;
 use crate::output::explain::{Explanation, ExplanationMatch, matches};
-use crate::output::{escaped, wrap_to};
+use crate::output::{escape_control_chars, wrap_to};
 use crate::repository::disk;
 use crate::rules;
 
@@ -88,20 +88,24 @@ fn standard_input() -> Result<String, Error> {
 /// Prints a message, what it means, its causes, what to do, and the rule that finds it.
 fn print(found: &ExplanationMatch, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
     let Explanation { text, means, why, todo, rule } = &found.explanation;
-    terminal::bold(out, &escaped(text))?;
+    terminal::bold(out, &escape_control_chars(text))?;
     writeln!(out, "\n")?;
 
-    paragraph("What", &escaped(means), width, out)?;
+    paragraph("What", &escape_control_chars(means), width, out)?;
     if found.causes.is_empty() {
-        paragraph("Why", &escaped(why), width, out)?;
+        paragraph("Why", &escape_control_chars(why), width, out)?;
     } else {
         paragraph("Why", "The message does not show which of these is the cause:", width, out)?;
         for cause in &found.causes {
             let indent = "        - ".len();
-            writeln!(out, "        - {}", wrap_to(&escaped(cause), indent, indent, width))?;
+            writeln!(
+                out,
+                "        - {}",
+                wrap_to(&escape_control_chars(cause), indent, indent, width)
+            )?;
         }
     }
-    paragraph("Do", &escaped(todo), width, out)?;
+    paragraph("Do", &escape_control_chars(todo), width, out)?;
 
     let Some(rule) = rule else { return Ok(()) };
     let finds = match found.condition {

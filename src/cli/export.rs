@@ -7,13 +7,13 @@ use clap::Args;
 use swarm_plan_core::source::Files;
 
 use crate::cli::args::GlobalArgs;
-use crate::cli::error::{Error, shown};
+use crate::cli::error::{Error, path_for_display};
 use crate::cli::outcome::Outcome;
 use crate::cli::swarm_args::EngineArgs;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::{live, write};
 use crate::deploy::export::{Exporter, HEADER};
-use crate::output::few;
+use crate::output::join_abbreviated;
 use crate::remote::engine;
 use crate::repository::disk::Disk;
 
@@ -53,7 +53,7 @@ pub(super) fn run(
         let names: Vec<&str> = unfinished.iter().map(String::as_str).collect();
         terminal::complain(&format!(
             "the last update of {} is unfinished; a comment says which version is exported",
-            few(&names)
+            join_abbreviated(&names)
         ));
     }
 
@@ -68,7 +68,7 @@ pub(super) fn run(
     for (stack, path) in stacks.iter().zip(paths) {
         write::private_verbatim(&path, &exporter.export(stack, args.show_secrets))?;
         if !global.quiet {
-            terminal::tell(&format!("wrote {}", shown(&path)));
+            terminal::tell(&format!("wrote {}", path_for_display(&path)));
         }
     }
 
@@ -76,7 +76,7 @@ pub(super) fn run(
     if args.stack.is_none() && !standalone.is_empty() && !global.quiet {
         terminal::tell(&format!(
             "not exported, because they belong to no stack: {}",
-            few(&standalone)
+            join_abbreviated(&standalone)
         ));
     }
     Ok(Outcome::Clean)
@@ -91,9 +91,14 @@ fn choose_stacks<'a>(
     let problem = match args.stack.as_deref() {
         _ if running.is_empty() => format!("{source} shows no stack"),
         Some(name) if running.contains(&name) => return Ok(vec![name]),
-        Some(name) => format!("{source} shows no stack `{name}`; it shows {}", few(&running)),
+        Some(name) => {
+            format!("{source} shows no stack `{name}`; it shows {}", join_abbreviated(&running))
+        }
         None if args.output.is_some() => return Ok(running),
-        None => format!("specify a stack ({}), or export all stacks with `-o DIR`", few(&running)),
+        None => format!(
+            "specify a stack ({}), or export all stacks with `-o DIR`",
+            join_abbreviated(&running)
+        ),
     };
     Err(Error::usage(problem))
 }
@@ -116,7 +121,7 @@ fn paths(directory: &Path, stacks: &[&str]) -> Result<Vec<PathBuf>, Error> {
         if path.symlink_metadata().is_ok() && !is_export {
             return Err(Error::usage(format!(
                 "{} exists and was not written by `swarm-plan export`; choose another directory",
-                shown(&path)
+                path_for_display(&path)
             )));
         }
         paths.push(path);

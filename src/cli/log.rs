@@ -5,7 +5,7 @@ use std::env;
 use log::{LevelFilter, Log, Metadata, Record};
 
 use crate::cli::{terminal, version};
-use crate::masking::escape::escaped;
+use crate::masking::escape::escape_control_chars;
 
 /// Turns the log on if the variable asks for it.
 pub(super) fn start() {
@@ -29,7 +29,7 @@ impl Log for StandardError {
     fn log(&self, record: &Record) {
         if self.enabled(record.metadata()) {
             // The name of a file can have a line break.
-            terminal::tell(&format!("debug: {}", escaped(&record.args().to_string())));
+            terminal::tell(&format!("debug: {}", escape_control_chars(&record.args().to_string())));
         }
     }
 

@@ -10,7 +10,7 @@ use crate::analysis::settings::Levels;
 use crate::analysis::verdict::{Entry, Policy, Verdict};
 use crate::cli::args::{FindingsFormat, GlobalArgs, PresetArg, SeverityArg};
 use crate::cli::error::Error;
-use crate::cli::error::shown;
+use crate::cli::error::path_for_display;
 use crate::cli::live;
 use crate::cli::outcome::Outcome;
 use crate::cli::project::OpenProjects;
@@ -97,7 +97,7 @@ fn export(
         return Err(Error::usage(format!(
             "{} already exists and might contain manual changes; choose a different file, or add \
              `--force`",
-            shown(path)
+            path_for_display(path)
         )));
     }
 
@@ -125,8 +125,8 @@ fn inventories(
 
     let all: Vec<_> = projects.inventories(folder)?.into_iter().collect();
     if all.len() > 1 && args.live.live {
-        let names: Vec<_> = all.iter().map(|it| shown(it)).collect();
-        let names = output::shortened(&names, MAX_NAMED, "or");
+        let names: Vec<_> = all.iter().map(|it| path_for_display(it)).collect();
+        let names = output::join_at_most(&names, MAX_NAMED, "or");
         return Err(Error::usage(format!(
             "specify which inventory describes the running swarm: {names}"
         )));
@@ -138,14 +138,14 @@ fn inventories(
         Some(Err(SkippedInventory::Assumed(path))) => {
             terminal::complain(&format!(
                 "the nodes in {} are assumed; correct them, or confirm them by removing its first line",
-                shown(&path)
+                path_for_display(&path)
             ));
             Ok(vec![path])
         }
         Some(Err(SkippedInventory::Foreign(path))) => Err(Error::usage(format!(
             "skipped {}, which does not look like an inventory; to see why, run `{}`",
-            shown(&path),
-            SuggestedCommand::local("swarm-plan nodes check").argument(&shown(&path))
+            path_for_display(&path),
+            SuggestedCommand::local("swarm-plan nodes check").argument(&path_for_display(&path))
         ))),
         _ => Err(Error::usage("no inventory found; run `swarm-plan nodes check FILE`")),
     }
@@ -293,9 +293,10 @@ fn write_text(
 
     // Without the table, this line shows whether the whole file was read.
     let nodes = cluster.iter().flat_map(|it| &it.nodes);
-    let names: Vec<_> = nodes.map(|it| output::escaped(&it.name.value).into_owned()).collect();
+    let names: Vec<_> =
+        nodes.map(|it| output::escape_control_chars(&it.name.value).into_owned()).collect();
     if !global.quiet && !names.is_empty() {
-        let line = format!("Nodes: {}", output::shortened(&names, MAX_NAMED, "and"));
+        let line = format!("Nodes: {}", output::join_at_most(&names, MAX_NAMED, "and"));
         writeln!(terminal.text(), "{}\n", output::wrap_to(&line, 0, 2, report.options.width))?;
     }
     Ok(ReportFormat::Human.print(report, terminal.text())?)

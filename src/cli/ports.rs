@@ -230,7 +230,7 @@ impl Published {
         let ports = SwarmPorts {
             matrix,
             nodes: match &self.source {
-                NodeSource::File { path, .. } => PortsNodes::Known(error::shown(path)),
+                NodeSource::File { path, .. } => PortsNodes::Known(error::path_for_display(path)),
                 NodeSource::Live => PortsNodes::Known("the swarm".to_owned()),
                 NodeSource::Assumed(_) => PortsNodes::Assumed,
             },
@@ -316,7 +316,7 @@ fn judge_published_ports(
         !planned.missing_objects.is_empty() && rules::id::MISSING_EXTERNAL_OBJECTS.contains(&rule)
     };
     let mut findings = planned.status_findings();
-    findings.retain(|it| it.breaks && (is_conflict(it.rule) || is_missing(it.rule)));
+    findings.retain(|it| it.fails_deploy && (is_conflict(it.rule) || is_missing(it.rule)));
     let has_conflict = findings.iter().any(|it| is_conflict(it.rule));
 
     let errors: Vec<_> = findings.iter().map(ReportedFinding::block).collect();
@@ -424,10 +424,10 @@ fn published_on_nodes(
 ) -> Result<Vec<Published>, Error> {
     let inventories = inventories(&swarms);
     if inventories.len() > 1 {
-        let names: Vec<_> = inventories.iter().map(|it| error::shown(it)).collect();
+        let names: Vec<_> = inventories.iter().map(|it| error::path_for_display(it)).collect();
         return Err(Error::usage(format!(
             "the stacks belong to different swarms ({}); name a stack of one of them",
-            output::few(&names)
+            output::join_abbreviated(&names)
         )));
     }
 
@@ -453,7 +453,7 @@ fn joint_specs(all: &[Published]) -> Result<Specs, Error> {
     if !unknown.is_empty() {
         return Err(Error::usage(format!(
             "the ports or their nodes depend on {}; set the values, or add --env-file",
-            output::few(&unknown)
+            output::join_abbreviated(&unknown)
         )));
     }
     Ok(specs)
@@ -479,7 +479,7 @@ fn print_rules(
         Err(without) => {
             return Err(Error::usage(format!(
                 "the rules need the IP address of each node; add `address` to {}",
-                output::few(&without)
+                output::join_abbreviated(&without)
             )));
         }
     };
@@ -497,7 +497,7 @@ fn skipped_files(args: &Arguments, projects: &mut OpenProjects) -> Result<NotChe
         return Ok(NotChecked::default());
     }
 
-    let here = projects.here.clone();
+    let here = projects.current_dir.clone();
     Ok([check::skipped_files(&projects.left_out(&here)?), projects.given_up(&here)?]
         .iter()
         .collect())

@@ -45,7 +45,7 @@ pub(super) enum SearchDepth {
 pub(super) struct OpenProjects<'a> {
     global: &'a GlobalArgs,
     /// The absolute path of the current directory. Reports show paths relative to it.
-    pub here: PathBuf,
+    pub current_dir: PathBuf,
     /// The settings file that the user names, which replaces the nearest one. Its path is absolute.
     pub named_settings: Option<PathBuf>,
     by_root: FxHashMap<OsString, Box<Project>>,
@@ -76,7 +76,7 @@ impl<'a> OpenProjects<'a> {
 
         Ok(Self {
             global,
-            here,
+            current_dir: here,
             named_settings,
             by_root: FxHashMap::default(),
             texts: Arc::new(ReadAhead::new(checkout.clone())),
@@ -132,7 +132,7 @@ impl<'a> OpenProjects<'a> {
     }
 
     /// Returns the repository that contains an absolute directory.
-    pub(super) fn around(
+    pub(super) fn project_containing(
         &mut self,
         folder: &Path,
         reach: SearchDepth,
@@ -165,7 +165,7 @@ impl<'a> OpenProjects<'a> {
         let (files, unreadable) =
             if is_shallow { self.disk.beside(root) } else { self.texts.checkout.files(root) };
 
-        let here = || format!("{}/", self.here.display());
+        let here = || format!("{}/", self.current_dir.display());
         let shown = |it: String| it.strip_prefix(&here()).map(str::to_owned).unwrap_or(it);
         let unreadable: Vec<_> = unreadable.into_iter().map(shown).collect();
         self.unreadable.retain(|it| !unreadable.contains(it));
@@ -181,14 +181,14 @@ impl<'a> OpenProjects<'a> {
     /// current directory.
     pub(super) fn left_out(&mut self, folder: &Path) -> Result<Vec<SkippedFile>, Error> {
         // Without a stack, nothing else reports the mistakes in the settings.
-        if self.around(folder, SearchDepth::Whole)?.stacks.is_empty() {
+        if self.project_containing(folder, SearchDepth::Whole)?.stacks.is_empty() {
             self.configuration(folder)?;
         }
 
-        let project = self.around(folder, SearchDepth::Whole)?;
+        let project = self.project_containing(folder, SearchDepth::Whole)?;
         let below = project.skipped().filter(|it| project.path(&it.path).starts_with(folder));
         let shown = |it: SkippedFile| SkippedFile {
-            path: deploy::relative(project.path(&it.path)).display().to_string(),
+            path: deploy::relativize_path(project.path(&it.path)).display().to_string(),
             ..it
         };
         Ok(below.map(shown).collect())
@@ -196,10 +196,10 @@ impl<'a> OpenProjects<'a> {
 
     /// Returns the scripts and deploy commands under `folder` that the search for stacks did not follow.
     pub(super) fn given_up(&mut self, folder: &Path) -> Result<NotChecked, Error> {
-        let project = self.around(folder, SearchDepth::Whole)?;
+        let project = self.project_containing(folder, SearchDepth::Whole)?;
         let below = project.given_up.iter().filter(|it| project.path(&it.path).starts_with(folder));
         let shown = |it: &UnreadFilePart| UnreadFilePart {
-            path: deploy::relative(project.path(&it.path)).display().to_string(),
+            path: deploy::relativize_path(project.path(&it.path)).display().to_string(),
             ..*it
         };
 
@@ -226,7 +226,9 @@ impl<'a> OpenProjects<'a> {
     ) -> Result<Option<Result<PathBuf, SkippedInventory>>, Error> {
         let settings = self.settings(folder)?;
         let found = self.inventories.search(folder, settings.as_deref(), &self.disk);
-        Ok(found.map(|it| it.map(deploy::relative).map_err(|it| it.map(deploy::relative))))
+        Ok(found.map(|it| {
+            it.map(deploy::relativize_path).map_err(|it| it.map(deploy::relativize_path))
+        }))
     }
 
     /// The deploy of the stack at this index in the repository at `root`.
@@ -264,7 +266,7 @@ impl<'a> OpenProjects<'a> {
         let project = self.by_root.entry(root.into()).or_default();
         let stack = index.map_or(stack, |it| &project.stacks[it]);
         let deploy = StackDeploy::found(project, stack, configuration.as_deref());
-        let deploy = deploy.map_paths(deploy::relative);
+        let deploy = deploy.map_paths(deploy::relativize_path);
         Ok(self.complete(deploy, &directory))
     }
 
@@ -277,7 +279,7 @@ impl<'a> OpenProjects<'a> {
     ) -> Vec<StackDeploy> {
         let mut chosen_by_root: BTreeMap<&PathBuf, FxHashSet<&DeployId>> = BTreeMap::new();
         for deploy in
-            chosen.iter().filter(|it| it.source.from.is_some() && it.source.root.is_absolute())
+            chosen.iter().filter(|it| it.source.origin.is_some() && it.source.root.is_absolute())
         {
             chosen_by_root.entry(&deploy.source.root).or_default().extend(&deploy.source.id);
         }
@@ -292,7 +294,7 @@ impl<'a> OpenProjects<'a> {
                 continue;
             }
 
-            let Ok(project) = self.around(root, SearchDepth::Whole) else { continue };
+            let Ok(project) = self.project_containing(root, SearchDepth::Whole) else { continue };
             let indexes =
                 (0..project.stacks.len()).filter(|it| !chosen_ids.contains(project.id(*it)));
             let indexes = indexes.collect();
@@ -309,7 +311,7 @@ impl<'a> OpenProjects<'a> {
     /// Returns the inventory of an absolute directory, and those of the stacks below it, each once.
     pub(super) fn inventories(&mut self, folder: &Path) -> Result<IndexSet<PathBuf>, Error> {
         let mut all: IndexSet<_> = self.nodes(folder)?.into_iter().collect();
-        let project = self.around(folder, SearchDepth::Several)?;
+        let project = self.project_containing(folder, SearchDepth::Several)?;
         let root = project.root.clone();
         let indexes = indexes_below(project, folder);
         all.extend(
@@ -350,7 +352,7 @@ impl<'a> OpenProjects<'a> {
     /// The deploy of files that belong to no repository, such as standard input, or of no files.
     /// It has the settings and the inventory of the current directory.
     pub(super) fn loose_deploy(&mut self, files: Vec<PathBuf>) -> Result<StackDeploy, Error> {
-        let here = self.here.clone();
+        let here = self.current_dir.clone();
         let deploy = StackDeploy::default().configured(self.configuration(&here)?.as_deref());
         Ok(self.complete(deploy.with_files(files), &here))
     }
@@ -433,7 +435,7 @@ fn report_mistakes(
     let sources = &mut sources.clone();
     sources.rename(
         file,
-        deploy::relative(sources.get(file).name.clone().into()).display().to_string(),
+        deploy::relativize_path(sources.get(file).name.clone().into()).display().to_string(),
     );
 
     let diagnostics: Vec<_> = mistakes.iter().map(|it| diagnostic(it, sources)).collect();

@@ -4,7 +4,7 @@
 use std::path::PathBuf;
 
 use swarm_plan_core::cluster::Problem;
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack;
 use termcolor::NoColor;
@@ -51,13 +51,13 @@ const MAX_ERRORS: usize = 10;
 
 /// Prints a rejection to standard error, for output that a program reads.
 pub(super) fn report_rejection(rejection: &Rejection) {
-    let label = output::escaped(&rejection.label);
+    let label = output::escape_control_chars(&rejection.label);
     terminal::complain(&format!("Docker will reject the stack {label}"));
 
     let blocks = group_by_remedy(rejection.errors.iter().cloned(), false);
     blocks.iter().take(MAX_ERRORS).for_each(print_block);
     if blocks.len() > MAX_ERRORS {
-        terminal::tell(&format!("and {}", count(blocks.len() - MAX_ERRORS, "more error")));
+        terminal::tell(&format!("and {}", format_count(blocks.len() - MAX_ERRORS, "more error")));
     }
     suggest_check(&rejection.check_command);
 }

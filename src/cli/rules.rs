@@ -10,12 +10,12 @@ use termcolor::WriteColor;
 
 use crate::analysis::policy;
 use crate::cli::args::{GlobalArgs, ListFormat};
-use crate::cli::error::{Error, shown};
+use crate::cli::error::{Error, path_for_display};
 use crate::cli::outcome::Outcome;
 use crate::cli::project::OpenProjects;
 use crate::cli::rule_groups;
 use crate::cli::terminal::{self, Terminal};
-use crate::output::{escaped, wrap_to};
+use crate::output::{escape_control_chars, wrap_to};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Preset, Rule};
@@ -100,7 +100,7 @@ pub(super) fn run(
         }
         (ListFormat::Human, Some(rule)) => page(rule, width, out)?,
         (ListFormat::Human, None) if is_gone => {
-            let id = escaped(query.unwrap_or_default());
+            let id = escape_control_chars(query.unwrap_or_default());
             writeln!(out, "`{id}` was a rule in an earlier release, and has no effect any more")?;
         }
         (ListFormat::Human, None) if is_browsing && query.is_none() => {
@@ -119,15 +119,15 @@ fn describe_policy(
     terminal: &mut Terminal,
 ) -> Result<bool, Error> {
     let mut projects = OpenProjects::new(global)?;
-    let here = projects.here.clone();
+    let here = projects.current_dir.clone();
     let Some(settings) = projects.settings(&here)? else { return Ok(false) };
     let policies = policy::compile_all(&settings.sources);
     let Some(policy) = policies.iter().map(|it| &it.declaration).find(|it| it.id == id) else {
         return Ok(false);
     };
 
-    let file = shown(&settings.path);
-    let schema = shown(&settings.path(&policy.schema));
+    let file = path_for_display(&settings.path);
+    let schema = path_for_display(&settings.path(&policy.schema));
     let row = Row {
         id,
         group: "policy",
@@ -150,7 +150,7 @@ fn describe_policy(
     terminal::bold(out, id)?;
     writeln!(out, "\n{} · {}", row.severity, row.group)?;
     for paragraph in [row.summary, &row.documentation] {
-        writeln!(out, "\n{}", wrap_to(&escaped(paragraph), 0, 0, width))?;
+        writeln!(out, "\n{}", wrap_to(&escape_control_chars(paragraph), 0, 0, width))?;
     }
     Ok(true)
 }

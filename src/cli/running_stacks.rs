@@ -11,7 +11,7 @@ use crate::cli::{live, terminal};
 use crate::deploy::StackDeploy;
 use crate::deploy::export::Exporter;
 use crate::deploy_tools::ResolveImage;
-use crate::output::few;
+use crate::output::join_abbreviated;
 
 /// Returns a deploy of the exported file of each running stack, or only of the stack `name`.
 ///
@@ -44,7 +44,7 @@ pub(super) fn deploys(
         if name.is_none() && !standalone.is_empty() {
             terminal::tell(&format!(
                 "not checked, because they belong to no stack: {}",
-                few(&standalone)
+                join_abbreviated(&standalone)
             ));
         }
     }

@@ -12,9 +12,9 @@ use crate::cli::command::{Arguments, CliCommand};
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::usage;
 use crate::masking::mask::stream;
-use crate::output::{VOCABULARY, shortened};
+use crate::output::{VOCABULARY, join_at_most};
 use crate::repository::disk::boundary::{self, NamedPaths};
-use crate::repository::disk::shown;
+use crate::repository::disk::path_for_display;
 
 /// The options that name a stack or its settings, as positional arguments do.
 const PROJECT_OPTIONS: [&str; 2] = ["files", "settings"];
@@ -58,13 +58,13 @@ pub(super) fn start(arguments: &Arguments) -> Terminal {
 
 /// Explains why the output has stars in place of the content of some files.
 fn explain_stars() {
-    let mut files: Vec<_> = stream::hidden_files().iter().map(|it| shown(it)).collect();
+    let mut files: Vec<_> = stream::hidden_files().iter().map(|it| path_for_display(it)).collect();
     files.sort_unstable();
     if !files.is_empty() {
         terminal::complain(&format!(
             "content from outside the repository is masked: {}; to see it, pass the file on the \
              command line, or add `--show-secrets`",
-            shortened(&files, 3, "and")
+            join_at_most(&files, 3, "and")
         ));
     }
 }

@@ -36,9 +36,9 @@ pub(super) fn write(
         bytes += source.text.len();
     }
 
-    let stacks = plural::count(stacks.len(), "stack");
-    let files = plural::count(files, "file");
-    let lines = plural::count(lines, "line");
-    let bytes = plural::count(bytes, "byte");
+    let stacks = plural::format_count(stacks.len(), "stack");
+    let files = plural::format_count(files, "file");
+    let lines = plural::format_count(lines, "line");
+    let bytes = plural::format_count(bytes, "byte");
     writeln!(out, "{stacks}, {files}, {lines}, {bytes} in {:.3} s", took.as_secs_f64())
 }

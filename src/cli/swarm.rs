@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use swarm_plan_core::cluster::{Cluster, inventory};
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 use swarm_plan_core::source::SourceId;
 
 use crate::cli::args::{GlobalArgs, StackArgs};
@@ -51,7 +51,7 @@ pub(super) fn group(
 ) -> Vec<SwarmDeploys> {
     let mut others = projects.others(&chosen, args.nodes.as_ref());
     let memory = Arc::new(ParseCache::of_whole_stacks());
-    let workspace = Workspace { memory, ..Workspace::of(projects.texts.clone()) };
+    let workspace = Workspace { parse_cache: memory, ..Workspace::of(projects.texts.clone()) };
 
     if live.live {
         for deploy in chosen.iter_mut().chain(&mut others) {
@@ -113,7 +113,7 @@ pub(super) fn nodes(
         _ if live.is_some() => None,
         Some((first, _)) => first.swarm.nodes.clone(),
         None if args.nodes.is_some() => args.nodes.clone(),
-        None => projects.nodes(&projects.here.clone())?,
+        None => projects.nodes(&projects.current_dir.clone())?,
     };
     if live.is_none() && path.is_none() {
         return Ok(with_assumed_nodes(Cluster::default(), deploys));
@@ -163,8 +163,11 @@ fn with_assumed_nodes(mut cluster: Cluster, deploys: &SwarmDeploys) -> (Cluster,
     let (assumed, _) = inventory::read(SourceId::default(), &nodes.inventory());
     cluster.nodes = assumed.nodes;
 
-    let words =
-        if nodes.count() == 1 { "one node".to_owned() } else { count(nodes.count(), "node") };
+    let words = if nodes.count() == 1 {
+        "one node".to_owned()
+    } else {
+        format_count(nodes.count(), "node")
+    };
     (cluster, NodeSource::Assumed(words))
 }
 

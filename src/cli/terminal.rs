@@ -11,7 +11,7 @@ use crate::cli::args::ColorArg;
 use crate::cli::error::Error;
 use crate::cli::version;
 use crate::masking::mask::stream::{self, MaskedWriter};
-use crate::output::{self, Signs, escaped, wrap_to};
+use crate::output::{self, Signs, escape_control_chars, wrap_to};
 
 /// Standard output, with or without colors.
 pub(super) struct Terminal {
@@ -142,7 +142,7 @@ pub(super) fn tell(text: &str) {
 fn fitted(text: &str) -> String {
     let size = terminal_size::terminal_size_of(io::stderr());
     let width = size.map_or(usize::MAX, |(Width(columns), _)| usize::from(columns).max(1));
-    let lines = text.lines().map(|it| wrap_to(&escaped(it), 0, 0, width));
+    let lines = text.lines().map(|it| wrap_to(&escape_control_chars(it), 0, 0, width));
     stream::for_log(&lines.collect::<Vec<_>>().join("\n"))
 }
 
@@ -153,7 +153,7 @@ pub(super) fn report_bug(panic: &PanicHookInfo) {
     let place = panic.location().map(ToString::to_string).unwrap_or_default();
     let words = panic.payload().downcast_ref::<&'static str>().copied().unwrap_or_default();
     let what = format!("{place}\n{words}");
-    let what = what.lines().map(escaped).collect::<Vec<_>>().join("\n  ");
+    let what = what.lines().map(escape_control_chars).collect::<Vec<_>>().join("\n  ");
     let _ = writeln!(
         io::stderr(),
         "swarm-plan: internal error, which is a bug in swarm-plan {version}\n  {what}\n\

@@ -5,12 +5,12 @@ use swarm_plan_core::cluster::running::{
     DeployedState, RunningService, RunningTask, Shortfall, lost_managers, lost_workers,
 };
 use swarm_plan_core::cluster::snapshot::Snapshot;
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::{masked_task_error, missing_tasks};
-use crate::rules::advice::{SuggestedAction, Workload, try_again};
+use crate::rules::advice::{SuggestedAction, Workload, force_restart_advice};
 
 /// Returns the problems of running services that comparing specs cannot show, each as the service's name and a
 /// phrase.
@@ -34,8 +34,9 @@ pub(super) fn troubles(swarm: &SwarmSelection, running: &DeployedState) -> Vec<(
             let restart = SuggestedCommand::restart_service(swarm, name);
             found.push((
                 name.clone(),
-                SuggestedAction::Restart(Workload::of_spec(&service.spec))
-                    .advise(format!("once a node can take its task, run `{restart}`")),
+                SuggestedAction::Restart(Workload::of_spec(&service.spec)).sentence_with_caveats(
+                    format!("once a node can take its task, run `{restart}`"),
+                ),
             ));
         }
 
@@ -64,13 +65,13 @@ pub(super) fn missing(
     let error = shortfall.error.as_deref().map(masked_task_error);
     let text = missing_tasks(shortfall.running, shortfall.desired, error.as_deref());
     if shortfall.is_given_up {
-        return format!("{text}; {}", try_again(swarm, &service.spec));
+        return format!("{text}; {}", force_restart_advice(swarm, &service.spec));
     }
     if !shortfall.has_ended {
         return text;
     }
 
-    SuggestedAction::Restart(Workload::of_spec(&service.spec)).advise(format!(
+    SuggestedAction::Restart(Workload::of_spec(&service.spec)).sentence_with_caveats(format!(
         "{text}; run `{}`, and use `condition: any`",
         SuggestedCommand::restart_service(swarm, &service.spec.name)
     ))
@@ -89,7 +90,8 @@ fn unfinished_update(service: &RunningService) -> Option<String> {
 
     let tasks = || service.tasks.iter().flat_map(|it| &it.all);
     let old = service.outdated_tasks().filter(|it| it.is_up()).count();
-    let versions = (old > 0).then(|| format!(", with {} of another version", count(old, "task")));
+    let versions =
+        (old > 0).then(|| format!(", with {} of another version", format_count(old, "task")));
     let waiting = tasks().find(|it| it.is_wanted() && !it.error.is_empty());
     let reason = waiting.map(|it| format!(": {}", masked_task_error(&it.error)));
     Some(format!("{state}{}{}", versions.unwrap_or_default(), reason.unwrap_or_default()))

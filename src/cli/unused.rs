@@ -120,8 +120,8 @@ fn host_names(nodes: &[Value]) -> Vec<String> {
 /// The next deploy may need an object that no running service uses, such as a secret that was created in advance.
 fn declared_objects(global: &GlobalArgs) -> Result<(Declared, usize), Error> {
     let mut projects = OpenProjects::new(global)?;
-    let here = projects.here.clone();
-    let project = projects.around(&here, SearchDepth::Whole)?;
+    let here = projects.current_dir.clone();
+    let project = projects.project_containing(&here, SearchDepth::Whole)?;
     let root = project.root.clone();
     let stacks = project.stacks.clone();
     let left_out: Vec<_> = project.left_out.iter().map(|it| root.join(&it.path)).collect();

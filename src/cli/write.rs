@@ -13,7 +13,7 @@ use swarm_plan_core::source::{Files, SourceId};
 use swarm_plan_core::yaml;
 use tempfile::{Builder, NamedTempFile};
 
-use crate::cli::error::{Error, shown};
+use crate::cli::error::{Error, path_for_display};
 use crate::deploy;
 use crate::masking::mask::stream;
 use crate::repository::disk::decode::decode;
@@ -102,7 +102,7 @@ pub(super) fn spare_stack_file(path: &Path) -> Result<(), Error> {
     if top.get("services").is_some() && top.get("nodes").is_none() {
         return Err(Error::usage(format!(
             "{} is a stack file, and `--output` would replace it; choose a different file",
-            shown(path)
+            path_for_display(path)
         )));
     }
     Ok(())

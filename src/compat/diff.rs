@@ -99,7 +99,7 @@ impl StackChange {
         let removal =
             SuggestedCommand::docker(SwarmSelection::DEFAULT, "stack rm").argument(&about.name);
         let message = format!("no file deploys {}, but it will keep running", about.name);
-        let help = SuggestedAction::RemoveStack.advise(format!("run `{removal}`"));
+        let help = SuggestedAction::RemoveStack.sentence_with_caveats(format!("run `{removal}`"));
         let Self(stack) =
             Self::with_problem(about, StackState::Gone, Effect::Risk, &message, &help);
         Self(ComparedStack { left, ..stack })

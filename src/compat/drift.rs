@@ -8,7 +8,7 @@ use crate::analysis::verdict::{Entry, Policy, Verdict};
 use crate::change::history::Origin;
 use crate::output::{
     ComparedChange, ComparedStack, NO_NETWORKS, ReportOptions, StackDescription, StackState, View,
-    few,
+    join_abbreviated,
 };
 
 /// The difference between a stack's files and the running stack.
@@ -75,9 +75,9 @@ fn lines(stack: &StackDrift) -> Vec<(String, String)> {
     let text = match &stack.state {
         Drifted::No => return Vec::new(),
         Drifted::Refused => "has files that Docker will reject".to_owned(),
-        Drifted::NotDeployed(files) => format!("is not deployed ({})", few(files)),
+        Drifted::NotDeployed(files) => format!("is not deployed ({})", join_abbreviated(files)),
         Drifted::NoFile(services) => {
-            format!("is running, but has no stack file ({})", few(services))
+            format!("is running, but has no stack file ({})", join_abbreviated(services))
         }
         Drifted::Services(them) => {
             return them.iter().map(|it| (it.name.clone(), service(it))).collect();
@@ -91,5 +91,5 @@ fn service(service: &ServiceDrift) -> String {
         return "does not exist".to_owned();
     }
     let origin = service.origin.sentence().map(|it| format!(" {it}")).unwrap_or_default();
-    format!("differs from the files in {}.{origin}", few(&service.keys))
+    format!("differs from the files in {}.{origin}", join_abbreviated(&service.keys))
 }

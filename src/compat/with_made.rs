@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use swarm_plan_core::source::Files;
 
-use crate::repository::disk::{Disk, clean};
+use crate::repository::disk::{Disk, normalize_path};
 
 /// A file system in which the files that the deploy creates, decrypts or downloads appear to exist,
 /// with placeholder contents.
@@ -40,7 +40,7 @@ impl<F> fmt::Debug for WithMade<F> {
 impl<F> WithMade<F> {
     fn or_made<T>(&self, path: &Path, found: io::Result<T>, made: T) -> io::Result<T> {
         found.or_else(|error| {
-            let is_made = !self.made.is_empty() && self.made.contains(&clean(path));
+            let is_made = !self.made.is_empty() && self.made.contains(&normalize_path(path));
             if is_made { Ok(made) } else { Err(error) }
         })
     }

@@ -1,6 +1,6 @@
 //! Formats CPUs, memory and durations: short for people, or exactly for a file.
 
-use crate::plural::count;
+use crate::plural::format_count;
 use crate::value::duration;
 
 /// The billionths of a CPU in a whole one.
@@ -11,24 +11,25 @@ const UNITS: [(&str, u64); 4] =
     [("TiB", 1 << 40), ("GiB", 1 << 30), ("MiB", 1 << 20), ("KiB", 1 << 10)];
 
 /// Formats billionths of a CPU as an exact decimal number, such as `1.5`.
-pub fn cpus(nano: i64) -> String {
+pub fn format_cpus(nano: i64) -> String {
     let size = nano.unsigned_abs();
     let text = format!("{}{}.{:09}", sign(nano), size / CPU, size % CPU);
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
-/// Like [`cpus`], with the unit: `1 CPU` or `0.5 CPUs`.
-pub fn cpus_named(nano: i64) -> String {
+/// Like [`format_cpus`], with the unit: `1 CPU` or `0.5 CPUs`.
+pub fn format_cpus_with_unit(nano: i64) -> String {
     let unit = if nano.unsigned_abs() == CPU { "CPU" } else { "CPUs" };
-    format!("{} {unit}", cpus(nano))
+    format!("{} {unit}", format_cpus(nano))
 }
 
 /// Formats bytes, such as `512 MiB` or `1.5 GiB`. Rounds down, so that a node has what is shown.
-pub fn memory(bytes: i64) -> String {
+pub fn format_memory(bytes: i64) -> String {
     memory_next_to(bytes, bytes)
 }
 
-/// Like [`memory`], for an amount that is compared with an `other`. The unit is small enough to tell the two apart.
+/// Like [`format_memory`], for an amount that is compared with an `other`. The unit is small enough to tell the two
+/// apart.
 pub fn memory_next_to(bytes: i64, other: i64) -> String {
     let size = bytes.unsigned_abs();
     for (name, unit) in UNITS {
@@ -40,7 +41,7 @@ pub fn memory_next_to(bytes: i64, other: i64) -> String {
         }
     }
 
-    count(bytes, "byte")
+    format_count(bytes, "byte")
 }
 
 /// Returns the whole tenths of a unit. Docker drops the fraction of a byte in `1.1G`, which is added again.
@@ -62,7 +63,7 @@ pub fn memory_written(bytes: i64) -> String {
 }
 
 /// Formats milliseconds as a rounded duration, such as `0.5s`, `40s`, `1m55s` or `2h5m`.
-pub fn time(millis: u64) -> String {
+pub fn format_duration(millis: u64) -> String {
     let seconds = millis.saturating_add(500) / 1000;
     let minutes = seconds % 3600 / 60;
     let tenths = millis % 1000 / 100;
@@ -89,18 +90,21 @@ mod tests {
 
     #[test]
     fn cpus_are_exact() {
-        assert_eq!([1_500_000_000, -4_000_000_000, 1].map(cpus), ["1.5", "-4", "0.000000001"]);
-        assert_eq!([1_000_000_000, 0].map(cpus_named), ["1 CPU", "0 CPUs"]);
+        assert_eq!(
+            [1_500_000_000, -4_000_000_000, 1].map(format_cpus),
+            ["1.5", "-4", "0.000000001"]
+        );
+        assert_eq!([1_000_000_000, 0].map(format_cpus_with_unit), ["1 CPU", "0 CPUs"]);
     }
 
     #[test]
     fn memory_is_rounded_down() {
         assert_eq!(
-            [1 << 30, 2000 << 20, 1_181_116_006].map(memory),
+            [1 << 30, 2000 << 20, 1_181_116_006].map(format_memory),
             ["1 GiB", "1.9 GiB", "1.1 GiB"]
         );
         assert_eq!(
-            [12, -(512 << 20), i64::MIN].map(memory),
+            [12, -(512 << 20), i64::MIN].map(format_memory),
             ["12 bytes", "-512 MiB", "-8388608 TiB"]
         );
     }
@@ -125,7 +129,8 @@ mod tests {
 
     #[test]
     fn times_are_rounded() {
-        let times = [500, 8_001, 40_000, 59_600, 115_000, 7_200_000, 7_500_000].map(time);
+        let times =
+            [500, 8_001, 40_000, 59_600, 115_000, 7_200_000, 7_500_000].map(format_duration);
         assert_eq!(times, ["0.5s", "8s", "40s", "1m", "1m55s", "2h", "2h5m"]);
     }
 }

@@ -17,13 +17,15 @@ use crate::stack::public_names::NamingVariables;
 use crate::stack::{Service, Stack, StackProblemDetails};
 use crate::yaml::{Document, Node, Value};
 
-pub use crate::secret::unmistakable::is_odd;
 #[doc(hidden)]
 pub use crate::secret::unmistakable::is_unmistakable;
+pub use crate::secret::unmistakable::looks_like_password;
 
-// The released API also has this name.
+// The released API also has these names.
 #[doc(hidden)]
 pub use self::Redactions as Hidden;
+#[doc(hidden)]
+pub use self::looks_like_password as is_odd;
 
 /// The locations and values to mask in output.
 #[derive(Clone, Debug, Default)]
@@ -334,7 +336,7 @@ fn is_declaration(text: &str, value: &Range<usize>) -> bool {
         && value.starts_with(['[', '{', '*', '&']);
     let first_key = value.strip_prefix('{').and_then(|it| it.split(':').next());
     (is_list || first_key.is_some_and(|it| is_secret_property(it.trim())))
-        && !value.split_whitespace().any(is_odd)
+        && !value.split_whitespace().any(looks_like_password)
 }
 
 /// Returns the bytes around the error of a document that has nothing else to report, as one that is above
@@ -459,7 +461,8 @@ fn inline_secrets_by_line(text: &str) -> Vec<Range<usize>> {
 /// Returns the part of `value` to mask, unless it is empty, a collection, an alias or an anchor.
 fn literal_value(value: &str) -> Option<&str> {
     // A password may begin like an alias or an anchor.
-    let value = value.strip_prefix(['*', '&']).filter(|it| is_odd(it)).unwrap_or(value);
+    let value =
+        value.strip_prefix(['*', '&']).filter(|it| looks_like_password(it)).unwrap_or(value);
     (!value.is_empty() && !value.starts_with(['{', '[', '*', '&'])).then_some(value)
 }
 

@@ -3,7 +3,7 @@
 use std::fmt::Display;
 
 /// Returns a number with its noun, such as `1 task` or `2 tasks`.
-pub fn count<N: Copy + Display + PartialEq + From<u8>>(number: N, noun: &str) -> String {
+pub fn format_count<N: Copy + Display + PartialEq + From<u8>>(number: N, noun: &str) -> String {
     format!("{number} {}", plural(number, noun))
 }
 
@@ -28,19 +28,19 @@ pub fn joined(items: &[impl AsRef<str>], word: &str) -> String {
 pub const NAMED: usize = 3;
 
 /// Lists three names and counts the rest, such as `web-1, web-2, web-3 and 4 more`.
-pub fn few(names: &[impl AsRef<str>]) -> String {
-    shortened(names, NAMED, "and")
+pub fn join_abbreviated(names: &[impl AsRef<str>]) -> String {
+    join_at_most(names, NAMED, "and")
 }
 
 /// Lists `most` names and counts the rest, unless naming it is as short. `word` is the conjunction.
-pub fn shortened(names: &[impl AsRef<str>], most: usize, word: &str) -> String {
+pub fn join_at_most(names: &[impl AsRef<str>], most: usize, word: &str) -> String {
     abridged(names, most, |rest| format!(" {word} {rest} more"))
         .unwrap_or_else(|| joined(names, word))
 }
 
-/// Like [`shortened`], but a complete list has only commas, such as `w1, w2, w3`.
+/// Like [`join_at_most`], but a complete list has only commas, such as `w1, w2, w3`.
 #[doc(hidden)]
-pub fn in_column(names: &[impl AsRef<str>], most: usize) -> String {
+pub fn comma_list_at_most(names: &[impl AsRef<str>], most: usize) -> String {
     abridged(names, most, |rest| format!(" and {rest} more")).unwrap_or_else(|| with_commas(names))
 }
 

@@ -58,20 +58,20 @@ impl StackDeploy {
 
     /// Changes which variables are set only at deploy time.
     pub(crate) fn with_given(mut self, given: DeployTimeVariables) -> Self {
-        self.own_source().given = given;
+        self.own_source().deploy_time_variables = given;
         self
     }
 
     /// Treats all variables as unknown, for comparing with a deploy that ran elsewhere.
     pub(crate) fn with_unknown_variables(mut self) -> Self {
-        self.own_source().given.others = true;
+        self.own_source().deploy_time_variables.others = true;
         self
     }
 
     /// Counts unknown inputs as absent.
     pub(crate) fn into_strict(mut self) -> Self {
         self.options.strict = true;
-        self.own_source().given.others = false;
+        self.own_source().deploy_time_variables.others = false;
         self
     }
 
@@ -83,13 +83,14 @@ impl StackDeploy {
 
         let source = self.own_source();
         source.node_signs.is_complete = source.evidence == DeployEvidence::Deployed;
-        let UnknownDeployInputs { marks, is_template, namesake, doubt, .. } =
-            std::mem::take(&mut source.unknown);
+        let UnknownDeployInputs {
+            substitution_markers: marks, is_template, namesake, doubt, ..
+        } = std::mem::take(&mut source.unknown);
         source.unknown = UnknownDeployInputs {
             is_name_inferred,
             namesake,
             doubt: doubt.filter(|it| *it == Doubt::GuessedMerge),
-            marks: if is_template { marks } else { Vec::new() },
+            substitution_markers: if is_template { marks } else { Vec::new() },
             is_template,
             ..UnknownDeployInputs::default()
         };
@@ -99,10 +100,11 @@ impl StackDeploy {
     /// Leaves out the env files that Git does not store in `tree`, and the values that come from them.
     pub(crate) fn with_committed_values(mut self, tree: &dyn Files) -> Self {
         let is_stored = |path: &Path| tree.is_tracked(path) && !tree.is_ignored(path);
-        let DeploySource { env_files, sourced, method, root, .. } = self.own_source();
+        let DeploySource { env_files, sourced_env_files: sourced, method, root, .. } =
+            self.own_source();
         env_files.retain(|it| is_stored(&full_path(it)));
         sourced.retain(|it| is_stored(&full_path(it)));
-        Arc::make_mut(&mut method.loaded)
+        Arc::make_mut(&mut method.loaded_env_files)
             .values
             .retain(|_, (file, _)| is_stored(&root.join(&*file)));
         self
@@ -111,11 +113,11 @@ impl StackDeploy {
     /// Leaves out the facts that only matter to other stacks, given the variables and objects that this one `may_use`.
     pub(crate) fn used_part(mut self, may_use: impl Fn(&str) -> bool) -> Self {
         let used = self.own_source();
-        used.given.names.retain(|name| may_use(name));
+        used.deploy_time_variables.names.retain(|name| may_use(name));
         used.method.variables.retain(|name, _| may_use(name));
         used.method.lost_variables.retain(|it| may_use(&it.name));
         used.method.created_objects.retain(|(_, name)| may_use(name));
-        Arc::make_mut(&mut used.method.loaded).values.retain(|name, _| may_use(name));
+        Arc::make_mut(&mut used.method.loaded_env_files).values.retain(|name, _| may_use(name));
 
         // These describe all scripts of the repository. They can change a stack's findings, but not its specs.
         used.method.builds.all = Arc::default();
@@ -134,7 +136,7 @@ impl StackDeploy {
         source.listed_nodes = None;
 
         // An env file that the change deletes can no longer be read.
-        source.sourced.retain(|it| files.size(it).is_ok());
+        source.sourced_env_files.retain(|it| files.size(it).is_ok());
         source.env_files.retain(|it| files.size(it).is_ok());
         // Without the old command and its `-c base.yml -c prod.yml`, merging the files is only a guess.
         if source.files.len() > 1 {
@@ -175,7 +177,7 @@ impl StackDeploy {
 
     /// Replaces each path that reports show, for example by a relative one.
     pub(crate) fn map_paths(mut self, shown: impl Fn(PathBuf) -> PathBuf) -> Self {
-        let DeploySource { files, sourced, env_files, .. } = self.own_source();
+        let DeploySource { files, sourced_env_files: sourced, env_files, .. } = self.own_source();
         for path in files.iter_mut().chain(sourced).chain(env_files) {
             *path = shown(std::mem::take(path));
         }

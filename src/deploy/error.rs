@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use crate::repository::discovery::{Failure, Unreadable};
 use crate::repository::disk::decode::Undecodable;
-use crate::repository::disk::shown;
+use crate::repository::disk::path_for_display;
 
 /// An input that cannot be read. Mistakes in a stack are findings, not errors.
 #[derive(Debug)]
@@ -25,9 +25,15 @@ impl InputError {
     pub(crate) fn log(&self, consequence: &str) {
         match self {
             Self::Read { path, source } => {
-                log::debug!("{consequence}: cannot read {}: {}", shown(path), source.kind());
+                log::debug!(
+                    "{consequence}: cannot read {}: {}",
+                    path_for_display(path),
+                    source.kind()
+                );
             }
-            Self::Decode { path, .. } => log::debug!("{consequence}: {} is not text", shown(path)),
+            Self::Decode { path, .. } => {
+                log::debug!("{consequence}: {} is not text", path_for_display(path))
+            }
             Self::Invalid { input, .. } => log::debug!("{consequence}: invalid input ({input})"),
             Self::Git(_) => log::debug!("{consequence}: Git cannot read a revision"),
         }

@@ -66,7 +66,7 @@ pub(crate) fn exposed_ports(judged: &JudgedStack) -> Vec<ExposedPort> {
                 FieldValue::Unknown(_) => continue,
             };
             exposed.push(ExposedPort {
-                service: Namespace(&judged.member.name).name_of(&service.name.value),
+                service: Namespace(&judged.member.name).qualify(&service.name.value),
                 transport: match port.transport() {
                     "udp" => Transport::Udp,
                     "sctp" => Transport::Sctp,

@@ -18,7 +18,7 @@ use crate::analysis::fix::safety::{
 };
 use crate::analysis::{self, DeployContext, PreparationDepth, Request, prepare};
 use crate::deploy::{DeployInputs, StackDeploy, Workspace, full_path};
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Diagnostic;
 
 /// The known stacks of a repository, which no safe fix may change.
@@ -136,7 +136,8 @@ impl<'a> AffectedStack<'a> {
         environment: &Environment,
         condition: &str,
     ) {
-        let description = format!("the stack {}{condition}", code(&self.inputs.deploy.label()));
+        let description =
+            format!("the stack {}{condition}", backticked(&self.inputs.deploy.label()));
         require_same_specs(findings, texts, &description, &mut |texts| {
             self.deploy(texts, environment)
         });

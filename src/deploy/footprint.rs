@@ -47,7 +47,7 @@ impl CreatedObjects {
         // Docker prefixes the key with the name of the stack, unless the object has a name of its own. An
         // external object always has one, because parsing defaults it to the key.
         let name_in_swarm = |key: &str, own_name: Option<&Text>| match text(own_name) {
-            "" => Namespace(stack_name).name_of(key),
+            "" => Namespace(stack_name).qualify(key),
             own_name => own_name.to_owned(),
         };
         let wanted_names = |declared: &[Named<FileObject>]| {
@@ -154,7 +154,7 @@ impl LoadedStack {
         workspace: &Workspace,
     ) -> Result<Self, super::InputError> {
         let inputs = deploy.read_from(workspace)?;
-        let (sources, stack) = workspace.memory.load(&inputs);
+        let (sources, stack) = workspace.parse_cache.load(&inputs);
         Ok(Self { inputs, sources, stack })
     }
 
@@ -242,7 +242,7 @@ impl Footprint {
             return Default::default();
         };
 
-        let parsed = workspace.memory.load_shared(&inputs);
+        let parsed = workspace.parse_cache.load_shared(&inputs);
         let (_, stack) = &*parsed;
         // An editor has absolute paths, which are too long for a message.
         let shown_file = match last_file.file_name() {

@@ -18,7 +18,7 @@ use crate::analysis::{self, Analysis, AnalyzedDeploy, ContentLoading, DeployCont
 use crate::deploy::{SharedFileSource, StackDeploy};
 use crate::masking::mask::stream;
 use crate::repository::discovery::Origin;
-use crate::repository::disk::{self, Disk, clean};
+use crate::repository::disk::{self, Disk, normalize_path};
 
 /// The file system of a deploy: the disk, a revision, or the buffers of an editor.
 #[derive(Clone)]
@@ -125,7 +125,7 @@ impl DeployInputs {
             neighbors: &deploy.swarm.neighbors,
             shared_paths: &deploy.swarm.shared_paths,
             method: &deploy.source.method,
-            command_location: match &deploy.source.from {
+            command_location: match &deploy.source.origin {
                 Some(Origin::Deployed { path, line }) => Some((path, *line)),
                 _ => None,
             },
@@ -193,7 +193,7 @@ impl DeployInputs {
     pub(crate) fn object_files(&self, stack: &Stack) -> BTreeSet<PathBuf> {
         let objects = stack.configs.iter().chain(&stack.secrets);
         let files = objects.filter_map(|it| it.value.file.as_ref());
-        files.map(|file| clean(&self.working_dir.join(&file.value))).collect()
+        files.map(|file| normalize_path(&self.working_dir.join(&file.value))).collect()
     }
 
     /// The absolute paths of the env files of a stack's services, including those that are missing.
@@ -201,13 +201,13 @@ impl DeployInputs {
         let files = stack.services.iter().flat_map(|it| it.value.env_file.iter());
         // A deploy tool can have a working directory of its own.
         let directory = self.working_dir.join(&stack.working_dir);
-        files.map(|file| clean(&directory.join(&file.value))).collect()
+        files.map(|file| normalize_path(&directory.join(&file.value))).collect()
     }
 
     /// The absolute paths of the files without which a stack cannot be deployed.
     pub(crate) fn needed_files(&self, stack: &Stack) -> BTreeSet<PathBuf> {
         let own = self.deploy.source.files.iter().chain(self.deploy.all_env_files());
-        let own = own.filter_map(|it| disk::absolute(it).ok()).map(|it| clean(&it));
+        let own = own.filter_map(|it| disk::absolute(it).ok()).map(|it| normalize_path(&it));
         own.chain(self.object_files(stack)).chain(self.service_env_files(stack)).collect()
     }
 

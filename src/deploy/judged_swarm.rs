@@ -97,7 +97,7 @@ impl SwarmDeploys {
             }
 
             let inputs = deploy.read_for(&cluster, &self.workspace)?;
-            let (mut sources, stack) = self.workspace.memory.load(&inputs);
+            let (mut sources, stack) = self.workspace.parse_cache.load(&inputs);
             // `prepare` takes the stack out of the mutex instead of parsing it again.
             let stack = Mutex::new(Some(stack));
             let context =
@@ -144,7 +144,7 @@ impl SwarmDeploys {
         known_cluster: Option<&Cluster>,
         on_judged: impl FnOnce(JudgedStack),
     ) {
-        let (mut sources, stack) = self.workspace.memory.load(inputs);
+        let (mut sources, stack) = self.workspace.parse_cache.load(inputs);
         // `prepare` takes the stack out of the mutex instead of parsing it again.
         let stack = Mutex::new(Some(stack));
         let in_swarm = StackInSwarm::new(swarm, index);

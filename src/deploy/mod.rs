@@ -45,7 +45,7 @@ pub(crate) use error::InputError;
 pub(crate) use inputs::{DeployInputs, SharedFiles};
 pub(crate) use options::RunOptions;
 pub(crate) use parse_cache::ParseCache;
-pub(crate) use paths::{full_path, make_names_relative, relative};
+pub(crate) use paths::{full_path, make_names_relative, relativize_path};
 pub(crate) use read::{SharedFileSource, Workspace, directory_of, is_stdin, read_text};
 pub(crate) use source::DeploySource;
 pub(crate) use swarm::LiveSwarm;
@@ -171,7 +171,7 @@ impl StackDeploy {
 
     /// All env files. A later one wins over an earlier one.
     pub(crate) fn all_env_files(&self) -> impl DoubleEndedIterator<Item = &PathBuf> {
-        self.source.sourced.iter().chain(&self.source.env_files)
+        self.source.sourced_env_files.iter().chain(&self.source.env_files)
     }
 
     /// The script or list that deploys the stack, as a path from the repository's root.
@@ -179,7 +179,7 @@ impl StackDeploy {
         if self.source.evidence != DeployEvidence::Deployed {
             return None;
         }
-        self.source.from.as_ref().and_then(deployed_by)
+        self.source.origin.as_ref().and_then(deployed_by)
     }
 
     /// Whether the search took its files for a stack, although no command names them.

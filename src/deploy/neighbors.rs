@@ -14,7 +14,7 @@ use crate::deploy::footprint::{CreatedObjects, Footprint, LoadPurpose, LoadedSta
 use crate::deploy::{StackDeploy, Workspace, shared_simulation};
 use crate::repository::discovery::Origin;
 use crate::repository::discovery::{DeploySite, Home, NeighborCandidate, related_stacks};
-use crate::repository::disk::{absolute, is_handed_over, shown};
+use crate::repository::disk::{absolute, is_handed_over, path_for_display};
 
 /// Gives each `chosen` deploy its neighbors, and its place in the simulation that it shares with them. `others` are
 /// the remaining stacks of the repository.
@@ -217,7 +217,7 @@ fn describe_candidates(
 
     let mut candidates = Vec::new();
     for ((home, deploy), mentions) in homes.into_iter().zip(deploys).zip(mentions) {
-        let deployed_at = match &deploy.source.from {
+        let deployed_at = match &deploy.source.origin {
             Some(Origin::Deployed { path, line } | Origin::Settings { path, line }) => {
                 Some((path.clone(), *line))
             }
@@ -231,7 +231,7 @@ fn describe_candidates(
             may_share_network: mentions.networks && any_mentions_external,
             evidence: deploy.source.evidence,
             is_listed: matches!(
-                deploy.source.from,
+                deploy.source.origin,
                 Some(crate::repository::discovery::Origin::Settings { .. })
             ),
             is_declared: deploy.source.is_in_complete_list,
@@ -332,7 +332,11 @@ fn search_keywords(home: &Home, workspace: &Workspace) -> Mentions {
     let files = home.files.iter().filter(|it| !it.ends_with("-") && !is_handed_over(it));
     let read = |path: &PathBuf| {
         let bytes = workspace.files.read(path).inspect_err(|error| {
-            log::debug!("cannot search {} for shared networks: {}", shown(path), error.kind());
+            log::debug!(
+                "cannot search {} for shared networks: {}",
+                path_for_display(path),
+                error.kind()
+            );
         });
         bytes.ok()
     };

@@ -14,7 +14,7 @@ use swarm_plan_core::value::namespace::Namespace;
 
 use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
 use crate::deploy::lookups;
-use crate::deploy::{DeployInputs, relative};
+use crate::deploy::{DeployInputs, relativize_path};
 use crate::models::calls;
 use crate::models::traefik;
 use crate::repository::discovery::SkippedInventory;
@@ -64,7 +64,7 @@ impl DeployInputs {
             let services = stack.services.iter().filter(|it| has_placement_needs(it));
             gaps.add(
                 GapKind::Placement,
-                services.map(|it| Namespace(&self.name).name_of(&it.name.value)),
+                services.map(|it| Namespace(&self.name).qualify(&it.name.value)),
             );
         }
 
@@ -120,7 +120,7 @@ impl DeployInputs {
         if stack.unknown.is_template {
             let files = self.files.iter().map(|id| sources.get(*id));
             // Of several stack files, only those with a placeholder such as `{{ tag }}` are named.
-            let placeholders = &stack.unknown.marks;
+            let placeholders = &stack.unknown.substitution_markers;
             let templates = files.filter(|file| {
                 placeholders.iter().any(|placeholder| file.text.contains(placeholder))
             });
@@ -161,8 +161,9 @@ impl DeployInputs {
         // provider. We check such routes only in part.
         let with_container_labels =
             stack.services.iter().filter(|service| !service.labels.is_empty());
-        let routed = with_container_labels
-            .filter(|service| traefik::table(stack).routes_containers_of(&service.name));
+        let routed = with_container_labels.filter(|service| {
+            traefik::traefik_routing_table(stack).routes_containers_of(&service.name)
+        });
         let partly_checked_routes = routed.map(|service| {
             let subject = format!("Traefik's routes to the containers of {}", service.name.value);
             let unchecked_parts =
@@ -198,7 +199,8 @@ impl DeployInputs {
     /// Returns a path as the user sees it. It may come from a variable, so secrets in it are masked.
     pub(crate) fn shown_path(&self, path: PathBuf) -> String {
         let credentials = self.environment.credentials().iter();
-        credentials.fold(relative(path).display().to_string(), |text, it| text.replace(it, "***"))
+        credentials
+            .fold(relativize_path(path).display().to_string(), |text, it| text.replace(it, "***"))
     }
 
     /// Adds a gap for each external network, secret and config whose existence we cannot verify, because the swarm's
@@ -293,7 +295,7 @@ pub(crate) fn nodes_without_size(stack: &Stack, cluster: &Cluster) -> BTreeSet<S
         let reserves_cpus = !service.cpu_reservation().is_absent();
         let reserves_memory = !service.memory_reservation().is_absent();
         if names.len() < incomplete && (reserves_cpus || reserves_memory) {
-            let nodes = crate::rules::eligible(service, cluster).into_iter();
+            let nodes = crate::rules::nodes_matching_constraints(service, cluster).into_iter();
             let unknown = nodes.filter(|it| {
                 reserves_cpus && it.nano_cpus.is_none()
                     || reserves_memory && it.memory_bytes.is_none()

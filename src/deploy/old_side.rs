@@ -16,7 +16,7 @@ impl StackDeploy {
             self.own_source().method.tool = new.source.method.tool;
         }
 
-        let is_listed = |it: &Self| matches!(it.source.from, Some(Origin::Settings { .. }));
+        let is_listed = |it: &Self| matches!(it.source.origin, Some(Origin::Settings { .. }));
         if is_listed(new) && !is_listed(&self) {
             self.own_source().adopt_settings_entry(&new.source);
         }
@@ -81,26 +81,26 @@ impl DeploySource {
     /// Adds what the entry of `new` in the settings says.
     fn adopt_settings_entry(&mut self, new: &Self) {
         // The old stack was only recognized by its content, so nothing was known about how it is deployed.
-        if self.from == Some(Origin::Look) {
-            self.sourced.clone_from(&new.sourced);
+        if self.origin == Some(Origin::Look) {
+            self.sourced_env_files.clone_from(&new.sourced_env_files);
             self.method.clone_from(&new.method);
         }
         for (name, value) in &new.method.variables {
             self.method.variables.entry(name.clone()).or_insert_with(|| value.clone());
         }
         self.env_files.clone_from(&new.env_files);
-        self.from.clone_from(&new.from);
+        self.origin.clone_from(&new.origin);
     }
 
     /// Assumes that the variables which `new` gets at deploy time, such as `$TAG` from CI, were set for this deploy too.
     /// The exceptions are the variables that this deploy loses through `sudo`.
     fn adopt_deploy_time_variables(&mut self, new: &Self) {
         let lost = &self.method.lost_variables;
-        for name in &new.given.names {
+        for name in &new.deploy_time_variables.names {
             let is_dropped_by_sudo =
                 lost.iter().any(|it| it.cause == VariableLoss::Sudo && it.name == *name);
             if !is_dropped_by_sudo {
-                self.given.names.insert(name.clone());
+                self.deploy_time_variables.names.insert(name.clone());
             }
         }
     }
@@ -123,9 +123,9 @@ impl DeploySource {
         };
 
         self.files == new.files
-            && self.sourced == new.sourced
+            && self.sourced_env_files == new.sourced_env_files
             && self.env_files == new.env_files
-            && self.given == new.given
+            && self.deploy_time_variables == new.deploy_time_variables
             && self.method == new.method
             && self.rendering == new.rendering
             && unknown(self) == unknown(new)

@@ -74,7 +74,7 @@ impl DeployInputs {
             let image = service.image.as_ref().and_then(|it| text_at(sources, it.span()));
             for placeholder in stack
                 .unknown
-                .marks
+                .substitution_markers
                 .iter()
                 .filter(|placeholder| image.is_some_and(|it| it.contains(*placeholder)))
             {
@@ -136,7 +136,8 @@ impl DeployInputs {
         let shell = variables::of_process();
         // The deploy is known to set the variable, but we have no value, as with `export TAG=$(git describe)`.
         let is_set_by_deploy = |name: &String| {
-            self.deploy.source.given.names.contains(name) && !self.environment.contains_key(name)
+            self.deploy.source.deploy_time_variables.names.contains(name)
+                && !self.environment.contains_key(name)
         };
         let is_set_outside = |name: &&String| shell.contains_key(*name) || is_set_by_deploy(name);
 

@@ -168,7 +168,7 @@ impl Workspace {
         deploy: &StackDeploy,
         purpose: LoadPurpose,
     ) -> Arc<Footprint> {
-        let lock_cache = || self.memory.stacks.lock().unwrap_or_else(PoisonError::into_inner);
+        let lock_cache = || self.parse_cache.stacks.lock().unwrap_or_else(PoisonError::into_inner);
         let key = (key_of(deploy), Arc::clone(&deploy.swarm.created_earlier));
         let cached = lock_cache().get(&key).cloned();
         let is_current = |kept: &Arc<KeptStack>| {
@@ -207,7 +207,7 @@ impl StackDeploy {
             && self.options.levels.object_names() == other.options.levels.object_names()
             && self.swarm.live.is_some() == other.swarm.live.is_some()
             && self.swarm.nodes == other.swarm.nodes
-            && self.source.from == other.source.from
+            && self.source.origin == other.source.origin
             && self.options.strict == other.options.strict
     }
 }

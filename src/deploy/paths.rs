@@ -11,7 +11,7 @@ use crate::repository::disk::{self, Disk};
 /// An absolute path as seen from the current directory, if it is below that directory or in the
 /// same repository.
 #[expect(clippy::disallowed_methods, reason = "paths are relative to where the user is")]
-pub(crate) fn relative(path: PathBuf) -> PathBuf {
+pub(crate) fn relativize_path(path: PathBuf) -> PathBuf {
     static DIRECTORIES: OnceLock<(PathBuf, PathBuf)> = OnceLock::new();
     let (here, root) = DIRECTORIES.get_or_init(|| {
         let here = std::env::current_dir().unwrap_or_default();
@@ -30,8 +30,9 @@ pub(crate) fn relative(path: PathBuf) -> PathBuf {
 /// Makes the names of env files and configs relative. The loader names them by absolute paths.
 pub(crate) fn make_names_relative(sources: &mut Sources) {
     let absolute = sources.all().skip(1).filter(|(_, it)| Path::new(&it.name).is_absolute());
-    let names: Vec<_> =
-        absolute.map(|(id, it)| (id, relative(disk::clean(Path::new(&it.name))))).collect();
+    let names: Vec<_> = absolute
+        .map(|(id, it)| (id, relativize_path(disk::normalize_path(Path::new(&it.name)))))
+        .collect();
     for (id, name) in names {
         sources.rename(id, name.display().to_string());
     }
@@ -39,5 +40,5 @@ pub(crate) fn make_names_relative(sources: &mut Sources) {
 
 /// A path as the user sees it, made absolute and without `.` or `..`.
 pub(crate) fn full_path(path: &Path) -> PathBuf {
-    disk::clean(disk::absolute(path).as_deref().unwrap_or(path))
+    disk::normalize_path(disk::absolute(path).as_deref().unwrap_or(path))
 }

@@ -36,7 +36,7 @@ pub(crate) struct Workspace {
     /// In an editor, the directory of documents that have never been saved. An editor also skips
     /// unreadable files instead of failing, and does not see the variables of the deploy.
     pub editor: Option<PathBuf>,
-    pub memory: Arc<ParseCache>,
+    pub parse_cache: Arc<ParseCache>,
 }
 
 impl Workspace {
@@ -53,7 +53,7 @@ impl Workspace {
             inventories,
             variables: variables::of_process(),
             editor: None,
-            memory: Arc::default(),
+            parse_cache: Arc::default(),
         }
     }
 
@@ -73,7 +73,10 @@ impl Workspace {
         }
         let text = files.read(path).ok().and_then(|bytes| decode(bytes).ok());
         if text.is_none() {
-            log::debug!("the editor skips {}, which cannot be read as text", disk::shown(path));
+            log::debug!(
+                "the editor skips {}, which cannot be read as text",
+                disk::path_for_display(path)
+            );
         }
         Ok(text)
     }
@@ -249,7 +252,7 @@ impl StackDeploy {
         workspace: &Workspace,
     ) -> Arc<ParsedNodes> {
         let name = self.swarm.nodes.as_ref().map(|it| it.to_string_lossy()).unwrap_or_default();
-        let nodes = workspace.memory.nodes(&name, source, text, || {
+        let nodes = workspace.parse_cache.nodes(&name, source, text, || {
             let mut shared_paths = SharedPaths::default();
             let (cluster, problems) = read_with_shared_paths(source, text, &mut shared_paths);
             ParsedNodes { cluster: Arc::new(cluster), problems, shared_paths }

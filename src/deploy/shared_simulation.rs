@@ -56,7 +56,7 @@ impl StackDeploy {
             .read_for(cluster, workspace)
             .inspect_err(|error| error.log("a stack is left out of the simulation"))
             .ok()?;
-        let (mut sources, stack) = workspace.memory.load(&inputs);
+        let (mut sources, stack) = workspace.parse_cache.load(&inputs);
         // `prepare` takes the stack out of the mutex instead of parsing it again.
         let stack = Mutex::new(Some(stack));
         let prepared = prepare(
@@ -168,7 +168,7 @@ pub(crate) fn assumed_nodes<'a>(
             .read_from(workspace)
             .inspect_err(|error| error.log("the assumed nodes ignore a stack"))
             .ok()?;
-        let (_, stack) = workspace.memory.load(&inputs);
+        let (_, stack) = workspace.parse_cache.load(&inputs);
         Some((stack, it.source.node_signs))
     };
     let stacks: Vec<_> = in_parallel(deploys, load).into_iter().flatten().collect();

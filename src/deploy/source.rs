@@ -18,7 +18,7 @@ use crate::repository::disk;
 /// The files, variables and command of a deploy. Paths are as the user sees them, and `-` is standard input.
 ///
 /// For `docker stack deploy --prune -c stack.yml shop` in `deploy.sh`, `files` has `stack.yml`, `name` is `shop`,
-/// `method` has the flag, and `from` points at that line of the script.
+/// `method` has the flag, and `origin` points at that line of the script.
 ///
 /// It repeats fields of discovery's `DeployFacts`, because it holds their final values, after `swarm-plan.toml` has
 /// overridden the tool, the flags or the variables. It also describes deploys that discovery has never seen.
@@ -37,7 +37,7 @@ pub(crate) struct DeploySource {
     /// The absolute path of the repository, where the paths in `method` start.
     pub root: PathBuf,
     /// The place of the evidence for the stack; `None` if the user names it.
-    pub from: Option<Origin>,
+    pub origin: Option<Origin>,
     pub evidence: DeployEvidence,
     /// The one-based line of the comment in the last stack file that describes the deploy.
     pub comment: Option<usize>,
@@ -54,9 +54,9 @@ pub(crate) struct DeploySource {
     /// Env files that the user names. Each line must be `NAME=value`.
     pub env_files: Vec<PathBuf>,
     /// Env files that a deploy script sources. Lines that only a shell understands are skipped.
-    pub sourced: Vec<PathBuf>,
+    pub sourced_env_files: Vec<PathBuf>,
     /// Variables whose values only the deploy knows.
-    pub given: DeployTimeVariables,
+    pub deploy_time_variables: DeployTimeVariables,
     /// The inputs that cannot be seen from the repository.
     pub unknown: UnknownDeployInputs,
     /// What the settings say happens to the files. It also holds if all inputs are known.
@@ -99,9 +99,9 @@ impl DeploySource {
             name: stack.name.clone(),
             id: Some(facts.id),
             qualifier: facts.qualifier,
-            sourced: sourced_env_files,
+            sourced_env_files,
             env_files: named_env_files,
-            given: stack.given.clone(),
+            deploy_time_variables: stack.given.clone(),
             unknown: facts.unknown,
             root: project.root.clone(),
             method: facts.method,
@@ -110,7 +110,7 @@ impl DeploySource {
             saved_as: facts.saved_as,
             evidence: facts.evidence,
             comment: facts.comment,
-            from: Some(stack.from.clone()),
+            origin: Some(stack.from.clone()),
             ..Self::default()
         };
 
@@ -135,7 +135,7 @@ impl DeploySource {
             source.rendering.rewritten_by = overrides.rewritten_by;
             // `nodes = ""` says that this stack has no inventory.
             let inventory_path = |path: String| {
-                (!path.is_empty()).then(|| disk::clean(&settings_entry.folder.join(path)))
+                (!path.is_empty()).then(|| disk::normalize_path(&settings_entry.folder.join(path)))
             };
             source.listed_nodes = overrides.nodes.map(|path| ListedNodes(inventory_path(path)));
         }
@@ -145,7 +145,9 @@ impl DeploySource {
 
     /// Adds what the general settings say about every deploy.
     pub(super) fn configure(&mut self, ProjectSettings { file, deploys }: &ProjectSettings) {
-        self.given.names.extend(file.settings.given.iter().map(|it| it.value.clone()));
+        self.deploy_time_variables
+            .names
+            .extend(file.settings.given.iter().map(|it| it.value.clone()));
         self.method.tool = deploys.tool.or(self.method.tool);
         self.rendering.placeholders.extend(deploys.placeholders.iter().cloned());
     }
@@ -153,13 +155,13 @@ impl DeploySource {
     /// Adds the `.env` that Compose reads by default, if only the settings say that Compose renders the stack.
     fn add_dotenv_of_compose(&mut self, project: &Project, stack: &StackDefinition) {
         let is_declared = self.method.is_rendered_by_compose() && self.method.pipeline.is_none();
-        if !is_declared || !self.sourced.is_empty() || !self.env_files.is_empty() {
+        if !is_declared || !self.sourced_env_files.is_empty() || !self.env_files.is_empty() {
             return;
         }
 
         let dotenv = path::join(stack.files.first().map_or("", |it| path::folder(it)), ".env");
         if project.overview.files.contains(&dotenv) {
-            self.sourced.push(project.path(&dotenv));
+            self.sourced_env_files.push(project.path(&dotenv));
         }
     }
 }

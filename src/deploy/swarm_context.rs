@@ -45,7 +45,7 @@ pub(crate) struct SwarmContext {
 impl SwarmContext {
     /// Makes the paths of the inventories relative to the current directory.
     pub(crate) fn make_paths_relative(&mut self) {
-        self.nodes = self.nodes.take().map(super::relative);
-        self.skipped_nodes = self.skipped_nodes.take().map(|it| it.map(super::relative));
+        self.nodes = self.nodes.take().map(super::relativize_path);
+        self.skipped_nodes = self.skipped_nodes.take().map(|it| it.map(super::relativize_path));
     }
 }

@@ -20,7 +20,7 @@ use crate::analysis::not_checked::UnreadFilePart;
 use crate::analysis::settings::RenderingSettings;
 use crate::analysis::value_origin::{EnvFileLocation, VariableOrigins};
 use crate::deploy::DeployInputs;
-use crate::deploy::{InputError, StackDeploy, Workspace, relative};
+use crate::deploy::{InputError, StackDeploy, Workspace, relativize_path};
 use crate::deploy_tools::loaded_env_files::{EnvFileSyntax, LoadedFile};
 use crate::deploy_tools::shell_file::UnexpandedValue;
 use crate::deploy_tools::shell_file::misread::MisreadFile;
@@ -28,7 +28,7 @@ use crate::deploy_tools::{env_file, jinja, shell_file};
 use crate::masking::mask::stream;
 use crate::repository::discovery::{Origin, is_template, template_marks};
 use crate::repository::disk::decode::{Undecodable, decode};
-use crate::repository::disk::{self, Disk, shown};
+use crate::repository::disk::{self, Disk, path_for_display};
 
 /// The most variables of env files that refer to each other in a chain.
 const MAX_REFERENCE_CHAIN: usize = 4;
@@ -43,7 +43,7 @@ pub(super) fn of_deploy(
 ) -> Result<(Environment, Vec<UnreadFilePart>), InputError> {
     let mut unread_lines = Vec::new();
     let mut environment =
-        merge_variables(&deploy.source.sourced, deploy, workspace, &mut unread_lines)?;
+        merge_variables(&deploy.source.sourced_env_files, deploy, workspace, &mut unread_lines)?;
 
     // A shell misreads some lines: `PASSWORD=ab;cd` sets only `ab`. Such a fragment can be too short to be
     // recognized and masked in reports, so the variable is dropped.
@@ -54,9 +54,9 @@ pub(super) fn of_deploy(
 
     // Without a deploy command, we only guess that the `.env` next to the stack is sourced. The variables that
     // would be unset without it are marked as assumed.
-    let has_no_deploy_command = deploy.source.from == Some(Origin::Look);
+    let has_no_deploy_command = deploy.source.origin == Some(Origin::Look);
     if has_no_deploy_command
-        && !deploy.source.sourced.is_empty()
+        && !deploy.source.sourced_env_files.is_empty()
         && !deploy.source.method.is_rendered_by_compose()
     {
         let certain_variables = merge_variables(&[], deploy, workspace, &mut Vec::new())?;
@@ -64,7 +64,7 @@ pub(super) fn of_deploy(
     }
 
     // Variables such as CI secrets have no value here, but must not be reported as unset.
-    let set_at_deploy_time = deploy.source.given.clone();
+    let set_at_deploy_time = deploy.source.deploy_time_variables.clone();
     let environment = environment.with_unknown(unknown_inputs(deploy)).with(set_at_deploy_time);
     // The deploy tool adds its own variables and its way of loading the stack, which records the misread lines.
     let environment =
@@ -120,7 +120,7 @@ pub(super) fn with_rendering(
     for (_, file) in files.all() {
         let marks = rendering.marks_in(&file.text);
         unknown.is_template |= !marks.is_empty();
-        unknown.marks.extend(marks.into_iter().map(str::to_owned));
+        unknown.substitution_markers.extend(marks.into_iter().map(str::to_owned));
     }
     environment.with_unknown(unknown)
 }
@@ -138,7 +138,7 @@ pub(super) fn with_templates(environment: Environment, files: &Sources) -> Envir
         return environment;
     }
     let unknown = UnknownDeployInputs {
-        marks,
+        substitution_markers: marks,
         is_template: true,
         ..UnknownDeployInputs::clone(environment.unknown())
     };
@@ -152,7 +152,7 @@ pub(super) fn with_jinja(
     deploy: &StackDeploy,
     files: &Sources,
 ) -> Environment {
-    let is_listed_in_settings = matches!(deploy.source.from, Some(Origin::Settings { .. }));
+    let is_listed_in_settings = matches!(deploy.source.origin, Some(Origin::Settings { .. }));
     for (id, file) in files.all() {
         // Statements include comments and whole `{% else %}` branches, which cannot be read as YAML either.
         let mut statements = jinja::unread_parts(&file.text);
@@ -167,15 +167,15 @@ pub(super) fn with_jinja(
         let is_jinja = |mark: &String| mark.starts_with("{{") || mark.starts_with("{%");
         let is_invalid_yaml = || !yaml::parse(id, &file.text).errors.is_empty();
         let is_rendered = is_template(&file.name)
-            || unknown.marks.iter().any(is_jinja)
+            || unknown.substitution_markers.iter().any(is_jinja)
             || (is_listed_in_settings && is_invalid_yaml());
         if is_rendered {
             statements.sort_unstable();
             statements.dedup();
             unknown.is_template = true;
-            unknown.marks.extend(statements.into_iter().map(str::to_owned));
+            unknown.substitution_markers.extend(statements.into_iter().map(str::to_owned));
             let expressions = template_marks(&file.text);
-            unknown.marks.extend(expressions);
+            unknown.substitution_markers.extend(expressions);
             environment = environment.with_unknown(unknown);
         }
     }
@@ -189,7 +189,7 @@ fn misread_files(
     disk: &dyn Files,
 ) -> Vec<MisreadFile> {
     let is_relative = deploy.source.files.first().is_some_and(|it| it.is_relative());
-    MisreadFile::among(&deploy.source.method.loaded, environment, |file| {
+    MisreadFile::among(&deploy.source.method.loaded_env_files, environment, |file| {
         let path = deploy.source.root.join(file);
         let bytes = bytes(&path, disk)
             .inspect_err(|error| error.log("the lines of an env file are not checked"))
@@ -197,10 +197,10 @@ fn misread_files(
         // Decoding UTF-16 drops the mark, which a shell sees.
         let mark = if matches!(bytes[..], [0xfe | 0xff, ..]) { "\u{feff}" } else { "" };
         let decoded = decode(bytes).inspect_err(|_| {
-            log::debug!("cannot decode {}, so its lines are not checked", shown(&path));
+            log::debug!("cannot decode {}, so its lines are not checked", path_for_display(&path));
         });
         let text = mark.to_owned() + &decoded.ok()?;
-        Some((if is_relative { relative(path) } else { path }.display().to_string(), text))
+        Some((if is_relative { relativize_path(path) } else { path }.display().to_string(), text))
     })
 }
 
@@ -276,10 +276,12 @@ impl VariableOrigins for DeployInputs {
     fn env_file_locations(&self) -> BTreeMap<String, EnvFileLocation> {
         let deploy = &self.deploy;
         let mut locations = BTreeMap::new();
-        for path in ignored_env_files(deploy, self.tree()).iter().chain(&deploy.source.sourced) {
+        for path in
+            ignored_env_files(deploy, self.tree()).iter().chain(&deploy.source.sourced_env_files)
+        {
             locations.extend(self.assignments_in(path));
         }
-        for file in &deploy.source.method.loaded.files {
+        for file in &deploy.source.method.loaded_env_files.files {
             let assignments = self.assignments_in(&deploy.source.root.join(&file.path)).into_iter();
             locations.extend(assignments.filter(|(name, _)| comes_from(file, name, deploy)));
         }
@@ -359,11 +361,11 @@ fn ignored_env_files(deploy: &StackDeploy, files: &dyn Files) -> Vec<PathBuf> {
 
 /// Returns the ways in which the scripts of a deploy load a file.
 fn loadings<'d>(deploy: &'d StackDeploy, path: &Path) -> impl Iterator<Item = &'d LoadedFile> {
-    let absolute = disk::clean(&disk::absolute(path).unwrap_or_default());
+    let absolute = disk::normalize_path(&disk::absolute(path).unwrap_or_default());
     deploy
         .source
         .method
-        .loaded
+        .loaded_env_files
         .files
         .iter()
         .filter(move |it| deploy.source.root.join(&it.path) == absolute)
@@ -400,7 +402,7 @@ impl Reader<'_> {
         given_up: &mut Vec<UnreadFilePart>,
     ) -> Result<(), InputError> {
         let deploy = self.deploy;
-        let is_loaded = deploy.source.sourced.iter().any(|it| it == path)
+        let is_loaded = deploy.source.sourced_env_files.iter().any(|it| it == path)
             && loadings(deploy, path).next().is_some();
         if !is_loaded {
             return self.read(path, self.workspace.editor.is_some().then_some(given_up));
@@ -409,7 +411,7 @@ impl Reader<'_> {
         // The script decides how its file is read. Naming the file only fills in what is left unknown.
         let mut known = self.variables.clone();
         self.read(path, Some(&mut Vec::new()))?;
-        self.variables.retain(|name, _| deploy.source.given.names.contains(name));
+        self.variables.retain(|name, _| deploy.source.deploy_time_variables.names.contains(name));
         self.variables.append(&mut known);
         Ok(())
     }
@@ -450,13 +452,13 @@ impl Reader<'_> {
             };
             if let Some(unread) = first_relevant {
                 unread_lines.push(UnreadFilePart {
-                    path: shown(path),
+                    path: path_for_display(path),
                     line: Some(unread.line),
                     reason,
                 });
             }
         } else if let Some(unread) = unparsed_lines.first() {
-            let input = format!("{}:{}", shown(path), unread.line);
+            let input = format!("{}:{}", path_for_display(path), unread.line);
             return Err(InputError::Invalid { input, details: unread.reason.to_string() });
         }
 
@@ -481,7 +483,7 @@ impl Reader<'_> {
             return Some(value.clone());
         }
 
-        let (_, formula) = method.loaded.values.get(name)?;
+        let (_, formula) = method.loaded_env_files.values.get(name)?;
         formula.value()
     }
 
@@ -491,11 +493,11 @@ impl Reader<'_> {
         self.evaluate_script_assignments();
 
         let deploy = self.deploy;
-        for file in &deploy.source.method.loaded.files {
+        for file in &deploy.source.method.loaded_env_files.files {
             let path = deploy.source.root.join(&file.path);
             let mut note_line = |line, reason| {
                 unread_lines.push(UnreadFilePart {
-                    path: shown(&relative(path.clone())),
+                    path: path_for_display(&relativize_path(path.clone())),
                     line: Some(line),
                     reason,
                 });
@@ -537,7 +539,7 @@ impl Reader<'_> {
         let deploy = self.deploy;
         let mut plain = Vec::new();
         let mut with_references = Vec::new();
-        for (name, (_file, value)) in &deploy.source.method.loaded.values {
+        for (name, (_file, value)) in &deploy.source.method.loaded_env_files.values {
             match value.value() {
                 Some(text) => plain.push((name.clone(), text)),
                 None => with_references.push((name, value)),
@@ -582,7 +584,7 @@ impl Reader<'_> {
         let shell_or_empty =
             |referenced: &str| Some(shell.get(referenced).cloned().unwrap_or_default());
         for (name, value) in assignments {
-            let is_known_only_at_deploy_time = self.deploy.source.given.holds(name);
+            let is_known_only_at_deploy_time = self.deploy.source.deploy_time_variables.holds(name);
             if !is_known_only_at_deploy_time
                 && let Some(text) = value.with(&shell_or_empty).and_then(|filled| filled.value())
             {
@@ -616,7 +618,13 @@ impl Reader<'_> {
 
 /// Whether a deploy gets the value of a `variable` from this file.
 fn comes_from(file: &LoadedFile, variable: &str, deploy: &StackDeploy) -> bool {
-    deploy.source.method.loaded.values.get(variable).is_some_and(|(path, _)| *path == file.path)
+    deploy
+        .source
+        .method
+        .loaded_env_files
+        .values
+        .get(variable)
+        .is_some_and(|(path, _)| *path == file.path)
 }
 
 /// If a sourced file starts with a byte order mark, returns the variables of its first line. A shell takes that line

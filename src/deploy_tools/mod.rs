@@ -182,7 +182,7 @@ pub(crate) struct DeployMethod {
     /// The variables that every deploy sets without passing them to Docker.
     pub(crate) lost_variables: Vec<LostVariable>,
     /// The env files that scripts and tools load, and their values.
-    pub(crate) loaded: Arc<LoadedEnvFiles>,
+    pub(crate) loaded_env_files: Arc<LoadedEnvFiles>,
     /// The overlay networks, secrets and configs that the script creates before it deploys. The name of a secret or
     /// a config has `*` for each unknown part.
     pub(crate) created_objects: BTreeSet<(Object, String)>,
@@ -269,8 +269,8 @@ impl DeployMethod {
 
         self.waits_for_tasks |= other.waits_for_tasks;
         self.created_objects.append(&mut other.created_objects);
-        if self.loaded != other.loaded {
-            Arc::make_mut(&mut self.loaded).merge(&other.loaded);
+        if self.loaded_env_files != other.loaded_env_files {
+            Arc::make_mut(&mut self.loaded_env_files).merge(&other.loaded_env_files);
         }
         self.lost_variables.retain(|own| other.lost_variables.iter().any(|it| it.name == own.name));
         self.variables.retain(|name, value| other.variables.get(name) == Some(value));
@@ -354,9 +354,9 @@ impl StackLoader for ToolLoader {
         }
 
         let refused = &self.method.refused;
-        stack.surroundings.refused_commands =
+        stack.context.refused_commands =
             refused.commands.iter().map(|it| it.locate(sources)).collect();
-        stack.surroundings.has_working_command = refused.has_alternative;
+        stack.context.has_working_command = refused.has_alternative;
 
         let removal_without_wait = self.method.removal.as_ref().filter(|it| !it.waits);
         stack.tool.removed_just_before = removal_without_wait.map(|it| (it.path.clone(), it.line));
@@ -375,6 +375,6 @@ fn load_unchanged(_: &ToolLoader, sources: &mut Sources, input: &Input) -> Stack
 }
 
 fn parse_files(sources: &Sources, files: &[SourceId], input: &Input) -> Vec<(SourceId, Document)> {
-    let marks = &input.environment.unknown().marks;
+    let marks = &input.environment.unknown().substitution_markers;
     files.iter().map(|&it| (it, stack::marks::parse(it, &sources.get(it).text, marks))).collect()
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::io;
 use std::path::{Path, PathBuf};
 
-use swarm_plan_core::source::{Files, clean};
+use swarm_plan_core::source::{Files, normalize_path};
 use swarm_plan_core::stack::environment::Environment;
 
 use crate::deploy_tools::compose::template::VariableReference;
@@ -22,7 +22,7 @@ impl Files for GeneratedEnvFile<'_> {
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
         // A file that is in the repository is still checked, for example for secrets.
         self.disk.read(path).or_else(|error| match &self.generated {
-            Some((generated, content)) if clean(generated) == clean(path) => {
+            Some((generated, content)) if normalize_path(generated) == normalize_path(path) => {
                 Ok(content.as_bytes().to_vec())
             }
             _ => Err(error),
@@ -57,7 +57,7 @@ pub(super) struct ComposeEnvFiles<'a> {
 impl Files for ComposeEnvFiles<'_> {
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
         Ok(match String::from_utf8(self.disk.read(path)?) {
-            Ok(text) if self.raw.borrow().contains(&clean(path)) => text.into_bytes(),
+            Ok(text) if self.raw.borrow().contains(&normalize_path(path)) => text.into_bytes(),
             Ok(text) => translate(&text, self.environment).into_bytes(),
             Err(error) => error.into_bytes(),
         })

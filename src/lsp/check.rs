@@ -12,7 +12,7 @@ use crate::analysis::Analysis;
 use crate::deploy::DeployInputs;
 use crate::deploy::report::{Baseline, StackReport};
 use crate::lsp::commit::{self, SinceLastCommit};
-use crate::lsp::convert::clean;
+use crate::lsp::convert::normalize_path;
 use crate::lsp::files::EditorFiles;
 use crate::lsp::neighbors::RelatedStacks;
 use crate::lsp::placement::{self, PlacementSummary};
@@ -116,7 +116,9 @@ pub(super) fn check(
 /// Names the `sources` of a report by their absolute paths, as the editor does.
 fn make_paths_absolute(report: &mut StackReport, sources: &Sources, working_dir: &Path) {
     for (id, source) in sources.all() {
-        report.sources.rename(id, clean(&working_dir.join(&source.name)).display().to_string());
+        report
+            .sources
+            .rename(id, normalize_path(&working_dir.join(&source.name)).display().to_string());
     }
 }
 

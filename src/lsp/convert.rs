@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use gen_lsp_types::{Position, Range as LspRange, Uri};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
-pub(super) use crate::repository::disk::clean;
+pub(super) use crate::repository::disk::normalize_path;
 
 /// The unit in which a client counts columns.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -149,7 +149,7 @@ pub(super) fn path_of(uri: &Uri) -> PathBuf {
     let rest = rest.split(['?', '#']).next().unwrap_or_default();
     let path = percent_decode_str(rest).decode_utf8_lossy();
     let drive = cfg!(windows) && path.as_bytes().get(2) == Some(&b':');
-    clean(Path::new(if drive { &path[1..] } else { &*path }))
+    normalize_path(Path::new(if drive { &path[1..] } else { &*path }))
 }
 
 /// The bytes to escape in the path of a URI: all except `/` and RFC 3986's unreserved characters.

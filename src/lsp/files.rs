@@ -8,7 +8,7 @@ use std::sync::Arc;
 use gen_lsp_types::TextDocumentContentChangeEvent;
 use swarm_plan_core::source::Files;
 
-use crate::lsp::convert::{ColumnEncoding, LineStarts, clean};
+use crate::lsp::convert::{ColumnEncoding, LineStarts, normalize_path};
 use crate::lsp::unfinished::TypedEdit;
 use crate::repository::disk::decode::decode;
 use crate::repository::disk::{Disk, RecordingFiles};
@@ -103,7 +103,7 @@ impl EditorFiles {
     }
 
     fn open(&self, path: &Path) -> Option<Arc<String>> {
-        self.texts.get(&clean(path)).cloned()
+        self.texts.get(&normalize_path(path)).cloned()
     }
 }
 

@@ -9,7 +9,7 @@ use swarm_plan_core::stack::neighborhood::StackName;
 
 use crate::analysis;
 use crate::deploy::{StackDeploy, Workspace};
-use crate::lsp::convert::clean;
+use crate::lsp::convert::normalize_path;
 use crate::lsp::neighbors::RelatedStacks;
 use crate::lsp::server::Server;
 use crate::models::calls::{NameKind, ServiceCall, ServiceId};
@@ -98,7 +98,7 @@ impl StacksAroundFile {
             let mut sources = inputs.sources.clone();
             let prepared = analysis::prepare(&mut sources, inputs.context());
             read(&prepared.stack, &|it| {
-                clean(&inputs.working_dir.join(&sources.get(it.source).name))
+                normalize_path(&inputs.working_dir.join(&sources.get(it.source).name))
             })
         });
         found.collect()
@@ -141,7 +141,7 @@ fn hosts(deploy: &StackDeploy, workspace: &Workspace) -> Vec<HostMention> {
     let inputs = deploy.clone().read_from(workspace).unwrap_or_default();
     let mut sources = inputs.sources.clone();
     let prepared = analysis::prepare(&mut sources, inputs.context());
-    let path_of = |name: &str| clean(&inputs.working_dir.join(name));
+    let path_of = |name: &str| normalize_path(&inputs.working_dir.join(name));
 
     let to_mention = |call: &ServiceCall| {
         let span = call.span.unwrap_or(call.place.span);

@@ -12,7 +12,7 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::yaml::{Entry, Node, Value as Yaml};
 
 use crate::lsp::complete::matches;
-use crate::lsp::convert::{LineStarts, clean, path_of};
+use crate::lsp::convert::{LineStarts, normalize_path, path_of};
 use crate::lsp::files::OpenDocument;
 use crate::lsp::project::SETTINGS;
 use crate::lsp::server::Server;
@@ -298,7 +298,7 @@ pub(super) fn links(server: &mut Server, params: &DocumentLinkParams) -> Vec<Doc
         let target = if text.is_empty() || text.contains('$') {
             None
         } else if FILES.iter().any(|it| matches(keys, it)) {
-            Some(server.client.uri(&clean(&folder.join(text))))
+            Some(server.client.uri(&normalize_path(&folder.join(text))))
         } else if matches(keys, "services.*.image") {
             hub(text)
         } else {
@@ -339,7 +339,7 @@ fn for_each_text(root: &Node, mut visit: impl FnMut(&[String], &str, Span)) {
 
 /// Returns the URL of an image's page on Docker Hub, or `None` if the image is hosted elsewhere.
 fn hub(image: &str) -> Option<Uri> {
-    let name = swarm_plan_core::image::repository(image);
+    let name = swarm_plan_core::image::image_repository_name(image);
     let plain = |c: char| c.is_ascii_alphanumeric() || "._-/".contains(c);
     if !name.chars().all(plain) || name.is_empty() {
         return None;

@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use swarm_plan_core::cluster::inventory;
 use swarm_plan_core::plan::{Plan, Update};
-use swarm_plan_core::plural::in_column;
+use swarm_plan_core::plural::comma_list_at_most;
 use swarm_plan_core::scheduler::TaskDisposition;
 use swarm_plan_core::source::SourceId;
 
@@ -138,7 +138,7 @@ impl PlacementSummary {
         let waits = self.wanted.saturating_sub(self.placed as u64);
         let waits = if waits == 0 { String::new() } else { format!(", {waits} pending") };
         let assumed = if self.is_assumed { " (assumed)" } else { "" };
-        format!("→ {}{waits}{assumed}", in_column(&names, MAX_NAMED_NODES))
+        format!("→ {}{waits}{assumed}", comma_list_at_most(&names, MAX_NAMED_NODES))
     }
 
     /// Formats the task counts, as in `3 of 3 tasks can run`, followed by the update summary.

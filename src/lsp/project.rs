@@ -13,7 +13,7 @@ use crate::deploy::report::Baseline;
 use crate::deploy::{DeploySource, ParseCache, RunOptions};
 use crate::deploy::{SharedFileSource, StackDeploy, Workspace};
 use crate::lsp::commit::{LastCommits, OldStates};
-use crate::lsp::convert::clean;
+use crate::lsp::convert::normalize_path;
 use crate::lsp::files::{EditorFiles, OpenDocument, SeenDisk};
 use crate::lsp::{lock, neighbors};
 use crate::repository::discovery::{
@@ -287,11 +287,11 @@ impl ProjectCache {
     fn named_nodes(&self, file: &Path) -> Option<PathBuf> {
         let named = self.nodes.as_ref()?;
         if let Some(rest) = named.strip_prefix('~').filter(|it| it.starts_with(['/', '\\'])) {
-            return Some(clean(&std::env::home_dir()?.join(&rest[1..])));
+            return Some(normalize_path(&std::env::home_dir()?.join(&rest[1..])));
         }
         let enclosing = self.folders.iter().filter(|it| file.starts_with(it));
         let enclosing = enclosing.max_by_key(|it| it.as_os_str().len()).or(self.folders.first());
-        Some(clean(&enclosing.unwrap_or(&self.folder).join(named)))
+        Some(normalize_path(&enclosing.unwrap_or(&self.folder).join(named)))
     }
 
     /// Classifies an open document.
@@ -394,10 +394,10 @@ impl ProjectCache {
 
     fn job(&self, found: &Discovery, stack: &StackDefinition, files: &EditorFiles) -> CheckJob {
         let project = &*found.project;
-        let first = clean(&project.path(stack.files.first().map_or("-", String::as_str)));
+        let first = normalize_path(&project.path(stack.files.first().map_or("-", String::as_str)));
         let configuration = self.configuration(&first, files);
-        let mut deploy =
-            StackDeploy::found(project, stack, configuration.as_deref()).map_paths(|it| clean(&it));
+        let mut deploy = StackDeploy::found(project, stack, configuration.as_deref())
+            .map_paths(|it| normalize_path(&it));
 
         deploy.swarm.nodes = self.named_nodes(&first);
         if deploy.swarm.nodes.is_none() {
@@ -418,7 +418,7 @@ impl ProjectCache {
             files,
             variables: variables.clone(),
             editor: Some(self.folder.clone()),
-            memory: Arc::clone(&self.memory),
+            parse_cache: Arc::clone(&self.memory),
         }
     }
 }

@@ -203,7 +203,7 @@ impl<'t> TraefikSetting<'t> {
             TraefikValueKind::Resolver => "certificatesresolvers",
             _ => return None,
         };
-        let seen = view.seen.as_ref()?;
+        let seen = view.visible_proxy.as_ref()?;
         let node = seen.proxy.options.below(section).iter().find(|it| it.name == name)?;
         Some(vec![(seen.stack.clone(), node.name_at.clone())])
     }
@@ -216,7 +216,7 @@ impl<'t> TraefikSetting<'t> {
         file_of: &dyn Fn(Span) -> PathBuf,
         others: &mut BTreeSet<String>,
     ) -> Vec<(PathBuf, Range<usize>)> {
-        let table = traefik::table(stack);
+        let table = traefik::traefik_routing_table(stack);
         let mut own = Vec::new();
         for (holder, at) in table.views.iter().filter_map(|it| self.find(name, it)).flatten() {
             if let Some(holder) = holder {

@@ -13,7 +13,7 @@ use rustc_hash::FxHashSet;
 use serde_json::{Value, json};
 use swarm_plan_core::source::Files;
 
-use crate::lsp::convert::{clean, path_of, uri_of};
+use crate::lsp::convert::{normalize_path, path_of, uri_of};
 use crate::lsp::server::Server;
 use crate::lsp::sync::PAUSE;
 use crate::repository::disk::{Disk, FileAccess, Head};
@@ -89,7 +89,7 @@ impl Server {
         self.projects.for_each_question(|question, path| {
             if question != FileAccess::Names && !covered.contains(path.as_os_str()) {
                 covered.insert(path.into());
-                unwatched.push(clean(path));
+                unwatched.push(normalize_path(path));
             }
         });
         if unwatched.is_empty() {
@@ -167,7 +167,7 @@ impl Server {
 
         if !matters {
             self.projects.for_each_question(|question, path| {
-                let path = clean(path);
+                let path = normalize_path(path);
                 matters |= path.ancestors().any(|it| paths.contains(it))
                     || question == FileAccess::Names
                         && paths.iter().any(|it| it.parent() == Some(&*path));

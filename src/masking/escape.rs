@@ -7,7 +7,7 @@ use std::io;
 use serde::Serialize;
 
 /// Replaces control and invisible characters, including line breaks, with escapes such as `\u{1b}`.
-pub fn escaped(text: &str) -> Cow<'_, str> {
+pub fn escape_control_chars(text: &str) -> Cow<'_, str> {
     if text.chars().all(|it| !is_dangerous(it)) {
         return Cow::Borrowed(text);
     }
@@ -72,13 +72,13 @@ pub(crate) fn is_dangerous(c: char) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{escaped, write_json};
+    use super::{escape_control_chars, write_json};
 
     #[test]
     fn escapes_control_characters() {
-        assert_eq!(escaped("a\u{1b}[2Jb"), "a\\u{1b}[2Jb");
-        assert_eq!(escaped("a\u{202e}b\u{9b}c\rd"), "a\\u{202e}b\\u{9b}c\\u{d}d");
-        assert_eq!(escaped("größe → 東京"), "größe → 東京");
+        assert_eq!(escape_control_chars("a\u{1b}[2Jb"), "a\\u{1b}[2Jb");
+        assert_eq!(escape_control_chars("a\u{202e}b\u{9b}c\rd"), "a\\u{202e}b\\u{9b}c\\u{d}d");
+        assert_eq!(escape_control_chars("größe → 東京"), "größe → 東京");
     }
 
     #[test]

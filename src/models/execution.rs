@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use swarm_plan_core::image::repository;
+use swarm_plan_core::image::image_repository_name;
 use swarm_plan_core::shell::{
     CommandLine, CommandWord, ProgramInvocation, WrapperTarget, program_name, without_wrappers,
 };
@@ -13,7 +13,7 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::value::shell::is_shell;
 
 use crate::models::files::may_exist;
-use crate::models::services::{command_line, image};
+use crate::models::services::{command_line, resolved_image_text};
 
 /// A file that a container executes.
 pub(crate) struct ExecutedFile<'a> {
@@ -45,8 +45,9 @@ pub(crate) fn programs(service: &Service) -> Vec<ExecutedFile<'_>> {
     let command = service.command.iter().flatten().next();
     if service.entrypoint.is_none() {
         // Docker's official images execute a script that they get. Any other file may be their configuration.
-        let is_official = image(service)
-            .is_some_and(|it| !repository(&it.value).trim_start_matches("library/").contains('/'));
+        let is_official = resolved_image_text(service).is_some_and(|it| {
+            !image_repository_name(&it.value).trim_start_matches("library/").contains('/')
+        });
         let word = command.filter(|it| is_script(it));
         return word
             .map(|word| ExecutedFile { word, is_certain: is_official })
@@ -80,7 +81,7 @@ pub(crate) fn commands(service: &Service) -> Arc<CommandLine> {
 
 /// Returns the programs of a service with their arguments, also those behind `sh -c`. A word of a script has the
 /// place of the whole script.
-pub(crate) fn words(service: &Service) -> Vec<Text> {
+pub(crate) fn command_words(service: &Service) -> Vec<Text> {
     let items: Vec<&Text> = command_line(service).collect();
     commands(service).words().map(|word| located(word, items[word.item])).collect()
 }

@@ -9,7 +9,7 @@ use swarm_plan_core::value::path;
 
 pub(crate) use crate::models::calls::config::mounts::{config_path, secret_path};
 use crate::models::mounts::could_mount;
-use crate::models::words::typos;
+use crate::models::words::edit_distance_within;
 
 /// Returns an absolute path as seen from the directory in which the user has named the stack file. A report can be
 /// read on another machine, where the absolute path is wrong.
@@ -54,7 +54,8 @@ pub(crate) fn is_same_secret(one: &str, other: &str) -> bool {
     let is_close = |(one, other): (&String, &String)| {
         let shorter = one.len().min(other.len());
         let is_numbered = |it: &str| it.ends_with(|it: char| it.is_ascii_digit());
-        let is_typo = || shorter < 64 && typos(one, other, 1 + shorter / 7).is_some();
+        let is_typo =
+            || shorter < 64 && edit_distance_within(one, other, 1 + shorter / 7).is_some();
         one == other
             || shorter >= 3
                 && !is_numbered(one)

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 use swarm_plan_core::cluster::running::{RunningService, VersionState};
-use swarm_plan_core::image::repository;
+use swarm_plan_core::image::image_repository_name;
 use swarm_plan_core::plan::diff::{Change, Diff, Field, FieldNote, Object, Outcome};
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
 
@@ -136,7 +136,7 @@ pub(crate) fn without_digest(image: &str) -> &str {
 pub(crate) fn is_same_image(one: &str, other: &str) -> bool {
     let [one, other] = [one, other].map(without_digest).map(|image| {
         let tag = image.rsplit_once(':').map(|(_, tag)| tag).filter(|it| !it.contains('/'));
-        (repository(image), tag.unwrap_or("latest"))
+        (image_repository_name(image), tag.unwrap_or("latest"))
     });
     one == other
 }

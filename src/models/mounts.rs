@@ -10,11 +10,14 @@ use swarm_plan_core::stack::model::{Mount, Text, is_true, text};
 use swarm_plan_core::stack::{Service, Stack, Volume};
 use swarm_plan_core::value::keyword::MountType;
 
-pub(crate) use crate::models::calls::config::mounts::holds;
-use crate::models::services::{has_unknown_variable, image, variable};
+pub(crate) use crate::models::calls::config::mounts::path_contains;
+use crate::models::services::{has_unknown_variable, known_env_value, resolved_image_text};
 
 /// Returns the top-level declaration of a volume.
-pub(crate) fn volume<'a>(stack: &'a Stack, name: &str) -> Option<&'a Named<Volume>> {
+pub(crate) fn find_volume_declaration<'a>(
+    stack: &'a Stack,
+    name: &str,
+) -> Option<&'a Named<Volume>> {
     stack.volumes.iter().find(|it| it.name.value == name)
 }
 
@@ -22,7 +25,7 @@ pub(crate) fn volume<'a>(stack: &'a Stack, name: &str) -> Option<&'a Named<Volum
 /// for external volumes, those that may be shared between nodes, and those that mount a directory.
 pub(crate) fn local_volume<'a>(mount: &'a Mount, stack: &Stack) -> Option<&'a Text> {
     let source = volume_source(mount)?;
-    let volume = volume(stack, &source.value).filter(|it| !may_be_per_task(it))?;
+    let volume = find_volume_declaration(stack, &source.value).filter(|it| !may_be_per_task(it))?;
     let plain = volume.driver_opts.as_ref().is_none_or(Vec::is_empty);
     let driver = text(volume.driver.as_ref());
     let is_local = plain && matches!(driver, "" | "local") && !is_true(&volume.external);
@@ -67,7 +70,7 @@ pub(crate) fn bind_source(mount: &Mount) -> Option<&Text> {
 
 /// Returns the writable mount that holds the data of a known image.
 pub(crate) fn data_mount<'a>(service: &'a Service, known: &RecognizedImage) -> Option<&'a Mount> {
-    let moved = known.program().moved_by.iter().filter_map(|it| variable(service, it));
+    let moved = known.program().moved_by.iter().filter_map(|it| known_env_value(service, it));
     let moved = moved.map(|it| it.value.as_str()).filter(|it| it.starts_with('/'));
     let paths: Vec<&str> = known.product.data.iter().map(|(_, path)| *path).chain(moved).collect();
     service.volumes.iter().filter(|it| is_writable(it)).find(|mount| {
@@ -75,7 +78,7 @@ pub(crate) fn data_mount<'a>(service: &'a Service, known: &RecognizedImage) -> O
         let lasts = matches!(mount.mount_type(), Some(MountType::Volume | MountType::Bind));
         lasts
             && mount.source.is_some()
-            && paths.iter().any(|path| holds(target, path) || holds(path, target))
+            && paths.iter().any(|path| path_contains(target, path) || path_contains(path, target))
     })
 }
 
@@ -83,7 +86,7 @@ pub(crate) fn data_mount<'a>(service: &'a Service, known: &RecognizedImage) -> O
 /// embedded database are exempt if they may be configured to use a database server.
 pub(crate) fn has_one_writer(service: &Service, known: &RecognizedImage) -> bool {
     let names_database = |it: &str| it.contains("DATABASE") || it.contains("DB_");
-    let is_settings = |it: &Text| ending(&it.value) == Some("ini");
+    let is_settings = |it: &Text| file_extension(&it.value) == Some("ini");
     let targets = service.volumes.iter().filter_map(|it| it.target.as_ref());
     let may_have_server = service.environment.iter().any(|it| names_database(&it.name.value))
         || !service.env_file.is_empty()
@@ -98,24 +101,24 @@ pub(crate) fn has_one_writer(service: &Service, known: &RecognizedImage) -> bool
 pub(crate) fn builtin_sqlite_path(service: &Service) -> Option<&str> {
     let variables =
         service.environment.iter().map(|it| (it.name.value.as_str(), text(it.value.as_ref())));
-    sqlite_path(&image(service)?.value, variables)
+    sqlite_path(&resolved_image_text(service)?.value, variables)
 }
 
 /// Returns the innermost of the mounts that contain `path`, which hides the others.
 pub(crate) fn innermost_mount<'a>(service: &'a Service, path: &str) -> Option<&'a Mount> {
-    let mounts = service.volumes.iter().filter(|it| holds(text(it.target.as_ref()), path));
+    let mounts = service.volumes.iter().filter(|it| path_contains(text(it.target.as_ref()), path));
     mounts.max_by_key(|it| text(it.target.as_ref()).len())
 }
 
 /// Returns the extension of a file name.
-pub(crate) fn ending(path: &str) -> Option<&str> {
+pub(crate) fn file_extension(path: &str) -> Option<&str> {
     let name = path.rsplit('/').next()?;
     name.rsplit_once('.').map(|(_, ending)| ending)
 }
 
 /// The value of a driver option of the `local` volume behind a mount.
 pub(crate) fn volume_option<'a>(mount: &Mount, stack: &'a Stack, name: &str) -> Option<&'a Text> {
-    let volume = volume(stack, &volume_source(mount)?.value)?;
+    let volume = find_volume_declaration(stack, &volume_source(mount)?.value)?;
     if !matches!(text(volume.driver.as_ref()), "" | "local") {
         return None;
     }

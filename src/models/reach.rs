@@ -9,13 +9,15 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::calls::networks::{SwarmName, has_key, swarm_name};
-use crate::models::services::{has_unknown_network, image, networks, program};
-use crate::models::traefik::{TraefikLabels, is_traefik, table};
-use crate::models::words::{advice, code};
+use crate::models::services::{
+    attached_network_keys, has_unknown_network, image_basename, resolved_image_text,
+};
+use crate::models::traefik::{TraefikLabels, is_traefik, traefik_routing_table};
+use crate::models::words::{backticked, backticked_snippet};
 
 /// Returns the name of the stack, unless it is a guess.
 pub(crate) fn known_name(stack: &Stack) -> Option<&str> {
-    let name = stack.surroundings.stack_name.as_str();
+    let name = stack.context.stack_name.as_str();
     (stack.unknown.is_named && !name.is_empty()).then_some(name)
 }
 
@@ -24,7 +26,7 @@ pub(crate) fn is_called(key: &str, name: &str, stack: &Stack) -> bool {
     match swarm_name(key, stack) {
         SwarmName::Exact(own) => own == name,
         SwarmName::Prefixed(key) => match known_name(stack) {
-            Some(prefix) if !name.contains("${") => name == Namespace(prefix).name_of(key),
+            Some(prefix) if !name.contains("${") => name == Namespace(prefix).qualify(key),
             _ => has_key(name, key),
         },
         SwarmName::Unknown => true,
@@ -35,7 +37,7 @@ pub(crate) fn is_called(key: &str, name: &str, stack: &Stack) -> bool {
 fn full_name(key: &str, stack: &Stack) -> Option<String> {
     match swarm_name(key, stack) {
         SwarmName::Exact(name) => Some(name.to_owned()),
-        SwarmName::Prefixed(key) => Some(Namespace(known_name(stack)?).name_of(key)),
+        SwarmName::Prefixed(key) => Some(Namespace(known_name(stack)?).qualify(key)),
         SwarmName::Unknown => None,
     }
 }
@@ -43,11 +45,11 @@ fn full_name(key: &str, stack: &Stack) -> Option<String> {
 /// Returns the name in the swarm of the network with this key for a help, or describes it if it is not known.
 pub(crate) fn described_name(key: &str, stack: &Stack) -> String {
     match (full_name(key, stack), swarm_name(key, stack)) {
-        (Some(name), _) => code(&name),
+        (Some(name), _) => backticked(&name),
         (None, SwarmName::Prefixed(key)) => {
-            format!("the stack name followed by {}", code(&format!("_{key}")))
+            format!("the stack name followed by {}", backticked(&format!("_{key}")))
         }
-        (None, _) => format!("the `name` of the network {}", code(key)),
+        (None, _) => format!("the `name` of the network {}", backticked(key)),
     }
 }
 
@@ -63,7 +65,7 @@ pub(crate) fn add_network_label(
     let proxies = PeerService::find(stack, ProxyKind::Traefik);
     let is_shared =
         |key: &&str| !proxies.is_empty() && proxies.iter().all(|it| it.may_be_on(key, stack));
-    let shared = networks(service).into_iter().find(is_shared);
+    let shared = attached_network_keys(service).into_iter().find(is_shared);
     let (name, placeholder_hint) = match (shared.and_then(|key| full_name(key, stack)), shared) {
         (Some(name), _) => (name, String::new()),
         (None, Some(key)) => {
@@ -74,8 +76,8 @@ pub(crate) fn add_network_label(
         }
     };
 
-    let label = |provider: &str| advice(&format!("traefik.{provider}.network={name}"));
-    let versions: Vec<_> = table(stack).proxies().map(|it| it.version).collect();
+    let label = |provider: &str| backticked_snippet(&format!("traefik.{provider}.network={name}"));
+    let versions: Vec<_> = traefik_routing_table(stack).proxies().map(|it| it.version).collect();
     // Traefik drops a service that has labels of both providers.
     let label = if labels.tree.has("swarm") {
         label("swarm")
@@ -103,8 +105,10 @@ impl ProxyKind {
     pub(crate) fn runs_in(self, service: &Service) -> bool {
         match self {
             Self::Traefik => is_traefik(service),
-            Self::Caddy => program(service) == Some("caddy-docker-proxy"),
-            Self::Nginx => image(service).is_some_and(|it| has_role(it, Role::NginxProxy)),
+            Self::Caddy => image_basename(service) == Some("caddy-docker-proxy"),
+            Self::Nginx => {
+                resolved_image_text(service).is_some_and(|it| has_role(it, Role::NginxProxy))
+            }
         }
     }
 }
@@ -143,7 +147,7 @@ impl<'a> PeerService<'a> {
 
     /// Whether the peer can be on the network that has this key in `stack`.
     pub(crate) fn may_be_on(self, key: &str, stack: &Stack) -> bool {
-        let keys = networks(self.service());
+        let keys = attached_network_keys(self.service());
         if keys.contains(&"host") || has_unknown_network(self.service()) {
             return true;
         }
@@ -167,7 +171,7 @@ impl<'a> PeerService<'a> {
     /// The peer's networks: their keys in this stack, or their names in the swarm.
     pub(crate) fn network_names(self) -> Vec<&'a str> {
         match self {
-            Self::Own(service) => networks(service),
+            Self::Own(service) => attached_network_keys(service),
             Self::Neighbor(peer) => peer
                 .names
                 .iter()

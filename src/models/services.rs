@@ -1,7 +1,7 @@
 //! Queries about a service that several rules share.
 
 pub(crate) use crate::models::calls::command_line;
-pub(crate) use crate::models::calls::networks::{DEFAULT_NETWORK, networks};
+pub(crate) use crate::models::calls::networks::{DEFAULT_NETWORK, attached_network_keys};
 pub(crate) use crate::models::execution::has_unknown_option;
 
 use std::collections::BTreeMap;
@@ -17,47 +17,47 @@ use swarm_plan_core::value::image::Image;
 use swarm_plan_core::value::keyword::{ServiceMode, UpdateOrder};
 
 use crate::models::constraints::parsed_constraints;
-use crate::models::words::code;
+use crate::models::words::backticked;
 
 /// Returns the image, or `None` if it is empty or unknown.
-pub(crate) fn image(service: &Service) -> Option<&Text> {
+pub(crate) fn resolved_image_text(service: &Service) -> Option<&Text> {
     known_items(&service.image).find(|it| !it.value.is_empty())
 }
 
 /// Returns the image as written and as parsed, or `None` if it is incomplete or invalid.
-pub(crate) fn reference(service: &Service) -> Option<(&Text, &Image)> {
-    Some((image(service)?, service.reference.as_ref()?))
+pub(crate) fn parsed_image_reference(service: &Service) -> Option<(&Text, &Image)> {
+    Some((resolved_image_text(service)?, service.reference.as_ref()?))
 }
 
 /// Returns whether an image is one of Docker's official images, which have no health check.
 pub(crate) fn is_official(image: &Text) -> bool {
-    image::is_official(image::repository(&image.value))
+    image::is_official(image::image_repository_name(&image.value))
 }
 
 /// Returns the built-in facts about the service's image, if it is a known product.
-pub(crate) fn known(service: &Service) -> Option<RecognizedImage<'_>> {
-    image::known(&image(service)?.value)
+pub(crate) fn recognized_image(service: &Service) -> Option<RecognizedImage<'_>> {
+    image::recognize_image(&resolved_image_text(service)?.value)
 }
 
 /// Returns the location for a finding about a whole service: its image, or else its name.
-pub(crate) fn head(service: &Named<Service>) -> ValueLocation {
+pub(crate) fn service_report_location(service: &Named<Service>) -> ValueLocation {
     service.image.as_ref().map_or(service.name.place, |it| it.place)
 }
 
 /// Returns the location for a finding about a service that the stack lacks: the key `services`.
-pub(crate) fn services_key(stack: &Stack) -> Option<Span> {
+pub(crate) fn services_key_span(stack: &Stack) -> Option<Span> {
     let root = &stack.files.first()?.document.root;
     Some(root.as_map().and_then(|it| it.entry("services")).map_or(root.span(), |it| it.key.span))
 }
 
 /// Returns the name of the stack if it is a guess that no swarm confirms.
-pub(crate) fn guessed_stack<'a>(diff: &Diff<'a>, stack: &Stack) -> Option<&'a str> {
+pub(crate) fn unconfirmed_stack_name<'a>(diff: &Diff<'a>, stack: &Stack) -> Option<&'a str> {
     (stack.unknown.name && !diff.running.is_whole).then_some(diff.name)
 }
 
 /// Returns the service's name in backticks.
-pub(crate) fn named(service: &Named<Service>) -> String {
-    code(&service.name.value)
+pub(crate) fn backticked_name(service: &Named<Service>) -> String {
+    backticked(&service.name.value)
 }
 
 /// Whether the service may have one task on each node.
@@ -77,7 +77,7 @@ pub(crate) fn may_skip_virtual_ip(service: &Service) -> bool {
 
 /// Returns the number of replicas, or `None` if the service is not replicated or the number is
 /// unknown.
-pub(crate) fn replicas(service: &Service) -> Option<u64> {
+pub(crate) fn known_replica_count(service: &Service) -> Option<u64> {
     if service.known_mode() != Some(ServiceMode::Replicated) {
         return None;
     }
@@ -89,7 +89,7 @@ pub(crate) fn replicas(service: &Service) -> Option<u64> {
 }
 
 /// Returns `update_config.order` if it is `start-first`.
-pub(crate) fn start_first(service: &Service) -> Option<&Text> {
+pub(crate) fn start_first_setting(service: &Service) -> Option<&Text> {
     let FieldValue::Known(order) = service.update_order() else { return None };
     (UpdateOrder::parse(order) == Some(UpdateOrder::StartFirst)).then_some(order)
 }
@@ -114,7 +114,7 @@ pub(crate) fn host_port(port: &Port) -> Option<u32> {
 }
 
 /// Returns the location of a port's published number, or of the whole port if it has none.
-pub(crate) fn published_at(port: &Port) -> ValueLocation {
+pub(crate) fn published_port_location(port: &Port) -> ValueLocation {
     port.published.as_ref().filter(|it| it.value > 0).map_or(port.place, |it| it.place)
 }
 
@@ -139,12 +139,12 @@ pub(crate) fn rolls_back(service: &Service) -> bool {
 }
 
 /// Returns `deploy.update_config`.
-pub(crate) fn update(service: &Service) -> Option<&UpdateConfig> {
+pub(crate) fn update_config_of(service: &Service) -> Option<&UpdateConfig> {
     service.deploy.as_ref()?.update_config.as_ref()
 }
 
 /// Whether the file gives the service a health check, or the image is known to have one.
-pub(crate) fn is_checked(service: &Named<Service>, stack: &Stack) -> bool {
+pub(crate) fn has_known_healthcheck(service: &Named<Service>, stack: &Stack) -> bool {
     service.healthcheck.as_ref().is_some_and(|it| !it.test.is_empty())
         || stack.images.health_check(service).is_some()
 }
@@ -153,7 +153,7 @@ pub(crate) fn is_checked(service: &Named<Service>, stack: &Stack) -> bool {
 pub(crate) fn users(stack: &Stack) -> BTreeMap<&str, Vec<&Named<Service>>> {
     let mut found: BTreeMap<&str, Vec<_>> = BTreeMap::new();
     for service in &stack.services {
-        for name in networks(service) {
+        for name in attached_network_keys(service) {
             found.entry(name).or_default().push(service);
         }
     }
@@ -168,7 +168,7 @@ pub(crate) fn may_be_on_windows(service: &Service) -> bool {
 }
 
 /// The value of an environment variable. `None` if it is missing or depends on an unset variable.
-pub(crate) fn variable<'a>(service: &'a Service, name: &str) -> Option<&'a Text> {
+pub(crate) fn known_env_value<'a>(service: &'a Service, name: &str) -> Option<&'a Text> {
     let variable = service.environment.iter().find(|it| it.name.value == name)?;
     known_items(&variable.value).next()
 }
@@ -182,6 +182,6 @@ pub(crate) fn has_unknown_variable(service: &Service) -> bool {
 }
 
 /// The last part of the image's repository, such as `sonarr` of `lscr.io/linuxserver/sonarr:4`.
-pub(crate) fn program(service: &Service) -> Option<&str> {
-    image::repository(&image(service)?.value).rsplit('/').next()
+pub(crate) fn image_basename(service: &Service) -> Option<&str> {
+    image::image_repository_name(&resolved_image_text(service)?.value).rsplit('/').next()
 }

@@ -6,7 +6,10 @@ use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::Unreadable;
 
 /// The candidate that a misspelled word most likely meant.
-pub fn nearest<'a>(word: &str, candidates: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
+pub fn closest_spelling<'a>(
+    word: &str,
+    candidates: impl IntoIterator<Item = &'a str>,
+) -> Option<&'a str> {
     nearest_of(word, &mut candidates.into_iter())
 }
 
@@ -25,14 +28,14 @@ fn nearest_of<'a>(word: &str, candidates: &mut dyn Iterator<Item = &'a str>) -> 
     // off.
     let is_near = |it: &&str| it.len() <= 200 && it.chars().count().abs_diff(length) <= limit;
     let near = candidates.filter(|it| *it != word).filter(is_near);
-    let near = near.filter_map(|it| Some((typos(&written, &plain(it), limit)?, it)));
+    let near = near.filter_map(|it| Some((edit_distance_within(&written, &plain(it), limit)?, it)));
     let (distance, candidate) = near.min()?;
     (candidate.chars().count() > distance).then_some(candidate)
 }
 
 /// Returns how many letters must be added, removed, replaced or swapped to turn one word into the other, or `None` if
 /// that is more than `limit`.
-pub(crate) fn typos(one: &str, other: &str, limit: usize) -> Option<usize> {
+pub(crate) fn edit_distance_within(one: &str, other: &str, limit: usize) -> Option<usize> {
     // The distance takes quadratic time. Counting letters rules out most pairs, because a typo adds or removes at most
     // one of each.
     let mut surplus = [0_isize; 128];
@@ -48,34 +51,34 @@ pub(crate) fn typos(one: &str, other: &str, limit: usize) -> Option<usize> {
 pub(crate) fn is_misspelling(one: &str, other: &str) -> bool {
     let letters = |it: &str| it.replace(|it: char| it.is_ascii_digit(), "");
     one.len().abs_diff(other.len()) < 2
-        && typos(one, other, 1) == Some(1)
+        && edit_distance_within(one, other, 1) == Some(1)
         && letters(one) != letters(other)
 }
 
 /// Returns the help "did you mean `word`?".
-pub(crate) fn guess(word: &str) -> Sentence {
-    Sentence::from(format!("did you mean {}?", code(word)))
+pub(crate) fn did_you_mean_help(word: &str) -> Sentence {
+    Sentence::from(format!("did you mean {}?", backticked(word)))
 }
 
 /// Returns the title of a fix that corrects a misspelled word.
-pub(crate) fn change_to(meant: Option<&str>) -> String {
-    format!("change to {}", code(meant.unwrap_or_default()))
+pub(crate) fn spelling_fix_title(meant: Option<&str>) -> String {
+    format!("change to {}", backticked(meant.unwrap_or_default()))
 }
 
-/// Like [`guess`] for the nearest candidate, if one is close enough.
+/// Like [`did_you_mean_help`] for the nearest candidate, if one is close enough.
 pub(crate) fn did_you_mean<'a>(
     word: &str,
     candidates: impl IntoIterator<Item = &'a str>,
 ) -> Option<Sentence> {
-    nearest(word, candidates).map(guess)
+    closest_spelling(word, candidates).map(did_you_mean_help)
 }
 
-/// Like [`nearest`] for the name of a network, volume, secret or config. A name with another number,
+/// Like [`closest_spelling`] for the name of a network, volume, secret or config. A name with another number,
 /// such as `key_v2` next to `key`, is a new object and not a typo.
 pub(crate) fn nearest_object<'a>(name: &str, known: &'a [String]) -> Option<&'a str> {
     let stem = without_number(name);
     let is_sibling = |it: &str| stem != name && without_number(it) == stem;
-    nearest(name, known.iter().map(String::as_str).filter(|it| !is_sibling(it)))
+    closest_spelling(name, known.iter().map(String::as_str).filter(|it| !is_sibling(it)))
 }
 
 /// Removes a number or version from the end of a name, such as `2`, `-v2` or `_2026-01`.
@@ -94,18 +97,20 @@ pub(crate) fn did_you_mean_of_swarm(name: &str, known: &[String]) -> Option<Sent
         it.strip_suffix(name).is_some_and(|before| before.len() > 1 && before.ends_with('_'))
     };
     match known.iter().filter(of_stack).min() {
-        Some(it) => Some(Sentence::from(format!("did you mean {} of another stack?", code(it)))),
-        None => nearest_object(name, known).map(guess),
+        Some(it) => {
+            Some(Sentence::from(format!("did you mean {} of another stack?", backticked(it))))
+        }
+        None => nearest_object(name, known).map(did_you_mean_help),
     }
 }
 
 /// Formats up to twelve words in backticks, sorted and separated by commas, and counts the rest.
-pub(crate) fn listed<'a>(words: impl IntoIterator<Item = &'a str>) -> String {
+pub(crate) fn backticked_sorted_list<'a>(words: impl IntoIterator<Item = &'a str>) -> String {
     const MOST: usize = 12;
-    let mut words: Vec<_> = words.into_iter().map(code).collect();
+    let mut words: Vec<_> = words.into_iter().map(backticked).collect();
     words.sort();
     words.dedup();
-    plural::in_column(&words, MOST)
+    plural::comma_list_at_most(&words, MOST)
 }
 
 /// Says whether all orders of the services lack room, or only the sampled ones.
@@ -119,22 +124,22 @@ pub(crate) fn tried_orders(coverage: OrderCoverage) -> String {
 }
 
 /// Formats up to three names for a sentence and counts the rest, as in "`a`, `b`, `c` and 2 more".
-pub(crate) fn together<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
-    plural::few(&names.into_iter().map(code).collect::<Vec<_>>())
+pub(crate) fn backticked_short_list<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
+    plural::join_abbreviated(&names.into_iter().map(backticked).collect::<Vec<_>>())
 }
 
 /// Formats user text in backticks, on one line and truncated to 60 characters.
-pub(crate) fn code(word: &str) -> String {
+pub(crate) fn backticked(word: &str) -> String {
     cut(word, 60)
 }
 
-/// Like [`code`] with a higher limit, for text that the user should copy.
-pub(crate) fn advice(text: &str) -> String {
+/// Like [`backticked`] with a higher limit, for text that the user should copy.
+pub(crate) fn backticked_snippet(text: &str) -> String {
     cut(text, 200)
 }
 
 /// Formats a path in backticks. A long path loses its start, because the end is more informative.
-pub(crate) fn path(path: &str) -> String {
+pub(crate) fn backticked_path(path: &str) -> String {
     const MOST: usize = 100;
     let Some((at, _)) = path.char_indices().rev().nth(MOST) else { return cut(path, MOST) };
     let end = &path[at..];
@@ -181,7 +186,7 @@ pub(crate) fn unreadable(reason: &Unreadable) -> &'static str {
 mod tests {
     use proptest::{prop_assert_eq, proptest};
 
-    use super::typos;
+    use super::edit_distance_within;
 
     proptest! {
         #[test]
@@ -191,7 +196,7 @@ mod tests {
             limit in 0_usize..4,
         ) {
             let distance = strsim::damerau_levenshtein(&one, &other);
-            prop_assert_eq!(typos(&one, &other, limit), (distance <= limit).then_some(distance));
+            prop_assert_eq!(edit_distance_within(&one, &other, limit), (distance <= limit).then_some(distance));
         }
     }
 }

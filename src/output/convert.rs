@@ -5,14 +5,14 @@ use std::io;
 
 use indexmap::IndexMap;
 use serde::Serialize;
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 use swarm_plan_core::source::Sources;
 use termcolor::{Color, ColorSpec, WriteColor};
 
 use crate::deploy_tools::convert::{Conversion, ConversionNote, ConversionNoteKind};
 use crate::masking::escape::write_json;
 use crate::output::json::{RangeJson, range};
-use crate::output::{escaped, place, wrap_to};
+use crate::output::{escape_control_chars, place, wrap_to};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::diagnostic::help_lines;
 
@@ -118,14 +118,17 @@ impl ConversionReport<'_> {
         self.write_notes(out, ConversionNoteKind::Remark, "note", Color::Cyan, width)?;
 
         writeln!(out, "\nNext:")?;
-        self.conversion.steps.iter().try_for_each(|it| writeln!(out, "  {}", escaped(it)))
+        self.conversion
+            .steps
+            .iter()
+            .try_for_each(|it| writeln!(out, "  {}", escape_control_chars(it)))
     }
 
     /// Names the stack file, and counts or lists its translations.
     fn write_stack_file(&self, out: &mut dyn WriteColor, is_verbose: bool) -> io::Result<()> {
         // Services that share an anchor share its translations.
         let line = |it: &ConversionNote| {
-            (it.span, format!("{}: {}", self.place(it), escaped(&it.message)))
+            (it.span, format!("{}: {}", self.place(it), escape_control_chars(&it.message)))
         };
         let translations: BTreeSet<_> =
             self.of_kind(ConversionNoteKind::Translation).map(line).collect();
@@ -134,8 +137,8 @@ impl ConversionReport<'_> {
         writeln!(
             out,
             "Wrote {} with {}{hint}",
-            escaped(self.stack_file()),
-            count(translations.len(), "automatic change")
+            escape_control_chars(self.stack_file()),
+            format_count(translations.len(), "automatic change")
         )?;
 
         if is_verbose {
@@ -153,10 +156,10 @@ impl ConversionReport<'_> {
                 writeln!(
                     out,
                     "Wrote {} with mode 600; it might contain passwords, so keep it out of Git",
-                    escaped(&file.shown)
+                    escape_control_chars(&file.shown)
                 )?;
             } else if file.shown != self.stack_file() {
-                writeln!(out, "Wrote {}", escaped(&file.shown))?;
+                writeln!(out, "Wrote {}", escape_control_chars(&file.shown))?;
             }
         }
         Ok(())
@@ -181,10 +184,14 @@ impl ConversionReport<'_> {
             out.set_color(ColorSpec::new().set_bold(true).set_fg(Some(color)))?;
             write!(out, "{label}")?;
             out.reset()?;
-            writeln!(out, ": {}", wrap_to(&escaped(message), label.len() + 2, 2, width))?;
+            writeln!(
+                out,
+                ": {}",
+                wrap_to(&escape_control_chars(message), label.len() + 2, 2, width)
+            )?;
             self.write_places(out, &notes)?;
             for action in help_lines(choices) {
-                writeln!(out, "  help: {}", wrap_to(&escaped(action), 8, 8, width))?;
+                writeln!(out, "  help: {}", wrap_to(&escape_control_chars(action), 8, 8, width))?;
             }
         }
         Ok(())
@@ -192,10 +199,12 @@ impl ConversionReport<'_> {
 
     fn write_places(&self, out: &mut dyn WriteColor, notes: &[&ConversionNote]) -> io::Result<()> {
         let owner = |note: &ConversionNote| {
-            escaped(note.path.get(1).map_or("", String::as_str)).into_owned()
+            escape_control_chars(note.path.get(1).map_or("", String::as_str)).into_owned()
         };
-        let rows: Vec<_> =
-            notes.iter().map(|it| (self.place(it), owner(it), escaped(&it.item))).collect();
+        let rows: Vec<_> = notes
+            .iter()
+            .map(|it| (self.place(it), owner(it), escape_control_chars(&it.item)))
+            .collect();
         let places =
             rows.iter().map(|(place, ..)| place.chars().count()).max().unwrap_or_default().min(100);
         let owners = rows
@@ -217,7 +226,10 @@ impl ConversionReport<'_> {
 
     fn place(&self, note: &ConversionNote) -> String {
         let (line, column) = place(self.sources, note.span, note.span.start());
-        format!("{}:{line}:{column}", escaped(&self.sources.get(note.span.source).name))
+        format!(
+            "{}:{line}:{column}",
+            escape_control_chars(&self.sources.get(note.span.source).name)
+        )
     }
 
     fn stack_file(&self) -> &str {

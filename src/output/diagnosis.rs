@@ -5,14 +5,14 @@ use std::io;
 use std::sync::Arc;
 
 use serde::Serialize;
-use swarm_plan_core::amount::time;
+use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::value::shell;
 use swarm_plan_core::watch::{Cause, EndedServer, HealthFailure, Progress, ProgressDetails};
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::explain::matches;
 use crate::output::plan::{NodeRefusal, TerminalPage};
-use crate::output::text::{column, listed};
+use crate::output::text::{comma_list_abbreviated, join_with_and};
 use crate::output::watch::without_secrets;
 use crate::output::watch_release::WatchedRelease;
 use crate::output::watch_undo::SwarmState;
@@ -220,7 +220,7 @@ fn ended<'a>(
         why.to_owned(),
         format!(
             "{first}Set `deploy.restart_policy.condition` to `any`. Until then, start the tasks again with {}.",
-            listed(&commands)
+            join_with_and(&commands)
         ),
     ]
 }
@@ -228,7 +228,10 @@ fn ended<'a>(
 /// Returns the meaning, the cause and the remedy of a failed health check.
 fn unhealthy(health: HealthFailure) -> [String; 3] {
     let bound = if health.is_exact { "" } else { "at most " };
-    let lived = format!("The task ran for {bound}{}", time(health.lifetime.div_ceil(1000) * 1000));
+    let lived = format!(
+        "The task ran for {bound}{}",
+        format_duration(health.lifetime.div_ceil(1000) * 1000)
+    );
     let inspect =
         "To see the output of the check, run `docker inspect` for the container on its node.";
     if health.was_healthy {
@@ -294,9 +297,14 @@ fn write_refusals(evidence: &WatchEvidence, page: &mut TerminalPage) -> io::Resu
 
     for (services, refusals) in groups {
         page.blank()?;
-        page.line(0, &format!("No node can run the pending task of {}:", listed(&services)))?;
-        let rows =
-            refusals.iter().take(MAX_REFUSALS).map(|it| (column(&it.nodes), it.text.clone()));
+        page.line(
+            0,
+            &format!("No node can run the pending task of {}:", join_with_and(&services)),
+        )?;
+        let rows = refusals
+            .iter()
+            .take(MAX_REFUSALS)
+            .map(|it| (comma_list_abbreviated(&it.nodes), it.text.clone()));
         page.items(2, &rows.collect::<Vec<_>>(), MAX_NODES_WIDTH)?;
         if refusals.len() > MAX_REFUSALS {
             page.line(2, "and more (--format json)")?;

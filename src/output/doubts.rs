@@ -1,11 +1,11 @@
 //! The sentences of `diff` and the hook about changes whose effect is not known.
 
 use indexmap::{IndexMap, IndexSet};
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::output::plan::capitalized;
-use crate::output::text::{few, listed, shortened};
+use crate::output::text::{join_abbreviated, join_at_most, join_with_and};
 use crate::rules::framework::change::ChangeDoubt;
 use crate::rules::id;
 
@@ -79,17 +79,21 @@ impl Doubts {
             .iter()
             .take(most)
             .map(|(reason, paths)| {
-                format!("{}, {reason}", if shows_all { listed(paths) } else { few(paths) })
+                format!(
+                    "{}, {reason}",
+                    if shows_all { join_with_and(paths) } else { join_abbreviated(paths) }
+                )
             })
             .collect();
         let omitted: usize = by_reason.values().skip(most).map(Vec::len).sum();
         files.extend(
-            (omitted > 0).then(|| format!("and {} (-v lists them)", count(omitted, "more file"))),
+            (omitted > 0)
+                .then(|| format!("and {} (-v lists them)", format_count(omitted, "more file"))),
         );
 
         let skipped: Vec<_> =
             self.skipped.iter().map(|(path, cause)| format!("{path} ({cause})")).collect();
-        files.extend((!skipped.is_empty()).then(|| shortened(&skipped, most, "and")));
+        files.extend((!skipped.is_empty()).then(|| join_at_most(&skipped, most, "and")));
 
         let files =
             (!files.is_empty()).then(|| format!("Changed, but not checked: {}.", files.join("; ")));
@@ -103,11 +107,12 @@ impl Doubts {
         let unknown = match (self.files.len(), self.others.len()) {
             (0, 0) => None,
             (files, 0) => {
-                Some(format!("{} {} not checked", count(files, "changed file"), verb(files)))
+                Some(format!("{} {} not checked", format_count(files, "changed file"), verb(files)))
             }
-            (files, others) => {
-                Some(format!("the effect of {} is not known", count(files + others, "change")))
-            }
+            (files, others) => Some(format!(
+                "the effect of {} is not known",
+                format_count(files + others, "change")
+            )),
         };
 
         let data = match self.data_risks.len() {

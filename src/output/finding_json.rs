@@ -46,7 +46,7 @@ impl From<&ReportedFinding> for StatusFindingJson {
             path: finding.path.clone(),
             line: finding.line,
             column: finding.column,
-            breaks: finding.breaks,
+            breaks: finding.fails_deploy,
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The facts about a finding that a report needs, and for which the released [`Diagnostic`] has no fields.
 
 use crate::deploy::report::{ListingFacts, RepositoryFinding};
-use crate::output::{few, fingerprint};
+use crate::output::{fingerprint, join_abbreviated};
 use crate::rules;
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::{Finding, JudgedFinding, TrackedFinding};
@@ -24,7 +24,7 @@ impl FindingMetadata {
     pub(crate) fn split(finding: RepositoryFinding) -> (Diagnostic, Self) {
         let listing = finding.listing.unwrap_or_default();
         let mut finding = finding.tracked;
-        let only_in = listing.is_partial.then(|| few(&listing.labels));
+        let only_in = listing.is_partial.then(|| join_abbreviated(&listing.labels));
         if let Some(stacks) = &only_in {
             finding.essential_note(format!("This applies to {stacks}."));
         }

@@ -6,7 +6,7 @@ use std::io;
 use termcolor::WriteColor;
 
 use crate::masking::mask::stream;
-use crate::output::{CheckReport, StackDiagnostics, escaped, place};
+use crate::output::{CheckReport, StackDiagnostics, escape_control_chars, place};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::is_unchecked_input;
 
@@ -35,18 +35,20 @@ fn annotation(report: &CheckReport, stack: &StackDiagnostics, finding: &Diagnost
     let (line, column) = place(stack.sources, finding.span, finding.span.start());
     let (end_line, end_column) = place(stack.sources, finding.span, finding.span.end());
 
-    let mut text =
-        format!("::{command} file={},line={line},endLine={end_line}", property(&escaped(&path)));
+    let mut text = format!(
+        "::{command} file={},line={line},endLine={end_line}",
+        property(&escape_control_chars(&path))
+    );
     // GitHub accepts columns only if the annotation is on one line.
     if line == end_line {
         // Writing to a string cannot fail.
         let _ = write!(text, ",col={column},endColumn={end_column}");
     }
 
-    let mut message = escaped(finding.message()).into_owned();
+    let mut message = escape_control_chars(finding.message()).into_owned();
     for help in finding.help_lines() {
         message.push_str("\nhelp: ");
-        message.push_str(&escaped(help));
+        message.push_str(&escape_control_chars(help));
     }
     let _ = write!(text, ",title={}::{}", property(finding.rule), data(&message));
     text

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use swarm_plan_core::source::clean;
+use swarm_plan_core::source::normalize_path;
 
 use crate::output::uri::encoded;
 
@@ -19,7 +19,7 @@ impl WebLinks<'_> {
     /// Makes some Markdown a link to a one-based line, if the file is in the repository.
     pub(super) fn to(self, file: &str, line: usize, markdown: String) -> String {
         let Some(top) = self.top else { return markdown };
-        let path = clean(&Path::new(self.below).join(file));
+        let path = normalize_path(&Path::new(self.below).join(file));
         if path.has_root() || path.starts_with("..") {
             return markdown;
         }

@@ -3,7 +3,7 @@
 
 use std::fmt::Write;
 
-use crate::output::escaped;
+use crate::output::escape_control_chars;
 
 /// The maximum length of a comment in characters. GitHub accepts 65,536.
 pub(super) const MOST: usize = 65_000;
@@ -60,15 +60,15 @@ impl MarkdownComment {
 }
 
 /// Escapes text so that Markdown, HTML, GitHub and GitLab show it literally.
-pub(super) fn plain(text: &str) -> String {
+pub(super) fn escape_markdown(text: &str) -> String {
     neutral(text, "|`*_[]\\#~@$")
 }
 
 /// Escapes a message, and renders its parts between backticks as code.
-pub(super) fn with_code(message: &str) -> String {
+pub(super) fn message_to_markdown(message: &str) -> String {
     let mut text = String::new();
     for (at, part) in message.split('`').enumerate() {
-        let part = if at % 2 == 1 { code(part) } else { plain(part) };
+        let part = if at % 2 == 1 { code(part) } else { escape_markdown(part) };
         // The backticks of two spans that touch would not end the first.
         if text.ends_with('`') && part.starts_with('`') {
             text.push(' ');
@@ -86,7 +86,7 @@ fn html(text: &str) -> String {
 /// Puts a backslash before the characters in `escape`, and breaks up HTML tags, references and
 /// URLs.
 fn neutral(text: &str, escape: &str) -> String {
-    let text = escaped(text);
+    let text = escape_control_chars(text);
     let mut safe = String::with_capacity(text.len());
     let mut rest = text.chars().peekable();
     while let Some(c) = rest.next() {
@@ -117,7 +117,7 @@ const NOTHING: &str = "&#8203;";
 
 /// Formats text as a code span that is safe in a table cell.
 pub(super) fn code(text: &str) -> String {
-    let text = escaped(text);
+    let text = escape_control_chars(text);
     // A backslash before `|` would cancel its escape, so split the span there.
     let parts: Vec<String> = text.split("\\|").map(|it| it.replace('|', "\\|")).collect();
     let last = parts.len() - 1;
@@ -140,7 +140,7 @@ fn span(text: &str) -> String {
 }
 
 /// Formats text as a fenced code block.
-pub(super) fn block(text: &str) -> String {
+pub(super) fn fenced_code_block(text: &str) -> String {
     block_of("text", text)
 }
 
@@ -164,14 +164,14 @@ pub(super) fn folded(title: &str, body: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{MOST, MarkdownComment, block, code, folded, plain};
+    use super::{MOST, MarkdownComment, code, escape_markdown, fenced_code_block, folded};
 
     #[test]
     fn names_cannot_inject_markdown() {
-        assert_eq!(plain("a|b <img> *x* 5 @ 6"), "a\\|b &lt;img&gt; \\*x\\* 5 \\@ 6");
-        assert_eq!(plain("@all #12"), "\\@&#8203;all \\#&#8203;12");
-        assert_eq!(plain("https://a.b"), "https:&#8203;//a.b");
-        assert_eq!(plain("WWW.a.b"), "WWW&#8203;.a.b");
+        assert_eq!(escape_markdown("a|b <img> *x* 5 @ 6"), "a\\|b &lt;img&gt; \\*x\\* 5 \\@ 6");
+        assert_eq!(escape_markdown("@all #12"), "\\@&#8203;all \\#&#8203;12");
+        assert_eq!(escape_markdown("https://a.b"), "https:&#8203;//a.b");
+        assert_eq!(escape_markdown("WWW.a.b"), "WWW&#8203;.a.b");
     }
 
     #[test]
@@ -185,7 +185,7 @@ mod tests {
 
     #[test]
     fn text_cannot_close_its_code_block() {
-        assert_eq!(block("a\n```\nb\n"), "````text\na\n```\nb\n````\n");
+        assert_eq!(fenced_code_block("a\n```\nb\n"), "````text\na\n```\nb\n````\n");
         assert_eq!(
             folded("<b>", "x\n"),
             "\n<details><summary>&lt;b&gt;</summary>\n\nx\n\n</details>\n"

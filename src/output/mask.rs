@@ -53,7 +53,7 @@ pub(super) fn findings(stack: &StackDiagnostics) -> Option<MaskedFindings> {
 
 /// Masks the secrets of a stack in a message, such as Docker's error.
 pub fn masked(stack: &StackDiagnostics, text: &str) -> String {
-    Mask::of(Some(&[*stack])).text(text)
+    Mask::of(Some(&[*stack])).redact(text)
 }
 
 /// Finds what to mask in the `text` of a settings file, which is the first of its sources.
@@ -97,9 +97,9 @@ impl Mask {
         let Finding { diagnostic, cause, .. } = stated;
         let texts = diagnostic.texts_mut().chain(effects).chain(outages);
         for text in texts.chain(&mut masked.accepted_by).chain(&mut masked.names.subject) {
-            *text = self.text(text);
+            *text = self.redact(text);
         }
-        cause.doubt = cause.doubt.map_paths(|it| self.text(it));
+        cause.doubt = cause.doubt.map_paths(|it| self.redact(it));
         masked
     }
 

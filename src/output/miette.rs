@@ -42,7 +42,7 @@ use ::miette::{Diagnostic, LabeledSpan, NamedSource, Severity, SourceCode};
 
 use crate::analysis::Analysis;
 use crate::masking::escape;
-use crate::output::{StackDiagnostics, escaped, without_secrets};
+use crate::output::{StackDiagnostics, escape_control_chars, without_secrets};
 use crate::rules;
 use crate::rules::framework::diagnostic;
 
@@ -84,9 +84,10 @@ impl Finding {
         let (here, others): (Vec<_>, Vec<_>) =
             finding.related.iter().partition(|other| other.span.source == finding.span.source);
         let main = LabeledSpan::new_primary_with_span(None, finding.span.range());
-        let here = here.into_iter().map(|it| label(Some(escaped(it.text()).into()), it.span));
+        let here =
+            here.into_iter().map(|it| label(Some(escape_control_chars(it.text()).into()), it.span));
         let elsewhere = others.into_iter().map(|other| Self {
-            message: escaped(other.text()).into(),
+            message: escape_control_chars(other.text()).into(),
             severity: Severity::Advice,
             rule: None,
             help: None,
@@ -98,10 +99,10 @@ impl Finding {
         let advice: Vec<_> = finding
             .help_lines()
             .chain(finding.notes.iter().map(String::as_str))
-            .map(escaped)
+            .map(escape_control_chars)
             .collect();
         Self {
-            message: escaped(finding.message()).into(),
+            message: escape_control_chars(finding.message()).into(),
             severity: match finding.severity {
                 diagnostic::Severity::Error => Severity::Error,
                 diagnostic::Severity::Warning => Severity::Warning,
@@ -138,7 +139,7 @@ fn visible(stack: &StackDiagnostics, id: SourceId) -> Text {
             None => text.push(c),
         }
     }
-    NamedSource::new(escaped(&source.name), text.into())
+    NamedSource::new(escape_control_chars(&source.name), text.into())
 }
 
 impl Display for Finding {

@@ -73,7 +73,7 @@ pub use crate::compat::drift::{Drift, Drifted, ServiceDrift, StackDrift};
 pub use crate::compat::plan::{PlanView, PortsView};
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::{Format, Report};
-pub use crate::masking::escape::escaped;
+pub use crate::masking::escape::escape_control_chars;
 pub(crate) use changes::GateReport;
 pub(crate) use changes::{
     CommitVerdict, ComparedChange, ComparedStack, DiffReview, JsonShape, LastCommits, Problem,
@@ -106,7 +106,7 @@ pub(crate) use service_note::missing_tasks;
 pub use status_symbols::{Signs, StatusSymbol};
 pub(crate) use summary::{ChangeOmissions, Corrections, OldFailure};
 pub(crate) use swarm_report::{Rejection, SwarmSection, Swarms};
-pub(crate) use text::{few, shortened, wrap_to};
+pub(crate) use text::{join_abbreviated, join_at_most, wrap_to};
 pub use unused::UnusedReport;
 pub(crate) use watch::NO_NETWORKS;
 pub(crate) use watch::without_secrets as masked_task_error;
@@ -124,6 +124,8 @@ pub use self::StackDescription as About;
 pub use self::StackDiagnostics as Checked;
 #[doc(hidden)]
 pub use self::StatusSymbol as Sign;
+#[doc(hidden)]
+pub use self::escape_control_chars as escaped;
 
 /// Returns a path with `/` as separator, relative to `folder` if it is inside that directory.
 pub(crate) fn from_folder<'a>(folder: &Path, name: &'a str) -> Cow<'a, str> {
@@ -220,7 +222,7 @@ pub fn counted(severities: impl Iterator<Item = Severity>) -> String {
         if severity == Severity::Info {
             format!("{count} info")
         } else {
-            plural::count(count, severity.word())
+            plural::format_count(count, severity.word())
         }
     });
     words.collect::<Vec<_>>().join(", ")

@@ -6,7 +6,7 @@ use swarm_plan_core::plural::plural;
 use swarm_plan_core::source::Sources;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
-use crate::output::text::{listed, shortened};
+use crate::output::text::{join_at_most, join_with_and};
 
 /// The kinds of inputs that must exist before a deploy.
 pub(super) const KINDS: [GapKind; 4] = [
@@ -29,12 +29,12 @@ pub(super) fn sentence(needs: &NotChecked) -> Option<String> {
             _ => "variable",
         };
         let names: Vec<_> = names.iter().map(|it| &it.name).collect();
-        format!("the {} {}", plural(names.len(), noun), shortened(&names, MAX_NAMES, "and"))
+        format!("the {} {}", plural(names.len(), noun), join_at_most(&names, MAX_NAMES, "and"))
     });
 
     let phrases: Vec<_> = phrases.collect();
     let has_lists = phrases.len() > 1 && needs.iter().any(|(_, names)| names.len() > 1);
-    let text = if has_lists { phrases.join(", and ") } else { listed(&phrases) };
+    let text = if has_lists { phrases.join(", and ") } else { join_with_and(&phrases) };
     (!phrases.is_empty()).then(|| format!("The deploy now needs {text}."))
 }
 

@@ -31,7 +31,7 @@ pub(crate) struct ReportedFinding {
     pub column: usize,
     pub names: OwnNames,
     /// Whether the deploy is rejected, or its tasks do not run, because of it.
-    pub breaks: bool,
+    pub fails_deploy: bool,
     pub weight: ProblemAssessment,
     /// What it has in common with its copies in other stacks.
     pub copies: CopyKeys,
@@ -86,7 +86,7 @@ impl ReportedFinding {
     /// Returns whether the finding breaks the service's tasks or its update. Returns `None` if it breaks neither,
     /// or if the simulation already shows the failure.
     pub(super) fn broken(&self) -> Option<DisprovedPart> {
-        if !self.breaks || self.is_of_placement() {
+        if !self.fails_deploy || self.is_of_placement() {
             return None;
         }
 
@@ -103,7 +103,9 @@ impl ReportedFinding {
         let is_enough = |it: &Problem| match self.stops {
             // Pending tasks don't explain why the deploy command fails.
             FailureScope::Deploy => matches!(it.cause, Cause::NoQuorum | Cause::Refused),
-            FailureScope::Tasks | FailureScope::Nothing => it.cause.is_fatal() || !self.breaks,
+            FailureScope::Tasks | FailureScope::Nothing => {
+                it.cause.is_fatal() || !self.fails_deploy
+            }
         };
         self.is_of_placement() && plan.problems().iter().any(is_enough)
     }

@@ -10,7 +10,7 @@ use termcolor::WriteColor;
 use crate::masking::escape::write_json;
 use crate::output::outline::Outlines;
 use crate::output::uri::encoded;
-use crate::output::{CheckReport, StackDiagnostics, escaped};
+use crate::output::{CheckReport, StackDiagnostics, escape_control_chars};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Fix, Severity};
 use crate::rules::framework::rule::Group;
@@ -121,10 +121,10 @@ fn result(
     rule: usize,
     print: &str,
 ) -> Map<String, Value> {
-    let mut text = escaped(finding.message()).into_owned();
+    let mut text = escape_control_chars(finding.message()).into_owned();
     let help = finding.help_lines().map(|it| ("help", it));
     for (prefix, detail) in help.chain(finding.remarks().map(|it| ("note", &**it))) {
-        text.extend(["\n", prefix, ": ", &*escaped(detail)]);
+        text.extend(["\n", prefix, ": ", &*escape_control_chars(detail)]);
     }
 
     let mut location = locator.location(finding.span);
@@ -146,7 +146,7 @@ fn result(
     let related = finding.related.iter().enumerate().map(|(at, label)| {
         let mut location = locator.location(label.span);
         location["id"] = json!(at + 1);
-        location["message"] = json!({ "text": escaped(label.text()) });
+        location["message"] = json!({ "text": escape_control_chars(label.text()) });
         location
     });
     let related: Vec<_> = related.collect();

@@ -1,14 +1,14 @@
 //! Describes the notes on a service's update, and services that are missing tasks.
 
 use swarm_plan_core::plan::diff::{Retry, RetryKind, ServiceNote};
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 
-use crate::output::text::few;
+use crate::output::text::join_abbreviated;
 
 /// Returns a note as a sentence, or `None` if another part of its row says the same.
 pub(super) fn sentence(note: &ServiceNote) -> Option<String> {
     let tasks = |number: u64, verb: &str| {
-        (number > 0).then(|| format!("{} will {verb}", count(number, "task")))
+        (number > 0).then(|| format!("{} will {verb}", format_count(number, "task")))
     };
 
     let text = match note {
@@ -43,7 +43,7 @@ pub(super) fn sentence(note: &ServiceNote) -> Option<String> {
         }
         ServiceNote::RollbackLost { keys } => format!(
             "After this deploy, `docker service rollback` cannot restore the previous {}.",
-            few(keys)
+            join_abbreviated(keys)
         ),
     };
     Some(text)
@@ -56,5 +56,5 @@ pub(crate) fn missing_tasks(running: u64, desired: u64, error: Option<&str>) -> 
         return format!("no task runs{reason}");
     }
     let verb = if desired == 1 { "runs" } else { "run" };
-    format!("{running} of {} {verb}{reason}", count(desired, "task"))
+    format!("{running} of {} {verb}{reason}", format_count(desired, "task"))
 }

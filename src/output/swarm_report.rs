@@ -4,7 +4,7 @@
 use std::io::{self, Write};
 
 use serde_json::Value;
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 use termcolor::{ColorSpec, NoColor, WriteColor};
 
 use crate::analysis::not_checked::NotChecked;
@@ -12,11 +12,11 @@ use crate::analysis::outcome::DeployStatus;
 use crate::masking::escape::write_json;
 use crate::output::finding::{FindingBlock, drop_repeated_notes, group_by_remedy};
 use crate::output::links::WebLinks;
-use crate::output::markdown::{plain, with_code};
+use crate::output::markdown::{escape_markdown, message_to_markdown};
 use crate::output::not_checked;
 use crate::output::plan::TerminalPage;
 use crate::output::status_symbols::StatusSymbol;
-use crate::output::text::few;
+use crate::output::text::join_abbreviated;
 
 /// A stack that Docker rejects, and that a report therefore leaves out.
 #[derive(Clone, Debug)]
@@ -148,7 +148,7 @@ impl<T> Swarms<T> {
         write: impl Fn(&T, &mut dyn Write) -> io::Result<()>,
     ) -> io::Result<()> {
         let status = StatusSymbol::from(conclusion.status).emoji();
-        writeln!(out, "### {status} {}", with_code(&conclusion.verdict))?;
+        writeln!(out, "### {status} {}", message_to_markdown(&conclusion.verdict))?;
         if !conclusion.findings.is_empty() {
             writeln!(out)?;
         }
@@ -158,12 +158,15 @@ impl<T> Swarms<T> {
 
         for (heading, content) in self.headed() {
             if let Some(heading) = heading {
-                writeln!(out, "\n#### The {}", plain(&heading))?;
+                writeln!(out, "\n#### The {}", escape_markdown(&heading))?;
             }
             write(content, out)?;
         }
 
-        conclusion.closing.iter().try_for_each(|it| writeln!(out, "\n{}", with_code(it)))?;
+        conclusion
+            .closing
+            .iter()
+            .try_for_each(|it| writeln!(out, "\n{}", message_to_markdown(it)))?;
         write!(out, "{}", not_checked::markdown(&conclusion.gaps, conclusion.main_limit.as_deref()))
     }
 
@@ -217,7 +220,8 @@ impl<T> Swarms<T> {
     /// Returns the text of the verdict. It starts with the rejected stacks, and goes on with the `result` of the others.
     pub(super) fn verdict(&self, result: Option<SwarmResult>) -> String {
         let labels: Vec<_> = self.rejections().map(|it| it.label.as_str()).collect();
-        let rejected = (!labels.is_empty()).then(|| format!("Docker will reject {}", few(&labels)));
+        let rejected = (!labels.is_empty())
+            .then(|| format!("Docker will reject {}", join_abbreviated(&labels)));
 
         match (rejected, result) {
             (rejected, None) => rejected.unwrap_or_default(),
@@ -248,7 +252,7 @@ impl SwarmResult {
         let (_, mut first) = results.into_iter().find(|(status, _)| *status == worst)?;
         if troubled > 1 {
             let verb = if troubled == 2 { "needs" } else { "need" };
-            let others = count(troubled - 1, "other swarm");
+            let others = format_count(troubled - 1, "other swarm");
             first.text = format!("{}; {others} also {verb} attention", first.text);
         }
         Some(first)

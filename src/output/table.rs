@@ -6,7 +6,7 @@ use std::io;
 use termcolor::WriteColor;
 use unicode_width::UnicodeWidthStr;
 
-use crate::output::escaped;
+use crate::output::escape_control_chars;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::style::Style;
 
@@ -51,7 +51,7 @@ struct CellLine {
 
 impl From<&str> for TableCell {
     fn from(text: &str) -> Self {
-        Self { text: escaped(text).into_owned(), ..Self::default() }
+        Self { text: escape_control_chars(text).into_owned(), ..Self::default() }
     }
 }
 
@@ -73,7 +73,7 @@ impl TableCell {
     }
 
     pub(in crate::output) fn with_detail(self, detail: &str) -> Self {
-        Self { detail: Some(escaped(detail).into_owned()), ..self }
+        Self { detail: Some(escape_control_chars(detail).into_owned()), ..self }
     }
 
     /// Adds a line with a problem.
@@ -126,13 +126,13 @@ impl CellLine {
 
 impl ColumnTable {
     pub(in crate::output) fn new(heads: &[impl AsRef<str>], right: &[usize]) -> Self {
-        let heads = heads.iter().map(|it| escaped(it.as_ref()).into_owned()).collect();
+        let heads = heads.iter().map(|it| escape_control_chars(it.as_ref()).into_owned()).collect();
         Self { heads, right: right.to_vec(), rows: Vec::new(), groups: BTreeMap::new() }
     }
 
     /// Starts a group with the next row.
     pub(in crate::output) fn start_group(&mut self, title: &str) {
-        self.groups.insert(self.rows.len(), escaped(title).into_owned());
+        self.groups.insert(self.rows.len(), escape_control_chars(title).into_owned());
     }
 
     /// Returns the width of the table if no cell is wrapped.

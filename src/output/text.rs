@@ -1,9 +1,9 @@
 //! Line wrapping, and lists in English.
 
 use swarm_plan_core::plural::{NAMED, joined};
-pub(crate) use swarm_plan_core::plural::{few, in_column, shortened};
+pub(crate) use swarm_plan_core::plural::{comma_list_at_most, join_abbreviated, join_at_most};
 
-use crate::output::escaped;
+use crate::output::escape_control_chars;
 
 /// The minimum and maximum width to which prose is wrapped.
 const MIN_PROSE_WIDTH: usize = 40;
@@ -64,7 +64,7 @@ pub(crate) fn wrap_to(text: &str, column: usize, indent: usize, most: usize) -> 
 /// indentation of the others.
 pub(super) fn wrapped(lead: &str, text: &str, most: usize) -> String {
     let indent = lead.chars().count();
-    format!("{lead}{}", wrap_to(&escaped(text), indent, indent, most))
+    format!("{lead}{}", wrap_to(&escape_control_chars(text), indent, indent, most))
 }
 
 /// Pads text with spaces to `width` characters.
@@ -74,23 +74,26 @@ pub(super) fn padded(text: &str, width: usize) -> String {
 }
 
 /// Joins items as `a`, `a and b`, or `a, b and c`.
-pub(super) fn listed(items: &[impl AsRef<str>]) -> String {
+pub(super) fn join_with_and(items: &[impl AsRef<str>]) -> String {
     joined(items, "and")
 }
 
-/// Like [`few`], but for alternatives, such as `w1, w2 or w3`.
-pub(super) fn either(names: &[impl AsRef<str>]) -> String {
-    shortened(names, NAMED, "or")
+/// Like [`join_abbreviated`], but for alternatives, such as `w1, w2 or w3`.
+pub(super) fn join_abbreviated_with_or(names: &[impl AsRef<str>]) -> String {
+    join_at_most(names, NAMED, "or")
 }
 
-/// Like [`few`], but for a table cell: a complete list has only commas, such as `w1, w2, w3`.
-pub(super) fn column(names: &[impl AsRef<str>]) -> String {
-    in_column(names, NAMED)
+/// Like [`join_abbreviated`], but for a table cell: a complete list has only commas, such as `w1, w2, w3`.
+pub(super) fn comma_list_abbreviated(names: &[impl AsRef<str>]) -> String {
+    comma_list_at_most(names, NAMED)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{column, either, few, listed, wrap_to, wrapped};
+    use super::{
+        comma_list_abbreviated, join_abbreviated, join_abbreviated_with_or, join_with_and, wrap_to,
+        wrapped,
+    };
 
     #[test]
     fn continuation_lines_align_with_the_text() {
@@ -118,13 +121,13 @@ mod tests {
 
     #[test]
     fn lists_read_as_sentences() {
-        assert_eq!(listed(&["a", "b", "c"]), "a, b and c");
-        assert_eq!(listed(&["a"]), "a");
-        assert_eq!(few(&["a", "b", "c"]), "a, b and c");
-        assert_eq!(few(&["a", "b", "c", "d", "e"]), "a, b, c, d and e");
-        assert_eq!(few(&["a", "b", "c", "delta", "echo"]), "a, b, c and 2 more");
-        assert_eq!(either(&["a", "b"]), "a or b");
-        assert_eq!(column(&["a", "b", "c"]), "a, b, c");
-        assert_eq!(column(&["a", "b", "c", "d"]), "a, b, c, d");
+        assert_eq!(join_with_and(&["a", "b", "c"]), "a, b and c");
+        assert_eq!(join_with_and(&["a"]), "a");
+        assert_eq!(join_abbreviated(&["a", "b", "c"]), "a, b and c");
+        assert_eq!(join_abbreviated(&["a", "b", "c", "d", "e"]), "a, b, c, d and e");
+        assert_eq!(join_abbreviated(&["a", "b", "c", "delta", "echo"]), "a, b, c and 2 more");
+        assert_eq!(join_abbreviated_with_or(&["a", "b"]), "a or b");
+        assert_eq!(comma_list_abbreviated(&["a", "b", "c"]), "a, b, c");
+        assert_eq!(comma_list_abbreviated(&["a", "b", "c", "d"]), "a, b, c, d");
     }
 }

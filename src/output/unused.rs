@@ -13,13 +13,13 @@ use crate::output::plan::TerminalPage;
 #[cfg(test)]
 use crate::output::schema;
 use crate::rules::advice::SuggestedAction;
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::unused::{ObjectUsers, Unused};
 
 use crate::masking::escape::write_json;
 use crate::output::status_symbols::StatusSymbol;
-use crate::output::text::{either, few, listed};
+use crate::output::text::{join_abbreviated, join_abbreviated_with_or, join_with_and};
 
 /// The unused objects of a swarm, with the context that the output needs.
 #[derive(Clone, Copy, Debug)]
@@ -109,7 +109,7 @@ impl UnusedReport<'_> {
         Some(format!(
             "{} {verb} not listed, because {} {are_failing} and a revert might need {pronoun}",
             count_by_kind(&kept),
-            few(&Vec::from_iter(services))
+            join_abbreviated(&Vec::from_iter(services))
         ))
     }
 
@@ -166,7 +166,7 @@ impl UnusedReport<'_> {
             } else {
                 let seen: Vec<_> =
                     KINDS.into_iter().map(list).filter(|it| !self.unknown.contains(it)).collect();
-                page.verdict(status, &format!("no unused {}", either(&seen)))?;
+                page.verdict(status, &format!("no unused {}", join_abbreviated_with_or(&seen)))?;
             }
         } else {
             let counts = count_by_kind(&Vec::from_iter(self.unused));
@@ -187,7 +187,11 @@ impl UnusedReport<'_> {
              as unused.")?;
         }
 
-        let nodes = if self.nodes.is_empty() { "each node".to_owned() } else { few(self.nodes) };
+        let nodes = if self.nodes.is_empty() {
+            "each node".to_owned()
+        } else {
+            join_abbreviated(self.nodes)
+        };
         page.line(
             0,
             &format!("Each node has its own volumes. To list the unused ones, run on {nodes}:"),
@@ -222,7 +226,9 @@ impl UnusedReport<'_> {
 fn count_by_kind(objects: &[&Unused]) -> String {
     let numbers = KINDS.map(|kind| (objects.iter().filter(|it| it.object == kind).count(), kind));
     let present = numbers.into_iter().filter(|(number, _)| *number > 0);
-    listed(&present.map(|(number, kind)| count(number, kind.word())).collect::<Vec<_>>())
+    join_with_and(
+        &present.map(|(number, kind)| format_count(number, kind.word())).collect::<Vec<_>>(),
+    )
 }
 
 /// Returns the name of the API's list for a kind of object.

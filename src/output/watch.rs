@@ -6,16 +6,16 @@ use std::io;
 
 use serde::Serialize;
 use serde_json::json;
-use swarm_plan_core::amount::time;
+use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::cluster::hide;
 use termcolor::WriteColor;
 
 use crate::output::diagnosis::{self, Diagnosis, TaskLog, WatchEvidence};
-use crate::output::escaped;
+use crate::output::escape_control_chars;
 use crate::output::plan::{NodeRefusal, TerminalPage};
 #[cfg(test)]
 use crate::output::schema;
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 use swarm_plan_core::watch::{Cause, Progress, ProgressDetails, Stall, State};
 
 use crate::output::watch_note::WatchNote;
@@ -237,7 +237,7 @@ impl WatchView {
 
     /// Describes a stall: `no progress for 2m: shop_web.1 on w2 has not stopped yet`.
     fn stall(&self, stall: &Stall) -> String {
-        let duration = time(rounded_stall(stall));
+        let duration = format_duration(rounded_stall(stall));
         let Some(task) = &stall.task else { return format!("no progress for {duration}") };
 
         let state = match task.state {
@@ -320,7 +320,11 @@ impl WatchView {
         let is_stalled = details.is_some_and(|it| it.stall.is_some());
         match self.expected.get(&progress.service) {
             Some(expected) if progress.state == State::Updating && !is_stalled => {
-                format!("{words}, {} of ~{}", time(now / 1000 * 1000), time(*expected))
+                format!(
+                    "{words}, {} of ~{}",
+                    format_duration(now / 1000 * 1000),
+                    format_duration(*expected)
+                )
             }
             _ => words,
         }
@@ -479,7 +483,7 @@ fn still_running(progress: &Progress, details: &ProgressDetails) -> Option<Strin
     // version.
     let describe_old = || {
         let version = if is_rollback { "failed" } else { "old" };
-        let tasks = count(old_tasks as usize, "task");
+        let tasks = format_count(old_tasks as usize, "task");
         format!("{tasks} of the {version} version still running")
     };
     let describe_current = || {
@@ -512,7 +516,7 @@ fn rounded_stall(stall: &Stall) -> u64 {
 /// Masks secrets in an error from Swarm, which can quote a command line.
 pub(crate) fn without_secrets(text: &str) -> String {
     let hidden = hide::hidden(&json!({ "Err": text }));
-    escaped(hidden["Err"].as_str().unwrap_or_default()).into_owned()
+    escape_control_chars(hidden["Err"].as_str().unwrap_or_default()).into_owned()
 }
 
 #[test]

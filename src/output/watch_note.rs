@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use swarm_plan_core::amount::time;
+use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::plan::moved::MovedTask;
 
-use crate::output::text::few;
+use crate::output::text::join_abbreviated;
 
 /// A remark that does not change the exit code.
 #[derive(Clone, Debug)]
@@ -43,12 +43,15 @@ impl WatchNote {
     pub(super) fn text(&self, nodes: &BTreeMap<String, String>) -> String {
         match self {
             Self::RolledBack(services) => {
-                format!("The last update of {} was rolled back to this version.", few(services))
+                format!(
+                    "The last update of {} was rolled back to this version.",
+                    join_abbreviated(services)
+                )
             }
             Self::Ended(service, age) => format!(
                 "{service} exited with 0 after {}, and Swarm will not restart it. If it should \
                  keep running, set `deploy.restart_policy.condition` to `any`.",
-                time(age / 1000 * 1000)
+                format_duration(age / 1000 * 1000)
             ),
             Self::Forgotten { service, restart } => format!(
                 "Swarm might have forgotten the pending task of {service}, and another deploy \
@@ -56,19 +59,19 @@ impl WatchNote {
             ),
             Self::LostManagers(names) => match names.as_slice() {
                 [name] => format!("The manager {name} is down."),
-                _ => format!("The managers {} are down.", few(names)),
+                _ => format!("The managers {} are down.", join_abbreviated(names)),
             },
             Self::DeadNode { node, services } => {
-                format!("The node {node} is down, and had tasks of {}.", few(services))
+                format!("The node {node} is down, and had tasks of {}.", join_abbreviated(services))
             }
             Self::Foreign(names) => format!(
                 "Not watched: {}, which changed at the same time but might not be part of this deploy.",
-                few(names)
+                join_abbreviated(names)
             ),
             Self::Unattributed(names) => format!(
                 "Someone else might have changed {}, so no rollback is suggested. To get \
                  rollback commands, pass the stack name before `--`.",
-                few(names)
+                join_abbreviated(names)
             ),
             Self::Moved(MovedTask { service, volume, from, to }) => {
                 let constraint = match nodes.get(from) {

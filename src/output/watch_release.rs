@@ -5,15 +5,15 @@ use std::io;
 
 use serde::Serialize;
 use swarm_plan_core::cluster::running::VersionState;
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 
 use swarm_plan_core::watch::{PreviousSpecState, Progress, ProgressDetails, State};
 
 use crate::output::diagnosis::WatchEvidence;
 use crate::output::plan::TerminalPage;
-use crate::output::text::listed;
+use crate::output::text::join_with_and;
 use crate::output::watch_undo::Undo;
-use crate::rules::advice::try_again;
+use crate::rules::advice::force_restart_advice;
 
 /// What is known about the command that deployed.
 #[derive(Debug, Default)]
@@ -95,7 +95,7 @@ impl WatchEvidence {
             if versions.current() == VersionState::Failed && versions.serving().next().is_some() {
                 sentences.push(format!("While {name} is failing, each deploy of this version will stop another working old task."));
             } else if has_no_attempt || service.shortfall(None).is_some_and(|it| it.is_given_up) {
-                let advice = try_again(&self.swarm, &service.spec);
+                let advice = force_restart_advice(&self.swarm, &service.spec);
                 sentences.push(format!(
                     "Deploying the same version will not run {name} again: {advice}."
                 ));
@@ -153,12 +153,12 @@ pub(super) fn versions(details: &ProgressDetails) -> Option<String> {
         let name = image.get(..end).unwrap_or(image);
         match details.images.len() {
             1 => name.to_owned(),
-            _ => format!("{name} ({})", count(*tasks, "task")),
+            _ => format!("{name} ({})", format_count(*tasks, "task")),
         }
     };
 
     let images: Vec<String> = details.images.iter().map(describe).collect();
-    (!images.is_empty()).then(|| format!("using {}", listed(&images)))
+    (!images.is_empty()).then(|| format!("using {}", join_with_and(&images)))
 }
 
 /// The length of `@sha256:` and 12 digits.

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::io;
 
-use swarm_plan_core::amount::time;
-use swarm_plan_core::plural::count;
+use swarm_plan_core::amount::format_duration;
+use swarm_plan_core::plural::format_count;
 use swarm_plan_core::watch::{Progress, State};
 
 use crate::analysis::outcome::DeployStatus;
@@ -12,7 +12,7 @@ use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::diagnosis::{self, WatchEvidence, has_log, long_error};
 use crate::output::plan::TerminalPage;
 use crate::output::status_symbols::StatusSymbol;
-use crate::output::text::few;
+use crate::output::text::join_abbreviated;
 use crate::output::watch::{NO_NETWORKS, WatchEnd, WatchView, with_current_error};
 use crate::output::watch_note::WatchNote;
 use crate::output::watch_release::versions;
@@ -64,7 +64,7 @@ impl WatchVerdict<'_> {
 
     /// Returns the time that has passed, in whole seconds.
     fn took(&self) -> String {
-        time(self.now / 1000 * 1000)
+        format_duration(self.now / 1000 * 1000)
     }
 
     /// Whether the deploy left some services alone, and none of those was followed.
@@ -106,7 +106,8 @@ impl WatchVerdict<'_> {
         page: &mut TerminalPage,
     ) -> io::Result<()> {
         let lines = keys.iter().map(|(service, keys)| {
-            let text = if keys.is_empty() { "does not exist".to_owned() } else { few(keys) };
+            let text =
+                if keys.is_empty() { "does not exist".to_owned() } else { join_abbreviated(keys) };
             (service.clone(), text)
         });
         page.blank()?;
@@ -129,7 +130,7 @@ impl WatchVerdict<'_> {
         let unconverged = end.unconverged();
         let which = match unconverged.as_slice() {
             [only] => only.service.clone(),
-            _ => format!("{} of {}", unconverged.len(), count(followed, "service")),
+            _ => format!("{} of {}", unconverged.len(), format_count(followed, "service")),
         };
         let verb = match (end, unconverged.len()) {
             (WatchEnd::TimedOut(_), 1) => format!("is not ready after {}", self.took()),

@@ -7,7 +7,7 @@ use indexmap::IndexMap;
 use quick_xml::Writer;
 use quick_xml::events::{BytesDecl, Event};
 
-use crate::output::{CheckReport, StackDiagnostics, escaped};
+use crate::output::{CheckReport, StackDiagnostics, escape_control_chars};
 use crate::rules::framework::diagnostic::Diagnostic;
 
 /// Writes `<?xml version="1.0" encoding="UTF-8"?>`.
@@ -17,7 +17,7 @@ pub(super) fn declaration<W: io::Write>(writer: &mut Writer<W>) -> io::Result<()
 
 /// Replaces the characters that XML does not allow, not even as character references.
 pub(super) fn fit(text: &str) -> Cow<'_, str> {
-    let text = escaped(text);
+    let text = escape_control_chars(text);
     let forbidden = ['\u{fffe}', '\u{ffff}'];
     if text.contains(forbidden) { Cow::Owned(text.replace(forbidden, "\u{fffd}")) } else { text }
 }

@@ -72,7 +72,7 @@ pub use former_ids::{GONE, current, is_gone};
 pub(crate) use list::BUILT_IN;
 pub(crate) use network::traefik_network_unshared::cut_off_from_traefik;
 pub use override_file::is_part;
-pub(crate) use placement::placing::eligible;
+pub(crate) use placement::placing::nodes_matching_constraints;
 pub(crate) use placement::swarm_api_not_on_manager::needs_manager;
 pub(crate) use placement::unknown::disturbs_others;
 pub(crate) use references::deploy_input_missing::of_command as missing_stack_file;
@@ -199,7 +199,7 @@ pub(crate) fn has_check(id: &str, matches: impl Fn(&framework::rule::Check) -> b
 }
 
 /// The candidate that is closest to a misspelled word.
-pub use crate::models::words::nearest as near;
+pub use crate::models::words::closest_spelling as near;
 
 /// The id of the rule that is closest to a misspelled name.
 pub fn nearest(name: &str) -> Option<&'static str> {

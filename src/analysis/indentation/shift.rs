@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 use std::iter::successors;
 use std::ops::RangeInclusive;
 
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 
 use crate::analysis::indentation::outline::{Alignment, Row, indent_of, parent};
-use crate::models::words::{code, listed};
+use crate::models::words::{backticked, backticked_sorted_list};
 
 /// The most places at which the shifts that start at one row can end.
 const MAX_ENDS: usize = 40;
@@ -90,12 +90,12 @@ impl Shift {
     /// Returns a message and a help that count spaces, as the parser does for invalid YAML.
     pub(super) fn in_spaces(self, rows: &[Row]) -> (String, String) {
         let side = if self.is_to_the_right(rows) { "left" } else { "right" };
-        let distance = count(self.width.abs_diff(rows[self.first].indent), "space");
+        let distance = format_count(self.width.abs_diff(rows[self.first].indent), "space");
         let message = format!("wrong indentation: the line is {distance} too far {side}");
 
         let own_line = match self.width {
             0 => "remove the spaces at the start of the line".to_owned(),
-            width => format!("indent the line with {}", count(width, "space")),
+            width => format!("indent the line with {}", format_count(width, "space")),
         };
         let help = match self.lines(rows).count() - 1 {
             0 => own_line,
@@ -115,9 +115,9 @@ impl Shift {
         }
 
         let row = &rows[self.first];
-        let key = code(row.key.filter(|_| !row.is_item())?);
+        let key = backticked(row.key.filter(|_| !row.is_item())?);
         let moved = rows[self.first..=self.last].iter();
-        let names = listed(
+        let names = backticked_sorted_list(
             moved.filter(|it| it.indent == row.indent && !it.is_item()).filter_map(|it| it.key),
         );
 
@@ -126,7 +126,7 @@ impl Shift {
         let outer_indent = row.indent.min(self.width);
         let other =
             rows[..self.first].iter().rfind(|it| it.indent <= outer_indent && !it.is_item())?;
-        let other = code(other.key.filter(|_| other.indent == outer_indent)?);
+        let other = backticked(other.key.filter(|_| other.indent == outer_indent)?);
         let (message, help) = if self.is_to_the_right(rows) {
             (
                 format!("{key} is next to {other}, not under it"),

@@ -10,7 +10,7 @@ pub(crate) use remedy::{OutageEdit, OutageRemedy, can_overlap, stops_all_tasks};
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use swarm_plan_core::image::{is_official, repository};
+use swarm_plan_core::image::{image_repository_name, is_official};
 use swarm_plan_core::plan::WITHDRAWAL;
 use swarm_plan_core::source::{Named, Sources};
 use swarm_plan_core::stack::field::FieldValue;
@@ -133,13 +133,13 @@ fn through_routing_table(
     spec: &ServiceSpec,
     stack: &Stack,
 ) -> Option<RequestPath> {
-    let view = traefik::table(stack).view_of(&service.name)?;
+    let view = traefik::traefik_routing_table(stack).view_of(&service.name)?;
     if traefik::is_traefik(service) {
         return None;
     }
 
     let labels = &view.entry(&service.name)?.labels;
-    through_traefik(labels, spec, Some((view, stack.surroundings.stack_name.as_str())))
+    through_traefik(labels, spec, Some((view, stack.context.stack_name.as_str())))
 }
 
 fn is_checked(service: &Named<Service>, stack: &Stack) -> Option<bool> {
@@ -157,7 +157,7 @@ fn is_checked(service: &Named<Service>, stack: &Stack) -> Option<bool> {
         || match stack.images.config(service) {
             Some(config) => config.is_complete(),
             // Docker's official images have no health check.
-            None => FieldValue::of(&service.image).is(|it| is_official(repository(it))),
+            None => FieldValue::of(&service.image).is(|it| is_official(image_repository_name(it))),
         };
     has_none.then_some(false)
 }
@@ -213,7 +213,7 @@ fn through_traefik(
 
 /// Returns the full name of the Traefik service that the stack `stack_name` sees in `view`.
 fn proxy_name(view: &ProxyView, stack_name: &str) -> Option<String> {
-    let seen = view.seen.as_ref()?;
+    let seen = view.visible_proxy.as_ref()?;
     let stack = seen.stack.as_deref().unwrap_or(stack_name).to_owned();
     Some(ServiceId { stack, service: seen.proxy.service.name.value.clone() }.full_name())
 }

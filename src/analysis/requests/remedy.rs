@@ -92,7 +92,7 @@ pub(crate) fn can_overlap(spec: &ServiceSpec) -> bool {
     let task = &spec.task_template;
     let container = &spec.task_template.container_spec;
     container.mounts.iter().all(|it| it.read_only)
-        && !image::known(&container.image).is_some_and(|it| it.is_keeper())
+        && !image::recognize_image(&container.image).is_some_and(|it| it.is_keeper())
         && spec.endpoint_spec.iter().flat_map(|it| &it.ports).all(PortConfig::is_ingress)
         && task.placement.iter().all(|it| it.max_replicas == 0)
         && task.resources.iter().all(|it| it.reservations.is_none())

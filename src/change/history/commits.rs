@@ -111,7 +111,8 @@ pub(super) fn deploy_files(deploy: &StackDeploy) -> BTreeSet<PathBuf> {
         deploy.source.routes.iter().flat_map(|it| deploy.source.script_reads.of_run(&it.run));
     let of_scripts =
         of_runs.chain(deploy.script()).chain(deploy.source.method.values_file.as_deref());
-    let others = deploy.source.sourced.iter().cloned().chain(deploy.configuration_files());
+    let others =
+        deploy.source.sourced_env_files.iter().cloned().chain(deploy.configuration_files());
 
     let mut files: BTreeSet<_> = of_scripts.map(|it| deploy.source.root.join(it)).collect();
     files.extend(others.map(|it| full_path(&it)));

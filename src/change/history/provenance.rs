@@ -6,7 +6,7 @@ use std::sync::Mutex;
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
-use swarm_plan_core::source::{Sources, Span, clean};
+use swarm_plan_core::source::{Sources, Span, normalize_path};
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
@@ -208,9 +208,9 @@ fn committed_values(
 ) -> BTreeMap<String, String> {
     let is_committed = |span: Span| {
         stack.files.iter().any(|it| it.source == span.source)
-            || inputs
-                .tree()
-                .is_tracked(&clean(&inputs.working_dir.join(&sources.get(span.source).name)))
+            || inputs.tree().is_tracked(&normalize_path(
+                &inputs.working_dir.join(&sources.get(span.source).name),
+            ))
     };
     let is_public = |value: &&Text| {
         let span = value.span();
@@ -310,7 +310,7 @@ fn is_from_outside_git(
         let service = change.key.as_ref().and_then(|it| stack.service(it));
         let directory = inputs.working_dir.join(&stack.working_dir);
         let mut files = service.into_iter().flat_map(|it| it.env_file.iter());
-        return files.any(|it| is_ignored(&clean(&directory.join(&it.value))));
+        return files.any(|it| is_ignored(&normalize_path(&directory.join(&it.value))));
     }
 
     // Some tools put a hash of the content into the name of a secret or config.

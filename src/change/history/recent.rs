@@ -216,7 +216,7 @@ fn distrust_defaults(today: &mut LoadedStack) {
         || deploy.source.method.pipeline.as_ref().is_some_and(|it| !it.absent_env_files.is_empty());
 
     let variables = today.stack.variables.iter().filter(|it| it.is_set || has_unread_env_file);
-    let mut given = deploy.source.given.clone();
+    let mut given = deploy.source.deploy_time_variables.clone();
     given.names.extend(variables.map(|it| it.name.clone()));
     *deploy = deploy.clone().with_given(given);
 }

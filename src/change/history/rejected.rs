@@ -19,7 +19,7 @@ use crate::change::read::{self, OrLog};
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::report::RepositoryFinding;
 use crate::deploy::{DeployInputs, Workspace};
-use crate::repository::disk::{Disk, clean, is_in_index};
+use crate::repository::disk::{Disk, is_in_index, normalize_path};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::TrackedFinding;
 use crate::rules::framework::rule::FailureScope;
@@ -113,7 +113,7 @@ fn lacks_untracked_file(problem: &Problem) -> bool {
     else {
         return false;
     };
-    let path = clean(Path::new(path));
+    let path = normalize_path(Path::new(path));
     (Disk.size(&path).is_ok() || Disk.is_ignored(&path)) && !is_in_index(&path)
 }
 
@@ -200,7 +200,7 @@ impl OldState {
         };
         let Some(old_files) = old.files() else { return false };
 
-        let (_, stack) = &*workspace.memory.load_shared(new);
+        let (_, stack) = &*workspace.parse_cache.load_shared(new);
         new.object_names(stack).iter().any(|(file, name)| {
             old.object_names.get(file).is_some_and(|it| it != name)
                 && !read::differs(old_files, new.tree(), file)
@@ -212,7 +212,7 @@ impl DeployInputs {
     /// Returns the name, or else the key, of each config and secret, by the absolute path of its file.
     pub(in crate::change) fn object_names(&self, stack: &Stack) -> BTreeMap<PathBuf, String> {
         let entry = |object: &Named<FileObject>| {
-            let file = clean(&self.working_dir.join(&object.value.file.as_ref()?.value));
+            let file = normalize_path(&self.working_dir.join(&object.value.file.as_ref()?.value));
             let name = match text(object.value.name.as_ref()) {
                 "" => object.name.value.as_str(),
                 name => name,

@@ -60,7 +60,7 @@ impl StackCommits {
         let contents = reads.record.questions().filter(|(it, _)| *it == FileAccess::Content);
 
         let mut paths = deploy_files(deploy);
-        if let Some(Origin::Deployed { path, .. }) = &deploy.source.from
+        if let Some(Origin::Deployed { path, .. }) = &deploy.source.origin
             && prose::is_document(Path::new(path))
         {
             self.documents.insert(path.clone());

@@ -88,7 +88,10 @@ pub(super) struct FailureKey {
 impl FailureKey {
     pub(super) fn of(finding: &TrackedFinding, diff: &Diff) -> Self {
         let object = changed_object(finding, diff).map(|it| vec![it.name.clone()]);
-        Self { rule: finding.rule, subject: object.unwrap_or_else(|| finding.losses.clone()) }
+        Self {
+            rule: finding.rule,
+            subject: object.unwrap_or_else(|| finding.acceptance_keys.clone()),
+        }
     }
 }
 

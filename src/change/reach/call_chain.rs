@@ -13,7 +13,7 @@ use crate::change::reach::outline::{FileUse, ReferencedPaths, ScriptOutline, Sta
 use crate::change::reach::purpose::is_application_file;
 use crate::change::reach::versions::FileVersions;
 use crate::change::reach::{ChangeReach, DeployUnknowns, cached};
-use crate::repository::discovery::kind::{ScriptFormat, kind};
+use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::programs::ProgramAction;
 use crate::repository::discovery::{is_match, is_specific, path};
 
@@ -235,8 +235,8 @@ impl ChangeReach {
             let crosses_stack_folders = self.stack_folder(file) != self.stack_folder(script);
             usage.is_shared |= crosses_stack_folders;
 
-            let may_be_run =
-                !is_application_file(file) && kind(file) != Some(ScriptFormat::Document);
+            let may_be_run = !is_application_file(file)
+                && detect_script_format(file) != Some(ScriptFormat::Document);
             if may_be_run {
                 // The text of the call selects the jobs that run, as in `make release`.
                 let truncated_call = format!("{:.MAX_CALL_CHARS$}", statement.text);
@@ -389,7 +389,8 @@ fn is_path_to(file: &str, word: &str, script: &str) -> bool {
 /// Whether a file is a script, or has settings with a command substitution.
 fn may_run_commands(file: &FileVersions) -> bool {
     let has_substitution = || file.text().contains("$(") || file.text().contains('`');
-    file.is_script || kind(&file.path) != Some(ScriptFormat::Yaml) && has_substitution()
+    file.is_script
+        || detect_script_format(&file.path) != Some(ScriptFormat::Yaml) && has_substitution()
 }
 
 /// Whether a script might work in `folder`: it has `cd sizes`, or the name on its own, as in

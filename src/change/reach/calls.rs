@@ -10,7 +10,7 @@ use crate::change::reach::ChangeReach;
 use crate::change::reach::names::referenced_variables;
 use crate::change::reach::outline::command::ParsedCommand;
 use crate::change::reach::outline::{FileUse, ScriptOutline, Statement};
-use crate::repository::discovery::kind::{ScriptFormat, kind};
+use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::path;
 
 /// What decides the effect of one call.
@@ -49,7 +49,9 @@ impl ChangeReach {
     /// A quick test that saves parsing most scripts.
     fn may_name_deploy_script(&self, text: &str) -> bool {
         let mut scripts = self.deploy_scripts.iter().chain(&self.runs);
-        scripts.any(|it| kind(it) != Some(ScriptFormat::Shell) || text.contains(path::name(it)))
+        scripts.any(|it| {
+            detect_script_format(it) != Some(ScriptFormat::Shell) || text.contains(path::name(it))
+        })
     }
 
     /// Returns the calls of deploy scripts in one version of `script`, except in the jobs that discovery has followed.
@@ -88,7 +90,8 @@ impl ChangeReach {
 
         self.referenced_paths(script, statement).files.iter().any(|callee| {
             if self.runs.contains(callee)
-                || self.deploy_scripts.contains(callee) && kind(callee) == Some(ScriptFormat::Shell)
+                || self.deploy_scripts.contains(callee)
+                    && detect_script_format(callee) == Some(ScriptFormat::Shell)
             {
                 return true;
             }

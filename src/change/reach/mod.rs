@@ -49,7 +49,7 @@ use crate::change::reach::purpose::is_application_file;
 use crate::change::reach::versions::FileVersions;
 use crate::change::read;
 use crate::deploy::StackDeploy;
-use crate::repository::discovery::kind::{ScriptFormat, kind};
+use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::{
     DeployGap, Project, Reason, RepositoryOverview, deployed_by, is_stack_template, path,
 };
@@ -136,7 +136,8 @@ impl ChangeReach {
         }
 
         let ways_to_deploy = deploys.iter().flat_map(|it| &it.source.routes);
-        let loaded_env_files = deploys.iter().flat_map(|it| &it.source.method.loaded.files);
+        let loaded_env_files =
+            deploys.iter().flat_map(|it| &it.source.method.loaded_env_files.files);
         // `overview.files` is the sorted list of the files that exist after the change.
         let removed = changed.iter().filter(|it| overview.files.binary_search(it).is_err());
         Some(Self {
@@ -146,7 +147,11 @@ impl ChangeReach {
             overview,
             stack_file_names: stack_files.iter().map(|it| path::name(it).to_owned()).collect(),
             // `kind` recognizes the names of files that can hold commands, such as `*.sh`, `*.yml` and `Makefile`.
-            changed_scripts: changed.iter().filter(|it| kind(it).is_some()).cloned().collect(),
+            changed_scripts: changed
+                .iter()
+                .filter(|it| detect_script_format(it).is_some())
+                .cloned()
+                .collect(),
             // Commands are split at spaces, so these paths need a separate search.
             changed_with_spaces: changed.iter().filter(|it| it.contains(' ')).cloned().collect(),
             changed,
@@ -245,7 +250,7 @@ impl ChangeReach {
 
     /// Whether a file is a template of a stack, although its name does not say so.
     fn is_undiscovered_template(&self, file: &str) -> bool {
-        kind(file).is_none()
+        detect_script_format(file).is_none()
             && !is_application_file(file)
             && !self.is_sample_or_unused(file)
             && is_stack_template(file, &self.text(self.base.later(), file))
@@ -360,7 +365,7 @@ fn keep_possible_inputs(files: &mut BTreeSet<String>, project: &Project) {
         project.overview.scripts.values().any(|script| name.find(script.as_bytes()).is_some())
     };
 
-    files.retain(|file| kind(file) != Some(ScriptFormat::Document));
+    files.retain(|file| detect_script_format(file) != Some(ScriptFormat::Document));
     files.retain(|file| {
         !is_application_file(file) || is_in_script(file) || rewriters.contains(file)
     });

@@ -1,6 +1,6 @@
 //! Classifies a file as a script, an application file, or a file that might contain settings.
 
-use crate::repository::discovery::kind::{ScriptFormat, kind};
+use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::path;
 
 /// The extensions of source code and media. Such files go into an image, and do not set variables for a deploy.
@@ -10,7 +10,7 @@ const APPLICATION_EXTENSIONS: &str = "c cc cjs cpp cs css dart ex exs gif go h h
 /// Whether a file belongs to an application or its image, as `app.js`, `Dockerfile` and `package-lock.json` do.
 pub(super) fn is_application_file(file: &str) -> bool {
     let extension = file.rsplit('.').next();
-    kind(file).is_none() && APPLICATION_EXTENSIONS.split(' ').any(|it| Some(it) == extension)
+    detect_script_format(file).is_none() && APPLICATION_EXTENSIONS.split(' ').any(|it| Some(it) == extension)
         // This matches both `Dockerfile` and `web.dockerfile`.
         || path::name(file).contains("ockerfile")
         || ["-lock.json", "-lock.yaml"].iter().any(|it| file.ends_with(it))
@@ -24,7 +24,7 @@ pub(super) fn is_script(file: &str, text: &str) -> bool {
     let is_setting_or_comment =
         |line: &str| line.starts_with("export ") || line.starts_with('#') || !line.contains(' ');
 
-    match kind(file) {
+    match detect_script_format(file) {
         Some(ScriptFormat::Make | ScriptFormat::Just) => true,
         Some(ScriptFormat::Shell) => {
             // `kind` guesses `Shell` for most names without an extension, such as `deploy` and `REPLICAS`.

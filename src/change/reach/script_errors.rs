@@ -10,7 +10,7 @@ use crate::change::reach::ChangeReach;
 use crate::change::reach::outline::ScriptOutline;
 use crate::change::reach::outline::syntax_error::{SyntaxError, line_index};
 use crate::change::read;
-use crate::repository::discovery::kind::{ScriptFormat, kind};
+use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::{mentions_deploy, path};
 use crate::repository::disk::is_stored_with_cr;
 use crate::rules::framework::change::ScriptError;
@@ -18,7 +18,7 @@ use crate::rules::framework::change::ScriptError;
 impl ChangeReach {
     /// Returns why a shell can no longer run a script that a deploy uses, if the change causes that.
     pub(in crate::change) fn script_error(&self, file: &str) -> Option<ScriptError> {
-        if kind(file).is_none() && !self.sourced.contains(file) {
+        if detect_script_format(file).is_none() && !self.sourced.contains(file) {
             return None;
         }
 
@@ -62,7 +62,7 @@ impl ChangeReach {
             // The stacks that it still deploys have a finding for that.
             return (!self.is_of_known_deploy(file)).then_some(index + 1);
         }
-        if self.sourced.contains(file) || kind(file) == Some(ScriptFormat::Shell) {
+        if self.sourced.contains(file) || detect_script_format(file) == Some(ScriptFormat::Shell) {
             return syntax_error(file, text);
         }
         // The steps of a workflow with `shell: pwsh` do not use POSIX syntax.

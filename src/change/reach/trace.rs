@@ -22,7 +22,7 @@ use crate::change::reach::outline::{FileUse, ScriptOutline, Statement};
 use crate::change::reach::purpose::is_application_file;
 use crate::change::reach::versions::FileVersions;
 use crate::change::reach::{ChangeReach, DeployUnknowns};
-use crate::repository::discovery::kind::{ScriptFormat, kind};
+use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::{EnvironmentSet, path};
 
 /// Something that a deploy depends on, and that statements in its call chain might define.
@@ -227,9 +227,9 @@ impl<'a> Trace<'a> {
         reach.env_files.contains(file)
             || self.is_beside_other_stack(file) && (!usage.is_shared || has_own_copy())
             // A script that deploys another stack keeps its variables to itself.
-            || reach.deploy_scripts.contains(file) && kind(file) == Some(ScriptFormat::Shell)
+            || reach.deploy_scripts.contains(file) && detect_script_format(file) == Some(ScriptFormat::Shell)
             || ["example", "sample"].iter().any(|it| name.contains(it))
-            || (is_application_file(file) || kind(file) == Some(ScriptFormat::Document)) && !reach.changed.contains(file)
+            || (is_application_file(file) || detect_script_format(file) == Some(ScriptFormat::Document)) && !reach.changed.contains(file)
     }
 
     /// Whether a file is in the directory of another stack, as `blog/live.env` is for a deploy of `shop/stack.yml`.
@@ -607,7 +607,8 @@ impl<'a> Trace<'a> {
     /// Whether `program` might generate a stack file of unknown source, as a `render.py` with `write('out.yml')` might.
     fn may_be_stack_generator(&self, program: &FileVersions) -> bool {
         // Shell scripts, Makefiles and pipelines are traced command by command instead.
-        let is_unparsed_language = matches!(kind(&program.path), None | Some(ScriptFormat::Code));
+        let is_unparsed_language =
+            matches!(detect_script_format(&program.path), None | Some(ScriptFormat::Code));
         is_unparsed_language
             && self.unknowns.is_stack_source_unknown
             && self.unknowns.generated_files.iter().any(|name| program.text().contains(name))

@@ -149,7 +149,7 @@ impl OpenQuestions {
         if is_lone_file
             || deploy.options.strict
             || deploy.options.has_known_inputs
-            || deploy.source.from.is_none()
+            || deploy.source.origin.is_none()
         {
             return Self::default();
         }

@@ -393,8 +393,8 @@ impl FixApplier {
         match self.count {
             0 => format!("{verb} nothing{more}"),
             count => {
-                let problems = plural::count(count, "problem");
-                let files = plural::count(self.files.len(), "file");
+                let problems = plural::format_count(count, "problem");
+                let files = plural::format_count(self.files.len(), "file");
                 format!("{verb} {problems} in {files}{more}")
             }
         }

@@ -12,7 +12,7 @@ use crate::cli::args::StackArgs;
 use crate::cli::error::Error;
 use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::{choose, terminal};
-use crate::output::{StackDescription, escaped, few};
+use crate::output::{StackDescription, escape_control_chars, join_abbreviated};
 use crate::repository::discovery::{Reason, SkippedFile, is_retired, resembles_stack};
 
 /// The maximum number of skipped files listed in the error "no stack files found".
@@ -60,9 +60,9 @@ pub(in crate::cli) fn is_worth_naming(file: &SkippedFile, files: &dyn Files) -> 
 pub(super) fn describe_checked(stack: &StackDescription) -> String {
     format!(
         "checks {}: {} ({})",
-        escaped(&stack.name),
-        escaped(&stack.files.join(" + ")),
-        escaped(&stack.from)
+        escape_control_chars(&stack.name),
+        escape_control_chars(&stack.files.join(" + ")),
+        escape_control_chars(&stack.from)
     )
 }
 
@@ -71,7 +71,7 @@ pub(in crate::cli) fn no_stacks(args: &StackArgs, projects: &mut OpenProjects) -
     if let Some(name) = &args.name {
         return choose::unknown(name, projects);
     }
-    match projects.left_out(&projects.here.clone()) {
+    match projects.left_out(&projects.current_dir.clone()) {
         Ok(left_out) => Error::usage(no_stacks_message(&left_out, "-c FILE", projects)),
         Err(error) => error,
     }
@@ -92,11 +92,11 @@ pub(super) fn no_stacks_message(
         let _ = write!(text, "\n  and {} more", left_out.len() - MAX_LISTED_FILES);
     }
 
-    let given_up = projects.given_up(&projects.here.clone()).unwrap_or_default();
+    let given_up = projects.given_up(&projects.current_dir.clone()).unwrap_or_default();
     let unfollowed: Vec<_> = given_up.iter().flat_map(|(_, gaps)| gaps).collect();
     for gap in unfollowed.iter().take(MAX_LISTED_FILES) {
         let reason = gap.reason().unwrap_or_default();
-        let _ = write!(text, "\n  not checked: {}: {reason}", escaped(&gap.name));
+        let _ = write!(text, "\n  not checked: {}: {reason}", escape_control_chars(&gap.name));
     }
 
     if !unfollowed.is_empty() {
@@ -119,22 +119,23 @@ pub(super) fn no_stacks_message(
 
 /// Returns a further line for the message, if the repository has stacks in other directories.
 fn stacks_elsewhere(projects: &mut OpenProjects) -> Option<String> {
-    let project = projects.around(&projects.here.clone(), SearchDepth::Whole).ok()?;
+    let project =
+        projects.project_containing(&projects.current_dir.clone(), SearchDepth::Whole).ok()?;
     let files: BTreeSet<_> = project.stacks.iter().filter_map(|it| it.files.first()).collect();
     if files.is_empty() {
         return None;
     }
     Some(format!(
         "\nThe repository has {}; run the command at its root.",
-        few(&Vec::from_iter(files))
+        join_abbreviated(&Vec::from_iter(files))
     ))
 }
 
 fn describe_skipped(file: &SkippedFile) -> String {
     format!(
         "not checked: {}: {}",
-        escaped(&file.path),
-        escaped(&gap(file).reason().unwrap_or_default())
+        escape_control_chars(&file.path),
+        escape_control_chars(&gap(file).reason().unwrap_or_default())
     )
 }
 

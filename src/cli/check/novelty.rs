@@ -40,7 +40,7 @@ pub(super) fn open(
     let names_stacks = has_paths && !args.changed;
     let stack_directory =
         if names_stacks { today.chosen.first().and_then(|it| it.directory().ok()) } else { None };
-    let directory = stack_directory.unwrap_or_else(|| projects.here.clone());
+    let directory = stack_directory.unwrap_or_else(|| projects.current_dir.clone());
     let root = root_of(&directory, &Disk);
 
     let bases = hook::bases(args, &root)?;
@@ -61,7 +61,7 @@ pub(super) fn open(
     };
 
     let reach = if names_stacks { SearchDepth::Near } else { SearchDepth::Whole };
-    let project = projects.around(&directory, reach)?;
+    let project = projects.project_containing(&directory, reach)?;
     let error = match RepositoryChange::open(&request, today, project) {
         Ok(change) => return Ok(change),
         Err(error) => Error::from(error),

@@ -7,7 +7,7 @@ use indexmap::IndexMap;
 use swarm_plan_core::source::{SourceId, Sources};
 use termcolor::WriteColor;
 
-use crate::cli::error::shown;
+use crate::cli::error::path_for_display;
 use crate::deploy;
 use crate::output;
 use crate::repository::disk;
@@ -26,7 +26,8 @@ pub(super) struct FixPatch(IndexMap<PathBuf, [PatchText; 2]>);
 /// Returns the path that a patch has for the source with this name.
 pub(super) fn path_of(name: &str) -> PathBuf {
     let path = Path::new(name);
-    disk::absolute(path).map_or_else(|_| path.to_owned(), |it| deploy::relative(disk::clean(&it)))
+    disk::absolute(path)
+        .map_or_else(|_| path.to_owned(), |it| deploy::relativize_path(disk::normalize_path(&it)))
 }
 
 impl FixPatch {
@@ -53,7 +54,7 @@ impl FixPatch {
     pub(super) fn write(&self, out: &mut dyn WriteColor) -> io::Result<bool> {
         let mut is_masked = false;
         for (path, [old, new]) in &self.0 {
-            let name = shown(path);
+            let name = path_for_display(path);
             let texts = [&*old.text, &*new.text];
             let starred = [&*old.starred, &*new.starred];
             is_masked |= output::write_starred_diff(&name, texts, starred, out)?;

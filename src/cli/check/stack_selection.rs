@@ -16,7 +16,7 @@ use crate::cli::check::arguments::Arguments;
 use crate::cli::check::{ineffective_overrides, left_out, novelty};
 use crate::cli::choose;
 use crate::cli::error::Error;
-use crate::cli::error::shown;
+use crate::cli::error::path_for_display;
 use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::{live, running_stacks, terminal};
 use crate::deploy::report::{Baseline, ReportOptions, RepositoryReport, StacksToCheck};
@@ -218,12 +218,12 @@ fn find_selected_stacks(
     if !args.stack.files.is_empty() {
         selection.deploys.push(choose::of_files(options, projects)?);
     } else if args.changed {
-        let here = projects.here.clone();
+        let here = projects.current_dir.clone();
         // With `--changed`, the paths are edited files, which any stack of the repository might use.
-        let root = projects.around(&here, SearchDepth::Whole)?.root.clone();
+        let root = projects.project_containing(&here, SearchDepth::Whole)?.root.clone();
         selection.add_directory(&root, None, projects)?;
     } else if words.is_empty() {
-        let here = projects.here.clone();
+        let here = projects.current_dir.clone();
         selection.add_directory(&here, name, projects)?;
     } else {
         selection.add_paths(words, name, projects)?;
@@ -283,13 +283,13 @@ fn describe(deploys: &[StackDeploy]) {
         if let Some(nodes) = &deploy.swarm.nodes
             && inventories.insert(nodes)
         {
-            terminal::complain(&format!("inventory: {}", shown(nodes)));
+            terminal::complain(&format!("inventory: {}", path_for_display(nodes)));
         }
         if let Some(settings) = &deploy.options.settings
             && settings_files.insert(&settings.path)
         {
-            let path = deploy::relative(settings.path.clone());
-            terminal::complain(&format!("settings: {}", shown(&path)));
+            let path = deploy::relativize_path(settings.path.clone());
+            terminal::complain(&format!("settings: {}", path_for_display(&path)));
         }
     }
 }

@@ -21,7 +21,7 @@ use crate::cli::terminal::{self, Terminal};
 use crate::deploy::DeployInputs;
 use crate::deploy::rejected_files::RejectedFiles;
 use crate::masking::mask::stream;
-use crate::output::few;
+use crate::output::join_abbreviated;
 use crate::rules;
 
 /// Prints a stack file with only the services of `--only`, to be piped to `docker stack deploy -c -`.
@@ -109,12 +109,15 @@ fn unknown(stack: &Stack, keys: &[&str]) -> Option<String> {
         return Some(format!("{path} does not exist here"));
     }
     if !stack.unknown.steps.is_empty() {
-        return Some(format!("its deploy first passes the files to {}", few(&stack.unknown.steps)));
+        return Some(format!(
+            "its deploy first passes the files to {}",
+            join_abbreviated(&stack.unknown.steps)
+        ));
     }
-    if !stack.unknown.marks.is_empty() {
+    if !stack.unknown.substitution_markers.is_empty() {
         return Some(format!(
             "its deploy replaces {}",
-            few(&Vec::from_iter(stack.unknown.shown_marks()))
+            join_abbreviated(&Vec::from_iter(stack.unknown.shown_marks()))
         ));
     }
 
@@ -139,7 +142,7 @@ fn ask_for_values(names: BTreeSet<&String>) -> Option<String> {
     if names.is_empty() {
         return None;
     }
-    let names = few(&names);
+    let names = join_abbreviated(&names);
     Some(format!("no value is known for {names}; export a value, or pass `--env-file`"))
 }
 

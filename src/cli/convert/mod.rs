@@ -15,7 +15,7 @@ use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::environment::Environment;
 
 use crate::cli::args::{GlobalArgs, ListFormat};
-use crate::cli::error::{Error, shown};
+use crate::cli::error::{Error, path_for_display};
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
 use crate::cli::write;
@@ -24,7 +24,7 @@ use crate::deploy_tools::convert::{
 };
 use crate::masking::mask::stream;
 use crate::output::{ConversionReport, place};
-use crate::repository::disk::{Disk, clean};
+use crate::repository::disk::{Disk, normalize_path};
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
@@ -97,7 +97,7 @@ fn request(args: &Arguments) -> Result<ConversionRequest<'_>, Error> {
 
     let directory =
         env::current_dir().map_err(|source| Error::Read { path: ".".into(), source })?;
-    let absolute = |path: &PathBuf| clean(&directory.join(path));
+    let absolute = |path: &PathBuf| normalize_path(&directory.join(path));
     let variables = env::vars_os()
         .filter_map(|(name, value)| Some((name.into_string().ok()?, value.into_string().ok()?)));
 
@@ -126,9 +126,10 @@ fn run_with_variables(
     let added = request.variables.iter().filter(|(name, _)| env::var_os(name).is_none());
     match Command::new(program).args(arguments).envs(added).status() {
         Ok(status) => Ok(Outcome::clean_if(status.success())),
-        Err(error) => {
-            Err(Error::usage(format!("cannot run {}: {error}", shown(Path::new(program)))))
-        }
+        Err(error) => Err(Error::usage(format!(
+            "cannot run {}: {error}",
+            path_for_display(Path::new(program))
+        ))),
     }
 }
 
@@ -155,7 +156,8 @@ fn check_targets(conversion: &Conversion, force: bool) -> Result<(), Error> {
         conversion.inputs.iter().filter_map(|it| fs::canonicalize(it).ok()).collect();
 
     for file in conversion.files.iter().rev().filter(|it| it.path.symlink_metadata().is_ok()) {
-        let name = shown(Path::new(if file.shown.is_empty() { "." } else { &file.shown }));
+        let name =
+            path_for_display(Path::new(if file.shown.is_empty() { "." } else { &file.shown }));
         let problem = if fs::canonicalize(&file.path).is_ok_and(|it| inputs.contains(&it)) {
             "is part of the project; choose another file with `--output`"
         } else if !file.path.is_file() {

@@ -25,7 +25,7 @@ use crate::deploy::rejected_files::RejectedFiles;
 use crate::deploy::{DeployInputs, Workspace};
 use crate::output::views::compare::{self, ComparisonOptions, UnchangedStackOptions};
 use crate::output::{ComparedStack, PlanFormat, ReportOptions, ReviewedComparison, StackState};
-use crate::repository::disk::shown;
+use crate::repository::disk::path_for_display;
 
 /// How a stack is treated if none of its files has changed since the revision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -97,7 +97,7 @@ impl<'a> Comparer<'a> {
         stack.qualifier.clone_from(&inputs.deploy.source.qualifier);
         stack.all_gaps.extend(&assumed);
         if has_caveat && stack.rows.is_empty() && assumed.iter().next().is_some() {
-            let (sources, loaded) = workspace.memory.load(&inputs);
+            let (sources, loaded) = workspace.parse_cache.load(&inputs);
             let is_assumed = |name: &String| assumed.has(GapKind::EarlierValues, &name.into());
             let variables = inputs.release_variables(&loaded, &sources, is_assumed);
             stack.assumed_variables = variables.into_iter().map(|it| it.name).collect();
@@ -188,7 +188,7 @@ impl<'a> Comparer<'a> {
         let is_brief = !is_shown && !self.global.verbose && self.args.show.is_empty();
         let unchanged_options = UnchangedStackOptions {
             old_name,
-            parsed: Some(workspace.memory.load(inputs)),
+            parsed: Some(workspace.parse_cache.load(inputs)),
             reported: &impact.findings,
             with_calls: is_shown,
             is_brief,
@@ -281,7 +281,7 @@ fn removed(old: &OldSideSource) -> Result<ComparedStack, Error> {
     let mut inputs = deploy.without_nodes().with_unknown_variables().read_from(&workspace)?;
     let stack = inputs.load();
     let left =
-        stack.services.iter().map(|it| Namespace(&inputs.name).name_of(&it.name.value)).collect();
+        stack.services.iter().map(|it| Namespace(&inputs.name).qualify(&it.name.value)).collect();
     Ok(ComparedStack {
         left,
         qualifier: deploy.source.qualifier.clone(),
@@ -380,7 +380,7 @@ fn report_shared_env_files(mut old: DeployInputs, new_files: &BTreeSet<PathBuf>)
     for path in old.service_env_files(&stack).intersection(new_files) {
         terminal::complain(&format!(
             "both stacks read {}, so its changes are not shown; to see them, use `--git REVISION`",
-            shown(path)
+            path_for_display(path)
         ));
     }
 }

@@ -22,7 +22,7 @@ use crate::deploy::drift::{self, DriftedKeys};
 use crate::deploy_tools::command::SwarmSelection;
 use crate::output::{
     ComparedChange, ComparedStack, NO_NETWORKS, ReviewedComparison, StackDescription, StackState,
-    UndeclaredObjects, few,
+    UndeclaredObjects, join_abbreviated,
 };
 use crate::rules;
 
@@ -62,7 +62,8 @@ impl SwarmOverview {
             let Some(deploy) = new else { continue };
             let StackDescription { name, files, .. } = deploy.about();
             if !stacks(&self.running).contains_key(name.as_str()) {
-                self.troubles.push((name, format!("is not deployed ({})", few(&files))));
+                self.troubles
+                    .push((name, format!("is not deployed ({})", join_abbreviated(&files))));
                 continue;
             }
 
@@ -80,8 +81,10 @@ impl SwarmOverview {
         }
 
         for (name, services) in undeclared {
-            self.troubles
-                .push((name, format!("is running, but has no stack file ({})", few(&services))));
+            self.troubles.push((
+                name,
+                format!("is running, but has no stack file ({})", join_abbreviated(&services)),
+            ));
         }
         comparer.has_differences = has_differences || !self.troubles.is_empty();
         self.add_section(change);

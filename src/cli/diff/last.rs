@@ -50,7 +50,7 @@ pub(super) fn run(
     }
 
     let mut projects = OpenProjects::new(global)?;
-    let root = root_of(&projects.here, &Disk);
+    let root = root_of(&projects.current_dir, &Disk);
     let head = Revision::open(&root, "HEAD")
         .map_err(|it| Error::usage(format!("cannot run git: {it}")))?
         .ok_or_else(|| Error::usage("`--last` needs a Git repository with commits"))?;
@@ -85,8 +85,10 @@ impl HistoryReview<'_> {
         let is_named = !self.args.sides.is_empty()
             || !self.args.stack.files.is_empty()
             || self.args.stack.name.is_some();
-        if !is_named && projects.here == self.root {
-            self.search.count_unfollowed_deploys(projects.around(&self.root, SearchDepth::Whole)?);
+        if !is_named && projects.current_dir == self.root {
+            self.search.count_unfollowed_deploys(
+                projects.project_containing(&self.root, SearchDepth::Whole)?,
+            );
         }
         self.compare_with("HEAD", projects)?;
         Ok(!deploys.is_empty())
@@ -189,7 +191,7 @@ impl HistoryReview<'_> {
 
     /// Whether a commit has none of the stacks that the user asks about, as is usual for an early one.
     fn lacks_stacks(&self, projects: &mut OpenProjects) -> Result<bool, Error> {
-        projects.around(&self.root, SearchDepth::Whole)?;
+        projects.project_containing(&self.root, SearchDepth::Whole)?;
         match choose::all(&self.args.sides, &self.args.stack, projects) {
             Err(Error::Usage(_)) => Ok(true),
             chosen => Ok(chosen?.is_empty()),

@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 use swarm_plan_core::value::shell;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
@@ -38,7 +38,7 @@ pub(super) fn pairs(
 ) -> Result<(Vec<StackPair>, UnattributedChange), Error> {
     let directory = match today.chosen.first() {
         Some(first) if is_named => first.directory()?,
-        _ => projects.here.clone(),
+        _ => projects.current_dir.clone(),
     };
     let (name, mut change) = open_change(&mut today, &directory, is_named, args, global, projects)?;
 
@@ -108,8 +108,11 @@ fn open_change<'a>(
             deploy.options.levels.engine = args.engine;
         },
     };
-    let change =
-        RepositoryChange::open(&request, today, projects.around(directory, SearchDepth::Near)?)?;
+    let change = RepositoryChange::open(
+        &request,
+        today,
+        projects.project_containing(directory, SearchDepth::Near)?,
+    )?;
     Ok((name, change))
 }
 
@@ -245,7 +248,7 @@ fn bases(root: &Path, name: &str, global: &GlobalArgs) -> Result<Vec<String>, Er
         terminal::complain(&format!(
             "this branch is {} behind `{start}`, so its deploy would also undo those changes\n\
              To see only the changes of the branch, compare with `{}`.",
-            count(commits, "commit"),
+            format_count(commits, "commit"),
             shell::word(&format!("{start}...HEAD")),
         ));
     }

@@ -21,8 +21,8 @@ use crate::deploy::{self, LiveSwarm, StackDeploy, Workspace, neighbors};
 use crate::output::PlanFormat;
 use crate::repository::discovery::root_of;
 use crate::repository::disk::Disk;
+use crate::repository::disk::path_for_display;
 use crate::repository::disk::revision::TreeSource;
-use crate::repository::disk::shown;
 use crate::repository::phase::Phase;
 
 /// The stacks to compare.
@@ -146,7 +146,7 @@ fn revision_and_file(
     projects: &OpenProjects,
     global: &GlobalArgs,
 ) -> Result<(OldSideSource, StackDeploy), Error> {
-    let root = root_of(&projects.here, &Disk);
+    let root = root_of(&projects.current_dir, &Disk);
     let mut earlier = words::open(&root, &TreeSource::Commit(name.to_owned()), args, global)?;
     let deploy = choose::one(&[], &args.stack, &mut earlier)?;
 
@@ -223,7 +223,7 @@ fn read_swarm_as_old_side(
 
     if let Some(path) = &args.snapshot {
         let snapshot = Snapshot::read(&deploy::read_text(path)?).map_err(|reason| {
-            Error::usage(format!("{} is not a snapshot: {reason}", shown(path)))
+            Error::usage(format!("{} is not a snapshot: {reason}", path_for_display(path)))
         })?;
         for deploy in deploys {
             deploy.read_shared_paths(&deploy::Workspace::disk());

@@ -41,7 +41,7 @@ pub(super) fn resolve<'a>(
     global: &'a GlobalArgs,
 ) -> Result<OpenProjects<'a>, Error> {
     let mut projects = OpenProjects::new(global)?;
-    let root = root_of(&projects.here, &Disk);
+    let root = root_of(&projects.current_dir, &Disk);
 
     let has_old = args.git.is_some() || args.snapshot.is_some() || args.live.live;
 
@@ -119,7 +119,7 @@ fn take_sides(
     let typed = std::mem::take(&mut args.sides);
     let words =
         typed.iter().map(|it| Word::read(it, root, projects)).collect::<Result<Vec<_>, _>>()?;
-    let here = projects.here.clone();
+    let here = projects.current_dir.clone();
 
     match &words[..] {
         [Word::Revision(old)] => args.git = Some(old.clone()),
@@ -174,16 +174,16 @@ fn take_sides(
         }
 
         [Word::Directory(old), Word::Directory(new)] => {
-            projects.here = full_path(new);
-            args.path_side = Some(old_directory(old, &projects.here));
+            projects.current_dir = full_path(new);
+            args.path_side = Some(old_directory(old, &projects.current_dir));
         }
         [Word::Directory(old), Word::File(new)] if !deploy::is_stdin(new) => {
             let file = full_path(new);
             let directory = deploy::directory_of(Some(&file))?;
             // The old side is searched as a whole, so the new one must be too.
-            projects.around(&directory, SearchDepth::Whole)?;
+            projects.project_containing(&directory, SearchDepth::Whole)?;
             args.path_side = Some(old_directory(old, &directory));
-            args.sides.push(deploy::relative(file));
+            args.sides.push(deploy::relativize_path(file));
         }
         [Word::Directory(old), Word::Name(stack)] => {
             args.path_side = Some(old_directory(old, &here));

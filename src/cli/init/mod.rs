@@ -18,7 +18,7 @@ use swarm_plan_core::value::interpolation::{Operator, substitute};
 use crate::cli::args::GlobalArgs;
 use crate::cli::choose;
 use crate::cli::error::Error;
-use crate::cli::error::shown;
+use crate::cli::error::path_for_display;
 use crate::cli::outcome::Outcome;
 use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::terminal::Terminal;
@@ -26,7 +26,7 @@ use crate::cli::write;
 use crate::deploy::shared_simulation::assumed_nodes;
 use crate::deploy::{self, StackDeploy, Workspace, neighbors};
 use crate::deploy_tools::shell_file;
-use crate::output::{escaped, few};
+use crate::output::{escape_control_chars, join_abbreviated};
 use crate::repository::discovery::{Project, mark_as_assumed};
 use crate::repository::disk::Disk;
 
@@ -57,7 +57,7 @@ pub(super) fn run(
     let workspace = Workspace::disk();
     let swarms = swarms_without_inventory(&mut deploys, &workspace);
 
-    let project = projects.around(&folder, SearchDepth::Whole)?;
+    let project = projects.project_containing(&folder, SearchDepth::Whole)?;
     let list = proposal::propose(project, &folder, global)?;
     let has_guesses = deploys.iter().any(StackDeploy::is_guessed);
     // With discovery on, the variables of a listed stack that no command deploys are unset unless `given` has them.
@@ -114,7 +114,7 @@ fn create_or_keep(path: &Path, text: &str, out: &mut dyn Write) -> Result<bool, 
     };
 
     let verb = if is_new { "wrote" } else { "kept" };
-    writeln!(out, "{verb} {}", shown(path))?;
+    writeln!(out, "{verb} {}", path_for_display(path))?;
     Ok(is_new)
 }
 
@@ -126,7 +126,11 @@ fn suggest_inventories(swarms: &[Swarm], out: &mut dyn Write) -> io::Result<()> 
         )?;
     }
     for Swarm { inventory, labels } in swarms.iter().take(MAX_SWARMS) {
-        writeln!(out, "  nodes = \"{inventory}\" for {}", escaped(&few(labels)))?;
+        writeln!(
+            out,
+            "  nodes = \"{inventory}\" for {}",
+            escape_control_chars(&join_abbreviated(labels))
+        )?;
     }
     if swarms.len() > MAX_SWARMS {
         writeln!(out, "  and {} more", swarms.len() - MAX_SWARMS)?;

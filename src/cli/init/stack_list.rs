@@ -7,7 +7,7 @@ use crate::cli::init::trial::StackPaths;
 use crate::cli::project::indexes_below;
 use crate::deploy::StackDeploy;
 use crate::deploy_tools::{DeployMethod, ResolveImage, Tool};
-use crate::output::escaped;
+use crate::output::escape_control_chars;
 use crate::repository::discovery::{Origin, Project, StackDefinition, looks_like_mark, name_of};
 
 const HEAD: &str =
@@ -58,7 +58,13 @@ impl StackList<'_> {
             if !self.keeps_command(stack) {
                 // Other marks are real values that a script replaces, and can be secrets.
                 placeholders.extend(
-                    deploy.source.unknown.marks.iter().filter(|it| looks_like_mark(it)).cloned(),
+                    deploy
+                        .source
+                        .unknown
+                        .substitution_markers
+                        .iter()
+                        .filter(|it| looks_like_mark(it))
+                        .cloned(),
                 );
             }
         }
@@ -148,7 +154,7 @@ fn source(stack: &StackDefinition, deploy: &StackDeploy) -> String {
         Origin::Look => "inferred from its files".to_owned(),
         Origin::Deployed { path, line } | Origin::Settings { path, line } => {
             let guess = if deploy.source.unknown.name { "; the name was inferred" } else { "" };
-            format!("{}:{line}{guess}", escaped(path))
+            format!("{}:{line}{guess}", escape_control_chars(path))
         }
     }
 }

@@ -38,7 +38,7 @@ impl SettingsTrial {
     pub(super) fn run(text: &str, folder: &Path, global: &GlobalArgs) -> Result<Self, Error> {
         let settings = ProposedSettings { path: folder.join(NAME), text };
         let mut projects = OpenProjects::with_settings_from(&settings, folder, global)?;
-        let project = projects.around(folder, SearchDepth::Whole)?;
+        let project = projects.project_containing(folder, SearchDepth::Whole)?;
         let root = project.root.clone();
         let indexes = indexes_below(project, folder).into_iter();
         let stacks: Vec<_> = indexes.map(|it| (it, project.stacks[it].files.clone())).collect();
@@ -109,10 +109,10 @@ fn keeps_facts(old: &StackDeploy, new: &StackDeploy) -> bool {
 
     normalized(&old.source.method) == normalized(&new.source.method)
         && old.source.node_signs.has_second_node == new.source.node_signs.has_second_node
-        && old.source.given.names.is_subset(&new.source.given.names)
+        && old.source.deploy_time_variables.names.is_subset(&new.source.deploy_time_variables.names)
         && old.source.unknown.doubt == new.source.unknown.doubt
         && old.source.unknown.steps == new.source.unknown.steps
-        && old.source.unknown.marks == new.source.unknown.marks
+        && old.source.unknown.substitution_markers == new.source.unknown.substitution_markers
         && old.source.unknown.files == new.source.unknown.files
 }
 

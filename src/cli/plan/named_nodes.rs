@@ -8,7 +8,7 @@ use crate::cli::error::Error;
 use crate::cli::plan::arguments::Arguments;
 use crate::cli::swarm::{self, NodeSource};
 use crate::deploy::judged_swarm::SwarmDeploys;
-use crate::output::few;
+use crate::output::join_abbreviated;
 use crate::rules;
 
 /// The names in `--down` and `--drain` that are meant for one swarm.
@@ -81,7 +81,7 @@ fn indexes(cluster: &Cluster, source: &NodeSource, names: &[String]) -> Result<V
 
 fn unknown_node(name: &str, cluster: &Cluster, source: &NodeSource) -> Error {
     Error::usage(if source.assumed().is_some() {
-        let known = few(&node_names(cluster).collect::<Vec<_>>());
+        let known = join_abbreviated(&node_names(cluster).collect::<Vec<_>>());
         format!("there is no inventory, and `{name}` is not among the assumed nodes: {known}")
     } else if name.contains('=') {
         format!("no node has the zone or label `{name}`")

@@ -7,7 +7,7 @@ use swarm_plan_core::plan::{self, WhatIf};
 
 use crate::analysis::simulation;
 use crate::cli::args::GlobalArgs;
-use crate::cli::error::{Error, shown};
+use crate::cli::error::{Error, path_for_display};
 use crate::cli::plan::arguments::Arguments;
 use crate::cli::plan::named_nodes::{UnavailableNodes, check_policy};
 use crate::cli::project::OpenProjects;
@@ -52,7 +52,7 @@ pub(super) fn prepare(
     let _phase = Phase::start("judging");
     let (name, file) = (deploys.name(), deploys.telling_file());
     let draft_inventory = deploys.chosen().find_map(draft_inventory);
-    let inventory = deploys.chosen().find_map(|it| it.swarm.nodes.as_deref()).map(shown);
+    let inventory = deploys.chosen().find_map(|it| it.swarm.nodes.as_deref()).map(path_for_display);
     let scripted =
         SwarmSelection::common(deploys.chosen().filter_map(StackDeploy::swarm_selection));
     let selection = args.live.selection().or(scripted).unwrap_or_default();
@@ -96,7 +96,7 @@ pub(super) fn prepare(
 
 fn draft_inventory(deploy: &StackDeploy) -> Option<String> {
     match &deploy.swarm.skipped_nodes {
-        Some(SkippedInventory::Assumed(path)) => Some(shown(path)),
+        Some(SkippedInventory::Assumed(path)) => Some(path_for_display(path)),
         _ => None,
     }
 }

@@ -9,7 +9,7 @@ use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::outcome::{self, DeployStatus, PlanBasis};
 use crate::analysis::verdict::{Entry, Policy, ProblemAssessment, Verdict};
 use crate::cli::args::GlobalArgs;
-use crate::cli::error::{Error, shown};
+use crate::cli::error::{Error, path_for_display};
 use crate::cli::plan::arguments::{Arguments, assumptions};
 use crate::cli::plan::prepare::PreparedSwarm;
 use crate::output::{AssumedNodes, DisprovedPart, ReportedFinding, SwarmPlan};
@@ -92,7 +92,7 @@ impl<'p> SimulatedSwarm<'p> {
             labels: planned.labels(),
             network_users: planned.network_users(),
             rejected: rejections.iter().map(|it| it.label.as_str()).collect(),
-            half_read_inventory: source.half_read().map(shown),
+            half_read_inventory: source.half_read().map(path_for_display),
             not_checked,
             unknown_placement,
             status_findings,

@@ -14,7 +14,7 @@ use crate::cli::swarm_args::EngineArgs;
 use crate::cli::{live, refusal};
 use crate::deploy::drift::{self, DriftedKeys};
 use crate::deploy::{DeployInputs, LiveSwarm, StackDeploy};
-use crate::repository::disk::clean;
+use crate::repository::disk::normalize_path;
 
 /// The stack files of a deploy, and the current state of the swarm.
 pub(super) struct DeclaredState {
@@ -40,7 +40,7 @@ pub(super) fn secret_contents(deploy: &StackDeploy) -> Vec<String> {
     let files = stack.secrets.iter().filter_map(|it| it.value.file.as_ref());
     let directory = inputs.working_dir.join(&stack.working_dir);
     let contents =
-        files.filter_map(|it| inputs.disk.0.read(&clean(&directory.join(&it.value))).ok());
+        files.filter_map(|it| inputs.disk.0.read(&normalize_path(&directory.join(&it.value))).ok());
     contents.map(|it| String::from_utf8_lossy(&it).into_owned()).collect()
 }
 

@@ -11,7 +11,9 @@ use crate::cli::args::ListFormat;
 use crate::cli::error::Error;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::watch::deploy::WatchedDeploy;
-use crate::output::{WatchEnd, WatchEvidence, WatchNote, WatchView, abbreviated, escaped};
+use crate::output::{
+    WatchEnd, WatchEvidence, WatchNote, WatchView, abbreviated, escape_control_chars,
+};
 use crate::repository::phase::Phase;
 
 pub(super) struct ProgressPrinter {
@@ -83,7 +85,7 @@ impl ProgressPrinter {
             if let Some((display, bars)) = &mut self.bars {
                 let bar =
                     bars.entry(service.clone()).or_insert_with(|| display.add(line_of_text()));
-                bar.set_message(escaped(&line).into_owned());
+                bar.set_message(escape_control_chars(&line).into_owned());
                 continue;
             }
             let has_changed = self.record(progress, details);
@@ -97,7 +99,12 @@ impl ProgressPrinter {
                 }
                 ListFormat::Human if self.is_quiet => {}
                 ListFormat::Human => {
-                    writeln!(terminal.text(), "{:>4}s  {}", now.as_secs(), escaped(&line))?;
+                    writeln!(
+                        terminal.text(),
+                        "{:>4}s  {}",
+                        now.as_secs(),
+                        escape_control_chars(&line)
+                    )?;
                 }
             }
             terminal.finish()?;

@@ -146,8 +146,10 @@ pub(super) fn remarks(
     }
 
     for (name, details) in evidence.details.iter().filter(|(_, it)| it.may_be_forgotten) {
-        let restart = SuggestedAction::Restart(Workload::of_spec(&details.spec))
-            .advise(format!("run `{}`", SuggestedCommand::restart_service(&evidence.swarm, name)));
+        let restart =
+            SuggestedAction::Restart(Workload::of_spec(&details.spec)).sentence_with_caveats(
+                format!("run `{}`", SuggestedCommand::restart_service(&evidence.swarm, name)),
+            );
         notes.push(WatchNote::Forgotten { service: name.clone(), restart });
     }
 

@@ -65,7 +65,7 @@ impl<'a> Findings<'a> {
     /// Returns the mapping entry or list item at `span` for building a fix with [`crate::rules::framework::edit`].
     /// The span must be that of a key or of a whole value.
     pub fn site(&self, span: Span) -> Option<YamlCursor<'a>> {
-        self.inner.site(span)
+        self.inner.editable_entry_at(span)
     }
 
     /// Returns the file's root node for building a fix, or `None` if the rule has reached its limit
@@ -77,7 +77,7 @@ impl<'a> Findings<'a> {
     /// Like [`Self::site`], but also works in files with YAML errors. Do not use the result for a
     /// fix.
     pub fn seen(&self, span: Span) -> Option<YamlCursor<'a>> {
-        self.inner.seen(span)
+        self.inner.readonly_entry_at(span)
     }
 
     /// Returns the root node of each file for which [`Self::top`] has one.

@@ -326,7 +326,7 @@ impl std::fmt::Display for Drift {
 fn shown(what: Property, text: &str, other: &str) -> String {
     let number = |text: &str| text.parse().unwrap_or_default();
     match what {
-        Property::Cpus => amount::cpus(number(text)),
+        Property::Cpus => amount::format_cpus(number(text)),
         Property::Memory => amount::memory_next_to(number(text), number(other)),
         _ => text.to_owned(),
     }

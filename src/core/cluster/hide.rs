@@ -1,12 +1,12 @@
 //! Removes possible secrets from Engine API responses. Each is replaced by its SHA-256 hash, so
 //! that values can still be compared.
 
-use crate::hidden::is_odd;
+use crate::hidden::looks_like_password;
 use crate::secret::repeated::may_be_word;
 use crate::secret::{self, Context, Text};
 use crate::swarm::convert::NAMESPACE_LABEL;
 use crate::swarm::spec::ServiceSpec;
-use crate::value::quote::quote;
+use crate::value::quote::go_quote;
 use crate::value::sha256::{digits, hashed, sha256};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -59,7 +59,8 @@ fn secret_variables(spec: &Value) -> Vec<String> {
         may_be_word(text) || names.iter().any(|it| it.as_str().is_some_and(|it| it.contains(text)))
     };
     let is_searched = |it: &&str| {
-        it.len() >= MIN_REPEATED && (is_odd(it) || secret::is_distinctive(it) && !is_name(it))
+        it.len() >= MIN_REPEATED
+            && (looks_like_password(it) || secret::is_distinctive(it) && !is_name(it))
     };
     secrets.filter(is_searched).map(str::to_owned).collect()
 }
@@ -100,7 +101,7 @@ pub fn in_task_errors(services: &[Value], tasks: &mut [Value], replacement: fn(&
         // A password such as `postgres` must not remove the name of the image from the error.
         let image = service.map(|(_, it)| &it["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"]);
         let image = image.and_then(Value::as_str).unwrap_or_default();
-        secrets.retain(|it| is_odd(it) || !image.contains(it.as_str()));
+        secrets.retain(|it| looks_like_password(it) || !image.contains(it.as_str()));
 
         let found = in_error(error, &secrets);
         let mut error = error.to_owned();
@@ -117,7 +118,7 @@ fn in_error(error: &str, secrets: &[String]) -> Vec<Range<usize>> {
 
     let lowercase = error.to_ascii_lowercase();
     for secret in secrets {
-        for form in [secret.as_str(), quote(secret).trim_matches('"')] {
+        for form in [secret.as_str(), go_quote(secret).trim_matches('"')] {
             let form = form.to_ascii_lowercase();
             found.extend(lowercase.match_indices(&form).map(|(at, it)| at..at + it.len()));
         }

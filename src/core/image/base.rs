@@ -1,6 +1,6 @@
 //! The programs that an image lacks, according to the table of programs.
 
-use crate::image::known;
+use crate::image::recognize_image;
 
 /// Returns which of `curl` and `wget` an image is known not to have.
 pub fn absent_programs(image: &str) -> Vec<&'static str> {
@@ -9,7 +9,7 @@ pub fn absent_programs(image: &str) -> Vec<&'static str> {
         return Vec::new();
     }
 
-    let known = known(image);
+    let known = recognize_image(image);
     ["curl", "wget"].into_iter().filter(|tool| known.is_some_and(|it| it.lacks(tool))).collect()
 }
 

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use crate::image::dockerfile::DockerfileVariables;
-use crate::image::{repository, tag};
+use crate::image::{image_repository_name, tag};
 
 /// One name that a build gives to its image.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -49,7 +49,9 @@ impl Builds {
 
     /// Returns the builds of an image, whatever their tags are. `*` stands for an unknown part.
     pub fn of<'a>(&'a self, image: &'a str) -> impl Iterator<Item = &'a ImageBuild> + Clone {
-        self.all.iter().filter(|it| is_same(repository(&it.image), repository(image)))
+        self.all
+            .iter()
+            .filter(|it| is_same(image_repository_name(&it.image), image_repository_name(image)))
     }
 
     /// Returns the recipe of an image, unless the builds that can give it its tag disagree.
@@ -64,8 +66,9 @@ impl Builds {
 
     /// Whether the deploy builds an image again, but leaves the service with this key on the old one.
     pub fn misses(&self, image: &str, service: &str) -> bool {
-        let is_it =
-            |it: &String| repository(it) == repository(image) && tag_of(it) == tag_of(image);
+        let is_it = |it: &String| {
+            image_repository_name(it) == image_repository_name(image) && tag_of(it) == tag_of(image)
+        };
         let name = format!("*_{service}");
         self.unpushed.iter().any(is_it)
             && !self.updated_services.iter().any(|it| may_equal(it, &name))

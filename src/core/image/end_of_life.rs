@@ -6,7 +6,7 @@ use std::sync::OnceLock;
 use serde::Deserialize;
 
 use crate::image::product::public_name;
-use crate::image::{tag, version};
+use crate::image::{parse_tag_version, tag};
 use crate::value::day::Day;
 
 /// The contents of `end_of_life.toml`.
@@ -45,10 +45,12 @@ pub fn checked() -> Day {
 /// `today` defaults to the date on which the table was checked.
 pub fn ended_by(image: &str, today: Option<Day>) -> Option<&'static str> {
     let name = public_name(image);
-    let found = version(tag(image)?);
+    let found = parse_tag_version(tag(image)?);
     let product = table().product.iter().find(|it| it.images.iter().any(|it| it == name))?;
     // The most specific matching version wins.
-    let fits = |row: &str| Some(version(row)).filter(|it| found.starts_with(it)).map(|it| it.len());
+    let fits = |row: &str| {
+        Some(parse_tag_version(row)).filter(|it| found.starts_with(it)).map(|it| it.len())
+    };
     let rows = product.ends.iter().filter_map(|(row, day)| Some((fits(row)?, day.as_str())));
     let (_, day) = rows.max_by_key(|(length, _)| *length)?;
     (*day < *today.unwrap_or(table().checked).to_string()).then_some(day)
@@ -62,14 +64,17 @@ pub(super) fn supported(name: &str, today: Option<Day>) -> Vec<&'static str> {
     let rows = product.into_iter().flat_map(|it| &it.ends);
     let mut found: Vec<_> =
         rows.filter(|(_, end)| **end >= today).map(|(release, _)| release.as_str()).collect();
-    found.sort_by_key(|it| std::cmp::Reverse(version(it)));
+    found.sort_by_key(|it| std::cmp::Reverse(parse_tag_version(it)));
     found
 }
 
 /// Returns the major number of each version of an image. Empty if the image is not in the table.
 pub(super) fn majors(name: &str) -> Vec<u32> {
     let products = table().product.iter().filter(|it| it.images.iter().any(|it| it == name));
-    products.flat_map(|it| it.ends.keys()).filter_map(|it| version(it).first().copied()).collect()
+    products
+        .flat_map(|it| it.ends.keys())
+        .filter_map(|it| parse_tag_version(it).first().copied())
+        .collect()
 }
 
 /// Returns the names of all images in the table.

@@ -5,7 +5,7 @@ use std::sync::OnceLock;
 
 use rustc_hash::FxHashMap;
 
-use crate::image::{known, program, tag, upstream, version};
+use crate::image::{parse_tag_version, program_for_image, recognize_image, tag, upstream};
 
 /// An image's support for reading one variable from a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -64,7 +64,7 @@ pub fn file_variable(image: &str, variable: &str) -> Option<FileVariable> {
     };
     let row = exact.or_else(|| rows.find(matches_wildcard))?;
 
-    if is_before(&version(tag), &row.since) {
+    if is_before(&parse_tag_version(tag), &row.since) {
         return None;
     }
 
@@ -91,7 +91,7 @@ pub fn file_variable(image: &str, variable: &str) -> Option<FileVariable> {
 
 /// Whether an image is known to read the file that a variable names, such as `POSTGRES_PASSWORD_FILE`.
 pub fn reads_file(image: &str, variable: &str) -> bool {
-    let version = version(tag(image).unwrap_or_default());
+    let version = parse_tag_version(tag(image).unwrap_or_default());
     rows_of(image).filter(|it| !is_before(&version, &it.since)).any(|row| {
         match row.file.split_once('*') {
             Some((start, end)) => variable.strip_prefix(start).is_some_and(|it| it.ends_with(end)),
@@ -102,7 +102,7 @@ pub fn reads_file(image: &str, variable: &str) -> bool {
 
 /// Whether a variable takes the name of a file in `/run/secrets`, and not its path.
 pub fn takes_secret_name(image: &str, variable: &str) -> bool {
-    program(image).is_some_and(|it| it.secret_names.iter().any(|it| it == variable))
+    program_for_image(image).is_some_and(|it| it.secret_names.iter().any(|it| it == variable))
 }
 
 /// Returns the value with which a variable such as `POSTGRES_PASSWORD_FILE` names a secret.
@@ -149,7 +149,7 @@ impl Rows {
 /// of the first name of its program, or of the image that it is like.
 fn rows_of(image: &str) -> impl Iterator<Item = &'static Row> + Clone {
     let table = table();
-    let known = known(image);
+    let known = recognize_image(image);
     let name = known.map_or_else(|| upstream(image), |it| it.name());
     let program = known.map(|it| it.program());
     let others = program.into_iter().flat_map(|it| it.names.iter().take(1).chain(&it.like));
@@ -192,7 +192,7 @@ fn row(line: &'static str) -> Option<Row> {
         modes: next()?.split('|').filter(|it| !it.is_empty()).collect(),
         uid: next()?.parse().ok(),
         not: next().filter(|it| !it.is_empty()),
-        since: next().map(version).unwrap_or_default(),
+        since: next().map(parse_tag_version).unwrap_or_default(),
     })
 }
 

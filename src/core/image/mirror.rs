@@ -1,6 +1,6 @@
 //! Recognizes public images in other registries. Checked on 2026-12-26 against the table of products.
 
-use crate::image::{end_of_life, repository, version};
+use crate::image::{end_of_life, image_repository_name, parse_tag_version};
 
 /// The parts of a path behind which a cache has the names of Docker Hub.
 const HUB_PREFIXES: &[&str] = &[
@@ -34,10 +34,10 @@ const PUBLISHERS: &[&str] = &[
     "ubuntu",
 ];
 
-/// Like [`repository`], but also removes the address of a cache of Docker Hub,
+/// Like [`image_repository_name`], but also removes the address of a cache of Docker Hub,
 /// such as `registry.example.org/hub/library/`, and the namespace of an architecture, such as `arm64v8/`.
 pub fn upstream(image: &str) -> &str {
-    let name = without_cache(repository(image));
+    let name = without_cache(image_repository_name(image));
     match name.split_once('/') {
         Some((namespace, rest)) if ARCHITECTURES.contains(&namespace) => rest,
         _ => name,
@@ -64,7 +64,9 @@ pub(super) fn possible_originals(name: &str) -> impl Iterator<Item = &str> {
 /// Whether a tag names a version of an official image, and not one of somebody's own build. `None` if the
 /// versions of the image are not known.
 pub(super) fn is_release(name: &str, tag: Option<&str>) -> Option<bool> {
-    let Some(major) = tag.and_then(|it| version(it).first().copied()) else { return Some(false) };
+    let Some(major) = tag.and_then(|it| parse_tag_version(it).first().copied()) else {
+        return Some(false);
+    };
     let majors = end_of_life::majors(name);
     // The table can lack the newest release.
     Some((*majors.iter().min()?..=majors.iter().max()? + 1).contains(&major))

@@ -55,23 +55,31 @@ pub use open::page_port;
 pub use open::{is_open, is_open_page};
 #[doc(hidden)]
 pub use product::recognized;
-pub use product::{Kind, Product, RecognizedImage, Tool, keeping, known, newest, serving};
+pub use product::{
+    Kind, Product, RecognizedImage, Tool, keeping, newest, recognize_image, serving,
+};
 #[doc(hidden)]
-pub use product::{has_role, program};
+pub use product::{has_role, program_for_image};
 #[doc(hidden)]
 pub use settings::config_location;
 pub use settings::{Unread, unread, wants_executable, writes_settings};
 pub use traefik::{Unknown, labels as traefik_labels, options as traefik_options, unknown_option};
 pub use unchecked::accepts_any_certificate;
-pub use version::version;
+pub use version::parse_tag_version;
 
-// The released API also has this name.
+// The released API also has these names.
 #[doc(hidden)]
 pub use self::RecognizedImage as Known;
+#[doc(hidden)]
+pub use self::image_repository_name as repository;
+#[doc(hidden)]
+pub use self::parse_tag_version as version;
+#[doc(hidden)]
+pub use self::recognize_image as known;
 
 /// Returns an image's name without its tag, its digest, and the host of Docker Hub or a mirror of
 /// it.
-pub fn repository(image: &str) -> &str {
+pub fn image_repository_name(image: &str) -> &str {
     let (name, _) = name_and_tag(image);
     without_registry(name)
 }
@@ -108,7 +116,7 @@ fn name_and_tag(image: &str) -> (&str, Option<&str>) {
 
 /// Returns an image's name with its registry, such as `docker.io/library/nginx`.
 pub fn full_name(image: &str) -> String {
-    let name = repository(image);
+    let name = image_repository_name(image);
     match name.split_once('/') {
         Some((host, _)) if host.contains(['.', ':']) || host == "localhost" => name.to_owned(),
         Some(_) => format!("docker.io/{name}"),

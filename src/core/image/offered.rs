@@ -1,7 +1,7 @@
 //! Completion candidates: image names, versions and variables.
 
 use crate::image::product::Kind;
-use crate::image::{end_of_life, newest, program, table};
+use crate::image::{end_of_life, newest, program_for_image, table};
 use crate::value::day::Day;
 
 /// Returns the names of known images, with databases and other common services first.
@@ -27,7 +27,7 @@ pub fn versions(name: &str, today: Option<Day>) -> Vec<String> {
 
 /// The variables that an image reads, as its page on Docker Hub describes them.
 pub fn variables(image: &str) -> impl Iterator<Item = &'static str> {
-    program(image).into_iter().flat_map(|it| &it.variables).map(String::as_str)
+    program_for_image(image).into_iter().flat_map(|it| &it.variables).map(String::as_str)
 }
 
 #[cfg(test)]

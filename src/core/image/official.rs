@@ -15,7 +15,7 @@ pub fn is_official(name: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::is_official;
-    use crate::image::product::known;
+    use crate::image::product::recognize_image;
 
     #[test]
     fn official_images_are_known() {
@@ -23,7 +23,7 @@ mod tests {
         assert!(names.is_sorted(), "sort them");
         assert!(is_official("nginx") && is_official("rocket.chat") && !is_official("shop"));
         for name in ["postgres", "zookeeper", "percona"] {
-            assert!(known(name).is_some() && is_official(name), "{name}");
+            assert!(recognize_image(name).is_some() && is_official(name), "{name}");
         }
     }
 }

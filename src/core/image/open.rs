@@ -1,6 +1,6 @@
 //! Servers that require no authentication by default.
 
-use crate::image::product::program;
+use crate::image::product::program_for_image;
 use crate::image::program::Program;
 
 /// Returns the default port of the web interface that [`is_open_page`] checks.
@@ -10,7 +10,7 @@ pub fn page_port(image: &str) -> Option<u32> {
 
 /// Returns the row of a web interface or an API that has no login by default.
 fn page(image: &str) -> Option<&'static Program> {
-    program(image).filter(|it| it.open.is_some() && it.speaks.is_empty())
+    program_for_image(image).filter(|it| it.open.is_some() && it.speaks.is_empty())
 }
 
 /// Whether this image's server runs without authentication, given its command and the names of its
@@ -20,7 +20,7 @@ pub fn is_open<'a>(
     command: impl Iterator<Item = &'a str>,
     variables: impl Iterator<Item = &'a str>,
 ) -> bool {
-    lacks_login(program(image).filter(|it| !it.speaks.is_empty()), command, variables)
+    lacks_login(program_for_image(image).filter(|it| !it.speaks.is_empty()), command, variables)
 }
 
 /// Whether the web page or the API of this image works without a password.

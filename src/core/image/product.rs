@@ -7,7 +7,7 @@ use rustc_hash::FxHashMap;
 use crate::image::mirror::{is_release, possible_originals};
 use crate::image::program::{Program, Role, is_before};
 use crate::image::table::{self, ImageRow, ImageVariants};
-use crate::image::{tag, upstream, version};
+use crate::image::{parse_tag_version, tag, upstream};
 
 /// A well-known product and its images. The values come from the Dockerfile and entrypoint script
 /// of the variant that the tag names.
@@ -78,7 +78,7 @@ pub struct RecognizedImage<'a> {
 
 /// Looks up an image, which may include a registry, tag and digest. Returns `None` if it is not in
 /// the table. The image can also be in a cache, or be a copy in a private registry.
-pub fn known(image: &str) -> Option<RecognizedImage<'_>> {
+pub fn recognize_image(image: &str) -> Option<RecognizedImage<'_>> {
     thread_local! {
         /// The latest answers, without their tags. Most rules ask about each service.
         static ANSWERS: RefCell<FxHashMap<String, Option<RecognizedImage<'static>>>> = RefCell::default();
@@ -97,11 +97,11 @@ pub fn known(image: &str) -> Option<RecognizedImage<'_>> {
     Some(RecognizedImage { tag: tag(image), ..known })
 }
 
-/// The number of answers of [`known`] that a thread keeps.
+/// The number of answers of [`recognize_image`] that a thread keeps.
 const MAX_ANSWERS: usize = 1024;
 
 /// Finds an image in the table of programs, either by its public name or as a copy in a private registry,
-/// such as `registry.example.org/postgres:17`. Unlike [`known`], it leaves `tag` empty, so the result doesn't
+/// such as `registry.example.org/postgres:17`. Unlike [`recognize_image`], it leaves `tag` empty, so the result doesn't
 /// borrow from `image`.
 fn look_up(image: &str) -> Option<RecognizedImage<'static>> {
     let written = upstream(image);
@@ -140,22 +140,22 @@ fn look_up(image: &str) -> Option<RecognizedImage<'static>> {
 /// Returns the newest major version of an image if its tag follows that version. Returns `None` if
 /// it is pinned by a digest.
 pub fn newest(image: &str) -> Option<u32> {
-    known(image)?.newest
+    recognize_image(image)?.newest
 }
 
-/// Returns the row of the image that [`known`] finds.
-pub fn program(image: &str) -> Option<&'static Program> {
-    known(image).map(|it| it.program)
+/// Returns the row of the image that [`recognize_image`] finds.
+pub fn program_for_image(image: &str) -> Option<&'static Program> {
+    recognize_image(image).map(|it| it.program)
 }
 
 /// Returns the name of the public image that an image is, or is a copy of.
 pub(super) fn public_name(image: &str) -> &str {
-    known(image).map_or_else(|| upstream(image), |it| it.name)
+    recognize_image(image).map_or_else(|| upstream(image), |it| it.name)
 }
 
 /// Whether an image has a role.
 pub fn has_role(image: &str, role: Role) -> bool {
-    program(image).is_some_and(|it| it.is(role))
+    program_for_image(image).is_some_and(|it| it.is(role))
 }
 
 /// Returns the single-writer product that stores its data in `folder`, if the path is specific to
@@ -243,7 +243,7 @@ impl RecognizedImage<'_> {
 
     /// Returns the major version, or `None` if the tag does not contain one.
     pub fn major(&self) -> Option<u32> {
-        version(self.tag?).first().copied()
+        parse_tag_version(self.tag?).first().copied()
     }
 
     /// Returns the data directory. Returns `None` if the product has none, or if it depends on a
@@ -302,7 +302,7 @@ impl RecognizedImage<'_> {
 
 #[cfg(test)]
 mod tests {
-    use super::{WELL_KNOWN, keeping, known, newest, serving};
+    use super::{WELL_KNOWN, keeping, newest, recognize_image, serving};
 
     #[test]
     fn data_directories_identify_products() {
@@ -315,14 +315,18 @@ mod tests {
         for image in
             ["postgres:17", "docker.io/library/postgres", "mirror.gcr.io/library/postgres:16"]
         {
-            assert_eq!(known(image).map(|it| it.product.speaks), Some("PostgreSQL"), "{image}");
+            assert_eq!(
+                recognize_image(image).map(|it| it.product.speaks),
+                Some("PostgreSQL"),
+                "{image}"
+            );
         }
-        assert!(known("me/postgres:17").is_none());
+        assert!(recognize_image("me/postgres:17").is_none());
     }
 
     #[test]
     fn images_are_known_behind_a_mirror() {
-        let found = |image| known(image).map(|it| (it.name(), it.is_copy()));
+        let found = |image| recognize_image(image).map(|it| (it.name(), it.is_copy()));
         assert_eq!(found("cache.example.org/hub/library/nginx"), Some(("nginx", false)));
         assert_eq!(found("localhost:5000/postgres:17"), Some(("postgres", true)));
         assert_eq!(found("example.org/a/b/cassandra:5.0"), Some(("cassandra", true)));
@@ -341,7 +345,7 @@ mod tests {
 
     #[test]
     fn the_data_directory_depends_on_the_version() {
-        let data = |image| known(image).and_then(|it| it.data());
+        let data = |image| recognize_image(image).and_then(|it| it.data());
         assert_eq!(data("postgres:17"), Some("/var/lib/postgresql/data"));
         assert_eq!(data("postgres:18-alpine"), Some("/var/lib/postgresql"));
         assert_eq!(data("postgres"), Some("/var/lib/postgresql"));
@@ -351,7 +355,7 @@ mod tests {
 
     #[test]
     fn the_version_of_the_api_depends_on_the_release() {
-        let api = |image| known(image).and_then(|it| it.program().api(it.tag)).is_some();
+        let api = |image| recognize_image(image).and_then(|it| it.program().api(it.tag)).is_some();
         for image in
             ["traefik:v1.7", "traefik:2.11.30", "traefik:v3.5", "portainer/portainer-ce:2.27.1"]
         {

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use serde::Deserialize;
 
+use crate::image::parse_tag_version;
 use crate::image::product::{Kind, Tool};
 use crate::image::upgrade::Upgrade;
-use crate::image::version;
 
 /// What is known about a program and its images. Only `names` and `source` are required.
 #[derive(Debug, Deserialize)]
@@ -365,6 +365,7 @@ impl Program {
 
 /// Whether a tag certainly names a version before `release`. The tag `2` follows 2.11, so it is not before it.
 pub(super) fn is_before(tag: Option<&str>, release: &str) -> bool {
-    let mut pairs = tag.map(version).unwrap_or_default().into_iter().zip(version(release));
+    let mut pairs =
+        tag.map(parse_tag_version).unwrap_or_default().into_iter().zip(parse_tag_version(release));
     pairs.find(|(own, first)| own != first).is_some_and(|(own, first)| own < first)
 }

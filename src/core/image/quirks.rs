@@ -4,8 +4,8 @@ use std::sync::LazyLock;
 
 use rustc_hash::FxHashMap;
 
-use crate::image::product::program;
-use crate::image::{repository, table};
+use crate::image::product::program_for_image;
+use crate::image::{image_repository_name, table};
 
 /// Whether the variable names a file from which the program reads a secret with its final newline.
 pub fn keeps_newline(image: &str, variable: &str) -> bool {
@@ -14,9 +14,10 @@ pub fn keeps_newline(image: &str, variable: &str) -> bool {
         variable.starts_with(start) && variable.ends_with(end)
     };
     // All images of LinuxServer share their start script.
-    let is_of_linuxserver = || repository(image).rsplit('/').nth(1) == Some("linuxserver");
+    let is_of_linuxserver =
+        || image_repository_name(image).rsplit('/').nth(1) == Some("linuxserver");
     variable.starts_with("FILE__") && is_of_linuxserver()
-        || program(image).is_some_and(|it| it.keeps_newline.iter().any(matches))
+        || program_for_image(image).is_some_and(|it| it.keeps_newline.iter().any(matches))
 }
 
 /// Returns the file or directory of the image's SQLite database. `None` if it has none, or if one of the
@@ -25,7 +26,10 @@ pub fn sqlite_path<'a>(
     image: &str,
     variables: impl Iterator<Item = (&'a str, &'a str)>,
 ) -> Option<&'a str> {
-    let sqlite = program(image).or_else(|| program(namesake(image)?))?.sqlite.as_ref()?;
+    let sqlite = program_for_image(image)
+        .or_else(|| program_for_image(namesake(image)?))?
+        .sqlite
+        .as_ref()?;
     let selects = |name: &str| sqlite.unless.as_ref().is_some_and(|it| name.starts_with(it));
     let settings: Vec<_> = variables.filter(|(name, _)| selects(name)).collect();
 
@@ -59,5 +63,5 @@ fn namesake(image: &str) -> Option<&'static str> {
         index
     });
 
-    BY_END.get(&end(repository(image))).copied()
+    BY_END.get(&end(image_repository_name(image))).copied()
 }

@@ -1,10 +1,10 @@
 //! The config files and startup scripts that images read, according to the table of programs.
 
-use crate::image::product::program;
+use crate::image::product::program_for_image;
 use crate::image::program::Config;
 
 fn places(image: &str) -> &'static [Config] {
-    program(image).map_or(&[], |it| &it.config)
+    program_for_image(image).map_or(&[], |it| &it.config)
 }
 
 /// The change that makes an image read a config file that it currently ignores.
@@ -52,7 +52,7 @@ pub fn wants_executable(image: &str, path: &str) -> bool {
 
 /// Whether the command argument `word` starts a program that rewrites its config file.
 pub fn writes_settings(image: &str, word: &str) -> bool {
-    program(image).is_some_and(|it| it.rewrites_config.iter().any(|it| it == word))
+    program_for_image(image).is_some_and(|it| it.rewrites_config.iter().any(|it| it == word))
 }
 
 #[cfg(test)]

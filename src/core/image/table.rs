@@ -6,9 +6,9 @@ use rustc_hash::FxHashMap;
 use serde::Deserialize;
 use toml::{Table, Value};
 
+use crate::image::parse_tag_version;
 use crate::image::product::Product;
 use crate::image::program::{Program, Protocol};
-use crate::image::version;
 
 /// The fields that `like` does not take, because they are about the names and tags of one image.
 const OF_NAMES: [&str; 4] = ["moved", "newest", "variant", "without-latest"];
@@ -44,7 +44,7 @@ struct When {
 
 impl When {
     fn fits(&self, tag: &str) -> bool {
-        let major = || version(tag).first().copied();
+        let major = || parse_tag_version(tag).first().copied();
         self.tag.iter().all(|words| words.split('|').any(|it| tag.contains(it)))
             && self.since.is_none_or(|since| major().is_some_and(|it| it >= since))
             && self.before.is_none_or(|before| major().is_some_and(|it| it < before))

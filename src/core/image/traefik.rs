@@ -209,7 +209,7 @@ impl TraefikKey {
         self.is_start_vague = word.starts_with("@~");
 
         let ranges = word.trim_start_matches(['@', '~']).split(',');
-        let read = |text, missing| release(&super::version(text), missing);
+        let read = |text, missing| release(&super::parse_tag_version(text), missing);
         let ends = ranges.filter_map(|it| it.split_once('-'));
         self.releases = ends.map(|(first, last)| [read(first, 0), read(last, u32::MAX)]).collect();
     }

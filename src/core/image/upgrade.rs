@@ -4,7 +4,7 @@ use std::fmt;
 
 use serde::Deserialize;
 
-use crate::image::version;
+use crate::image::parse_tag_version;
 
 /// The upgrades that a program supports.
 #[derive(Debug, Deserialize)]
@@ -63,7 +63,7 @@ impl Upgrade {
     }
 
     fn listed(&self) -> impl Iterator<Item = Series> {
-        self.series.iter().filter_map(|it| match version(it)[..] {
+        self.series.iter().filter_map(|it| match parse_tag_version(it)[..] {
             [major, minor] => Some(Series { major, minor: Some(minor) }),
             _ => None,
         })

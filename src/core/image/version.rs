@@ -2,7 +2,7 @@
 
 /// Returns the version numbers at the start of a tag, such as `[16, 3]` for `16.3-alpine` or
 /// `pg16.3`. Empty if the tag has no version.
-pub fn version(tag: &str) -> Vec<u32> {
+pub fn parse_tag_version(tag: &str) -> Vec<u32> {
     // In tags such as `timescale/timescaledb:2.14.2-pg16`, the PostgreSQL version is the relevant
     // one.
     let of_server = tag.split('-').find_map(|it| {
@@ -21,7 +21,7 @@ pub fn version(tag: &str) -> Vec<u32> {
 
 #[cfg(test)]
 mod tests {
-    use super::version;
+    use super::parse_tag_version;
 
     #[test]
     fn tags_name_versions() {
@@ -38,7 +38,7 @@ mod tests {
             ("99999999999", &[]),
         ];
         for (tag, expected) in cases {
-            assert_eq!(version(tag), expected, "{tag}");
+            assert_eq!(parse_tag_version(tag), expected, "{tag}");
         }
     }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use crate::cluster::running::{Content, DeployedState, RunningObject, is_of};
+use crate::cluster::running::{Content, DeployedState, RunningObject, belongs_to_stack};
 use crate::plan::stored_spec::comparable;
 use crate::stack::placeholder::Placeholders;
 use crate::swarm::convert::id_of;
@@ -78,7 +78,7 @@ fn name_versions(
     let mut renewed = BTreeMap::new();
     let declared_names: Vec<String> = objects.iter().map(|(name, _)| String::clone(name)).collect();
 
-    for (name, data) in objects.into_iter().filter(|(name, _)| names.are_in(name)) {
+    for (name, data) in objects.into_iter().filter(|(name, _)| names.occur_in(name)) {
         let is_version = |(other, object): &(&String, &RunningObject)| {
             if *other == name {
                 return true;
@@ -86,7 +86,7 @@ fn name_versions(
             // A running object is no candidate if the file declares it separately, or if another one has
             // exactly the written name.
             let is_free = !declared_names.contains(other) && !running.contains_key(name.as_str());
-            is_free && is_of(&object.labels, namespace) && names.may_equal(name, other)
+            is_free && belongs_to_stack(&object.labels, namespace) && names.may_equal(name, other)
         };
         let versions: Vec<_> = running.iter().filter(is_version).collect();
 
@@ -124,7 +124,9 @@ fn assume_networks(
         let old = existing.find(|old| {
             let is_free = !written.contains_key(&old.name) && !running.networks.contains_key(&name);
             old.name == name
-                || is_free && is_of(&old.labels, namespace) && names.may_equal(&name, &old.name)
+                || is_free
+                    && belongs_to_stack(&old.labels, namespace)
+                    && names.may_equal(&name, &old.name)
         });
 
         if let Some(old) = old {

@@ -10,7 +10,7 @@ use crate::plan::service::{Service, is_running};
 use crate::plan::{Plan, Policy, Quorum};
 use crate::scheduler::{Next, NodeLossSimulator, Options};
 use crate::sentence::Sentence;
-use crate::swarm::local_data::left_behind;
+use crate::swarm::local_data::node_local_storage;
 use crate::swarm::spec::{Mode, ServiceSpec};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -266,7 +266,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
         // The scheduler does not see a constraint such as `node.hostname == ${DB_NODE}`, and would move the
         // task. `is_pinned` lets `record_moves` correct that.
         let facts = |it: &Service| {
-            let left_behind = left_behind(it.spec, &conditions.facts.shared_paths);
+            let left_behind = node_local_storage(it.spec, &conditions.facts.shared_paths);
             let unknown = conditions.facts.of(it.spec).unknown.as_ref();
             // An unknown label can match several nodes, but on a service with data it is there to select one.
             let is_pinned = unknown.is_some_and(|it| {

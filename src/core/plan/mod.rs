@@ -65,8 +65,8 @@ mod why;
 
 #[doc(hidden)]
 pub use crate::swarm::local_data::{
-    data_mounts, holds, host_directory, is_data_directory, is_scratch, is_system_path, left_behind,
-    local_volumes, moved_directory,
+    data_mounts, host_directory, is_data_directory, is_scratch, is_system_path, local_volumes,
+    moved_directory, node_local_storage, path_contains,
 };
 #[doc(hidden)]
 pub use address::AddressUsage;

@@ -5,7 +5,7 @@ use crate::plan::fix::{CPU_STEP, Fix, MEMORY_STEP, Remedy, largest_fitting};
 use crate::plan::pending::{Reason, grouped};
 use crate::scheduler::{self, DeployPosition, Options, OrderMatters, SearchSpace};
 use crate::sentence::Sentence;
-use crate::swarm::local_data::left_behind;
+use crate::swarm::local_data::node_local_storage;
 use crate::swarm::spec::{Reservations, ServiceSpec};
 use crate::value::shared_paths::SharedPaths;
 
@@ -150,7 +150,7 @@ impl OrderFixes<'_> {
     /// Suggests keeping a service without local data off a node that the affected service needs.
     fn keep_off(&self, affected: usize, schedule: &scheduler::Schedule) -> Option<Fix> {
         let own = schedule.services.get(affected)?;
-        let can_move = |spec: &ServiceSpec| left_behind(spec, &SharedPaths::NONE).is_empty();
+        let can_move = |spec: &ServiceSpec| node_local_storage(spec, &SharedPaths::NONE).is_empty();
         for node in schedule.near(own).map(|it| it.node).take(MAX_NODES) {
             let name = &self.cluster.nodes[node as usize].hostname.value;
             let others =

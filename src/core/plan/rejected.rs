@@ -20,7 +20,7 @@ pub(super) fn record(service: &mut Service, cluster: &Cluster, facts: &SpecFacts
 
     let unknown = facts.of(service.spec).unknown.as_ref();
     let is_certain =
-        |it: &Rejection| unknown.is_none_or(|unknown| !unknown.names.are_in(&it.to_string()));
+        |it: &Rejection| unknown.is_none_or(|unknown| !unknown.names.occur_in(&it.to_string()));
     service.rejected =
         rejection(service.spec).filter(is_certain).or_else(|| cpus(service, cluster));
     if facts.of(service.spec).lacks_image {

@@ -6,7 +6,7 @@ use crate::plan::fix::Remedy;
 use crate::plan::pending::Reason;
 use crate::plan::timeline_index::TimelineIndex;
 use crate::rollout::{self, DeadEnd, DeadEndKind, RolloutSummary, SlotOrNode};
-use crate::swarm::local_data::left_behind;
+use crate::swarm::local_data::node_local_storage;
 use crate::swarm::spec::ServiceSpec;
 use crate::value::shared_paths::SharedPaths;
 
@@ -20,6 +20,7 @@ pub struct Update {
     pub is_deploy: bool,
     /// The number of tasks that are replaced concurrently.
     pub at_once: u64,
+    /// The task counts and times of the simulated update.
     pub course: RolloutSummary,
     pub dead_ends: Vec<DeadEnd>,
     /// The events of the tasks, in chronological order.
@@ -65,7 +66,11 @@ impl Update {
             at_once: if parallelism == 0 { tasks } else { parallelism.min(tasks) },
             steps: timeline.steps(&spec.name, tasks),
             tracks: timeline.tracks(&spec.name),
-            shared: if overlaps { left_behind(spec, &SharedPaths::NONE) } else { Vec::new() },
+            shared: if overlaps {
+                node_local_storage(spec, &SharedPaths::NONE)
+            } else {
+                Vec::new()
+            },
             course,
             dead_ends,
             crash,

@@ -34,7 +34,7 @@ impl RolloutRun<'_> {
     /// The agent prepares, starts or stops the container. It sets a timer for the assumed duration, after which
     /// `finish_agent_step` records the result.
     pub(super) fn drive_task(&mut self, task: u32) {
-        let record = &self.world.tasks[task as usize];
+        let record = &self.state.tasks[task as usize];
         if !is_with_agent(record) || record.agent.is_stopping {
             return;
         }
@@ -54,36 +54,36 @@ impl RolloutRun<'_> {
 
         let behaviour = self.behaviour(task);
         if should_stop {
-            self.world.tasks[task as usize].agent.is_stopping = true;
+            self.state.tasks[task as usize].agent.is_stopping = true;
             self.wait(task, behaviour.stop);
         } else if should_start {
-            self.world.set(task, TaskState::Starting, "");
-            let fault = self.world.tasks[task as usize].agent.fault;
+            self.state.set(task, TaskState::Starting, "");
+            let fault = self.state.tasks[task as usize].agent.fault;
             // A container that hangs gets no timer, and so stays in `Starting`.
             if !matches!(fault, Some((FaultKind::Hang, _))) {
                 self.wait(task, behaviour.start);
             }
         } else {
             self.assign_fault(task);
-            self.world.set(task, TaskState::Preparing, "");
+            self.state.set(task, TaskState::Preparing, "");
             self.wait(task, behaviour.prepare);
         }
     }
 
     fn behaviour(&self, task: u32) -> Behaviour {
-        let service = self.world.tasks[task as usize].service as usize;
-        let image = &self.world.names[task as usize].image;
-        self.scenario.containers.of(&self.world.services[service].spec.name, image)
+        let service = self.state.tasks[task as usize].service as usize;
+        let image = &self.state.names[task as usize].image;
+        self.scenario.containers.of(&self.state.services[service].spec.name, image)
     }
 
     /// Decides whether a new task gets the fault that is configured for its image.
     fn assign_fault(&mut self, task: u32) {
-        let image = self.world.names[task as usize].image.clone();
+        let image = self.state.names[task as usize].image.clone();
         let Some(fault) = self.behaviour(task).fault else { return };
         let count = self.fault_counts.entry(image).or_default();
         *count += 1;
         if fault.first.is_none_or(|it| *count <= it) {
-            self.world.tasks[task as usize].agent.fault = Some((fault.kind, fault.after));
+            self.state.tasks[task as usize].agent.fault = Some((fault.kind, fault.after));
         }
     }
 
@@ -92,7 +92,7 @@ impl RolloutRun<'_> {
     /// `turn` identifies the timer. It is stale if the agent has set another since, as when a task is told to
     /// stop while it starts. The task's assumed fault decides whether the step succeeds.
     pub(super) fn finish_agent_step(&mut self, task: u32, turn: u64) {
-        let record = &self.world.tasks[task as usize];
+        let record = &self.state.tasks[task as usize];
         let is_timer_stale = record.agent.turn != turn;
         if !is_with_agent(record) || is_timer_stale {
             return;
@@ -103,7 +103,7 @@ impl RolloutRun<'_> {
             return;
         }
 
-        let record = &self.world.tasks[task as usize];
+        let record = &self.state.tasks[task as usize];
         let exit_error = "task: non-zero exit (1)";
         let (state, error) = match (record.state, record.agent.fault) {
             _ if record.agent.is_stopping => (TaskState::Shutdown, ""),
@@ -123,47 +123,47 @@ impl RolloutRun<'_> {
             (TaskState::Running, Some(_)) => (TaskState::Failed, exit_error),
             _ => return,
         };
-        self.world.set(task, state, error);
+        self.state.set(task, state, error);
     }
 
     fn wait(&mut self, task: u32, wait: u64) {
-        let turn = self.world.clock.turn();
-        self.world.tasks[task as usize].agent.turn = turn;
-        self.world.clock.after(wait, Timer::Agent { task, turn });
+        let turn = self.state.clock.turn();
+        self.state.tasks[task as usize].agent.turn = turn;
+        self.state.clock.after(wait, Timer::Agent { task, turn });
     }
 
     /// Whether the task's node exists and is not down.
     fn is_reachable(&self, task: u32) -> bool {
-        let node = self.world.tasks[task as usize].node;
-        let node = node.and_then(|it| self.world.node(it));
+        let node = self.state.tasks[task as usize].node;
+        let node = node.and_then(|it| self.state.node(it));
         node.is_some_and(|it| it.state.value != NodeStatus::Down)
     }
 
     fn block(&mut self, task: u32, is_due: bool) {
-        let now = self.world.clock.now;
-        let blocked = &mut self.world.tasks[task as usize].agent.blocked;
+        let now = self.state.clock.now;
+        let blocked = &mut self.state.tasks[task as usize].agent.blocked;
         let (since, was_due) = blocked.unwrap_or((now, false));
         *blocked = Some((since, was_due || is_due));
     }
 
     /// Schedules a retry for each blocked task of a node that is reachable again.
     pub(super) fn unblock(&mut self, node: u32) {
-        for task in 0..self.world.tasks.len() as u32 {
-            let record = &mut self.world.tasks[task as usize];
+        for task in 0..self.state.tasks.len() as u32 {
+            let record = &mut self.state.tasks[task as usize];
             if record.node != Some(node) || record.is_deleted {
                 continue;
             }
             if let Some((since, _)) = record.agent.blocked {
-                let wait = POLL_INTERVAL - (self.world.clock.now - since) % POLL_INTERVAL;
-                let turn = self.world.clock.turn();
-                self.world.clock.after(wait, Timer::Wake { task, turn });
+                let wait = POLL_INTERVAL - (self.state.clock.now - since) % POLL_INTERVAL;
+                let turn = self.state.clock.turn();
+                self.state.clock.after(wait, Timer::Wake { task, turn });
             }
         }
     }
 
     /// Resumes a task that was blocked while its node was down.
     pub(super) fn wake(&mut self, task: u32) {
-        let record = &mut self.world.tasks[task as usize];
+        let record = &mut self.state.tasks[task as usize];
         let Some((_, is_due)) = record.agent.blocked.take() else { return };
         let turn = record.agent.turn;
         if is_due {

@@ -16,13 +16,13 @@ impl<'a> RolloutRun<'a> {
         let scenario = self.scenario;
         let action = &scenario.steps[step].action;
         let target_service = match action {
-            Action::Create(spec) => self.world.service(&spec.name),
+            Action::Create(spec) => self.state.service(&spec.name),
             Action::Update(name, _) | Action::Rollback(name) | Action::Remove(name) => {
-                self.world.service(name)
+                self.state.service(name)
             }
             Action::Node(_) | Action::RemoveNode(_) => None,
         };
-        self.world.record(target_service, None, RolloutEventKind::Step(action.word()));
+        self.state.record(target_service, None, RolloutEventKind::Step(action.word()));
 
         let refused = match action {
             Action::Create(spec) => self.create(spec),
@@ -30,9 +30,9 @@ impl<'a> RolloutRun<'a> {
             Action::Rollback(name) => self.roll_back_manually(name),
             Action::Remove(name) => self.remove(name),
             Action::Node(node) => {
-                let node = self.world.node_id(&node.name.value);
-                self.world.next_cluster();
-                self.world.changes.push_back(Notification::Node(node));
+                let node = self.state.node_id(&node.name.value);
+                self.state.next_cluster();
+                self.state.changes.push_back(Notification::Node(node));
                 None
             }
             Action::RemoveNode(name) => {
@@ -42,7 +42,7 @@ impl<'a> RolloutRun<'a> {
         };
 
         if let Some(message) = refused {
-            self.world.record(target_service, None, RolloutEventKind::Refused(message));
+            self.state.record(target_service, None, RolloutEventKind::Refused(message));
         }
     }
 
@@ -50,18 +50,18 @@ impl<'a> RolloutRun<'a> {
         if let Some(refused) = self.refusal(spec, None) {
             return Some(refused);
         }
-        self.world.add_service(spec);
+        self.state.add_service(spec);
         None
     }
 
     /// Gives a service a new spec, like `docker service update`. Returns the manager's error, if any.
     fn update_service(&mut self, name: &str, spec: &'a ServiceSpec) -> Option<String> {
-        let Some(service) = self.world.service(name) else { return Some(not_found(name)) };
+        let Some(service) = self.state.service(name) else { return Some(not_found(name)) };
         if let Some(refused) = self.refusal(spec, Some(service)) {
             return Some(refused);
         }
 
-        let before = self.world.services[service as usize].spec;
+        let before = self.state.services[service as usize].spec;
         let refused =
             |message: &str| Some(format!("rpc error: code = Unimplemented desc = {message}"));
         if before.mode.kind() != spec.mode.kind() {
@@ -71,20 +71,20 @@ impl<'a> RolloutRun<'a> {
             return refused("renaming services is not supported");
         }
 
-        let version = self.world.add_version(spec);
-        self.world.conflicts.add(service, spec);
-        let record = &mut self.world.services[service as usize];
+        let version = self.state.add_version(spec);
+        self.state.conflicts.add(service, spec);
+        let record = &mut self.state.services[service as usize];
         record.previous = Some(record.version);
         record.version = version;
         record.spec = spec;
         // A new spec clears the status of the last update.
-        self.world.report(service, None);
+        self.state.report(service, None);
         None
     }
 
     fn roll_back_manually(&mut self, name: &str) -> Option<String> {
-        let Some(service) = self.world.service(name) else { return Some(not_found(name)) };
-        let record = &mut self.world.services[service as usize];
+        let Some(service) = self.state.service(name) else { return Some(not_found(name)) };
+        let record = &mut self.state.services[service as usize];
         let Some(previous) = record.previous else {
             return Some(format!(
                 "rpc error: code = FailedPrecondition desc = service {name} does not have a \
@@ -94,40 +94,40 @@ impl<'a> RolloutRun<'a> {
 
         record.previous = Some(record.version);
         record.version = previous;
-        record.spec = self.world.versions[previous as usize].spec;
+        record.spec = self.state.versions[previous as usize].spec;
 
         let state = UpdateState::RollbackStarted;
         let status = Status::new(state, "manually requested rollback", None);
-        self.world.report(service, Some(status));
+        self.state.report(service, Some(status));
         None
     }
 
     fn remove(&mut self, name: &str) -> Option<String> {
-        let Some(service) = self.world.service(name) else { return Some(not_found(name)) };
-        self.world.services[service as usize].is_removed = true;
+        let Some(service) = self.state.service(name) else { return Some(not_found(name)) };
+        self.state.services[service as usize].is_removed = true;
         self.updaters.remove(&service);
         self.forget_service(service);
-        let places = self.world.services[service as usize].places.values();
+        let places = self.state.services[service as usize].places.values();
         for task in places.flatten().copied().collect::<Vec<_>>() {
-            self.world.want(task, TaskState::Remove);
+            self.state.set_desired_state(task, TaskState::Remove);
         }
-        self.world.changes.push_back(Notification::Removed(service));
+        self.state.changes.push_back(Notification::Removed(service));
         None
     }
 
     fn remove_node(&mut self, name: &'a str) {
-        let node = self.world.node_id(name);
+        let node = self.state.node_id(name);
         // No agent will report on these tasks again.
-        for task in 0..self.world.tasks.len() as u32 {
-            let record = &self.world.tasks[task as usize];
+        for task in 0..self.state.tasks.len() as u32 {
+            let record = &self.state.tasks[task as usize];
             if record.node == Some(node) && !record.is_deleted && record.state < TaskState::Complete
             {
-                self.world.set(task, TaskState::Orphaned, "");
+                self.state.set(task, TaskState::Orphaned, "");
             }
         }
 
-        self.world.next_cluster();
-        self.world.changes.push_back(Notification::NodeGone(node));
+        self.state.next_cluster();
+        self.state.changes.push_back(Notification::NodeGone(node));
     }
 
     /// Returns Swarm's error message if it refuses `spec`.
@@ -154,14 +154,14 @@ impl<'a> RolloutRun<'a> {
     /// Returns the other services that share a name or a port with `spec`, each with its index.
     fn possible_conflicts(&self, spec: &ServiceSpec, own: Option<u32>) -> Vec<(u32, &ServiceSpec)> {
         // A settled cluster also has the services that are not simulated.
-        if let Some(settled) = self.world.settled {
+        if let Some(settled) = self.state.settled {
             let conflicts = settled.conflicts.of(spec).into_iter();
             let conflicts = conflicts.map(|at| (at, settled.services[at as usize].spec));
             return conflicts.filter(|(_, other)| other.name != spec.name).collect();
         }
 
-        let conflicts = self.world.conflicts.of(spec).into_iter().filter(|at| Some(*at) != own);
-        let conflicts = conflicts.map(|at| (at, &self.world.services[at as usize]));
+        let conflicts = self.state.conflicts.of(spec).into_iter().filter(|at| Some(*at) != own);
+        let conflicts = conflicts.map(|at| (at, &self.state.services[at as usize]));
         conflicts.filter(|(_, other)| !other.is_removed).map(|(at, it)| (at, it.spec)).collect()
     }
 }

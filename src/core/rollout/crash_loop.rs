@@ -24,7 +24,7 @@ impl CrashLoop {
     ///
     /// A version that crashes can be restarted forever, so this lets the simulation stop early.
     pub(super) fn has_begun(&mut self, run: &RolloutRun) -> bool {
-        let service = &run.world.services[self.service as usize];
+        let service = &run.state.services[self.service as usize];
         let state = service.status.as_ref().map(|it| it.state);
         let has_update_ended = matches!(state, Some(UpdateState::Paused | UpdateState::Completed));
         if !has_update_ended || run.updaters.contains_key(&self.service) {
@@ -39,7 +39,7 @@ impl CrashLoop {
 
         // Count the old tasks. Each must be running and stay so, or the outcome can still change.
         let mut surviving_old_tasks = 0;
-        for task in service.places.values().flatten().map(|&it| &run.world.tasks[it as usize]) {
+        for task in service.places.values().flatten().map(|&it| &run.state.tasks[it as usize]) {
             if task.version == service.version || task.is_over() {
                 continue;
             }

@@ -39,14 +39,14 @@ pub fn effect(old: &ServiceSpec, new: &ServiceSpec) -> Effect {
 impl RolloutRun<'_> {
     /// Whether `task` must be replaced to reach `version` of its service.
     pub(super) fn is_dirty(&mut self, task: u32, version: u32) -> bool {
-        let record = &self.world.tasks[task as usize];
+        let record = &self.state.tasks[task as usize];
         let old = record.version;
         let node = record.node;
         if old == version {
             return false;
         }
 
-        let versions = &self.world.versions;
+        let versions = &self.state.versions;
         let compare = || effect(versions[old as usize].spec, versions[version as usize].spec);
         match *self.effects.entry((old, version)).or_insert_with(compare) {
             Effect::Keep => false,
@@ -57,8 +57,8 @@ impl RolloutRun<'_> {
 
     /// Whether a node meets a version's constraints.
     pub(super) fn allows(&self, node: Option<u32>, version: u32) -> bool {
-        let Some(node) = node.and_then(|it| self.world.node(it)) else { return false };
-        let placement = self.world.versions[version as usize].spec.task_template.placement.as_ref();
+        let Some(node) = node.and_then(|it| self.state.node(it)) else { return false };
+        let placement = self.state.versions[version as usize].spec.task_template.placement.as_ref();
         let texts = placement.map_or(&[][..], |it| &it.constraints);
         let parsed: Result<Vec<Constraint>, _> =
             texts.iter().map(|it| constraint::read(it)).collect();

@@ -14,14 +14,14 @@ impl RolloutRun<'_> {
     /// Tasks that have ended, such as those of a completed job, are ignored. Engines before 29.6 count
     /// them.
     pub(super) fn enforce(&mut self, node: u32) {
-        let Some(machine) = self.world.node(node) else { return };
+        let Some(machine) = self.state.node(node) else { return };
         if machine.availability.value != Availability::Active {
             return;
         }
 
         let mut room = FreeResources::of(machine);
         let mut rejected = Vec::new();
-        let on_node = (0..).zip(&self.world.tasks).filter(|(_, record)| record.node == Some(node));
+        let on_node = (0..).zip(&self.state.tasks).filter(|(_, record)| record.node == Some(node));
         for (task, record) in on_node {
             let is_live = !record.is_deleted && !record.is_over();
             let is_wanted = (TaskState::Assigned..=TaskState::Complete).contains(&record.desired);
@@ -30,8 +30,8 @@ impl RolloutRun<'_> {
             }
 
             // The constraints are those of the service's current spec, the reservations the task's own.
-            let version = self.world.services[record.service as usize].version;
-            let demand = &self.world.versions[record.version as usize].demand;
+            let version = self.state.services[record.service as usize].version;
+            let demand = &self.state.versions[record.version as usize].demand;
             if !self.allows(Some(node), version) || !room.take(demand) {
                 rejected.push(task);
             }
@@ -39,7 +39,7 @@ impl RolloutRun<'_> {
 
         for task in rejected {
             let error = "assigned node no longer meets constraints";
-            self.world.set(task, TaskState::Rejected, error);
+            self.state.set(task, TaskState::Rejected, error);
         }
     }
 }

@@ -25,7 +25,7 @@ impl RolloutRun<'_> {
     pub(super) fn reconcile_global(&mut self, service: u32) {
         let describe =
             |node: u32| (node, self.standing(service, node), self.occupants(service, node));
-        let mut nodes: Vec<_> = (0..self.world.nodes.len() as u32).map(describe).collect();
+        let mut nodes: Vec<_> = (0..self.state.nodes.len() as u32).map(describe).collect();
         // Lost nodes come last.
         nodes.sort_by_key(|(_, standing, _)| *standing == Standing::Lost);
 
@@ -37,7 +37,7 @@ impl RolloutRun<'_> {
                 // A paused node keeps its tasks, but gets no new or updated ones.
                 (Standing::Paused, _) => {}
                 (Standing::Eligible, []) => {
-                    self.world.create(service, place, TaskState::Running);
+                    self.state.create(service, place, TaskState::Running);
                 }
                 (Standing::Eligible, tasks) => {
                     // The updater decides whether these tasks are out of date.
@@ -54,10 +54,10 @@ impl RolloutRun<'_> {
 
     /// Reconciles every global service on a node that has changed. This bypasses the updater.
     pub(super) fn reconcile_node(&mut self, node: u32) {
-        let services = 0..self.world.services.len() as u32;
+        let services = 0..self.state.services.len() as u32;
         let globals: Vec<u32> = services
             .filter(|&index| {
-                let record = &self.world.services[index as usize];
+                let record = &self.state.services[index as usize];
                 record.is_global() && !record.is_removed
             })
             .collect();
@@ -68,16 +68,16 @@ impl RolloutRun<'_> {
 
     /// Leaves one up-to-date task on an eligible node, and none on a node that is drained or down.
     fn reconcile_on(&mut self, service: u32, node: u32) {
-        let version = self.world.services[service as usize].version;
+        let version = self.state.services[service as usize].version;
         let mut surplus = self.occupants(service, node);
         match self.standing(service, node) {
-            Standing::Lost if self.world.node(node).is_some() => {}
+            Standing::Lost if self.state.node(node).is_some() => {}
             Standing::Eligible => {
                 surplus.sort_by_cached_key(|&it| !self.is_dirty(it, version));
                 match surplus.iter().position(|&it| !self.is_dirty(it, version)) {
                     Some(kept) => _ = surplus.remove(kept),
                     None => {
-                        _ = self.world.create(service, SlotOrNode::Node(node), TaskState::Running)
+                        _ = self.state.create(service, SlotOrNode::Node(node), TaskState::Running)
                     }
                 }
             }
@@ -87,8 +87,8 @@ impl RolloutRun<'_> {
     }
 
     fn standing(&self, service: u32, node: u32) -> Standing {
-        let version = self.world.services[service as usize].version;
-        match self.world.node(node) {
+        let version = self.state.services[service as usize].version;
+        match self.state.node(node) {
             it if is_lost(it) => Standing::Lost,
             _ if !self.allows(Some(node), version) => Standing::Excluded,
             Some(it) if it.availability.value == Availability::Pause => Standing::Paused,
@@ -98,14 +98,14 @@ impl RolloutRun<'_> {
 
     /// Returns the tasks of a service that occupy a node.
     fn occupants(&self, service: u32, node: u32) -> Vec<u32> {
-        let tasks = self.world.services[service as usize].places.get(&SlotOrNode::Node(node));
+        let tasks = self.state.services[service as usize].places.get(&SlotOrNode::Node(node));
         tasks.and_then(|it| self.updatable(service, it)).unwrap_or_default()
     }
 
     fn shut_down(&mut self, tasks: &[u32]) {
         for &task in tasks {
-            if self.world.tasks[task as usize].desired <= TaskState::Running {
-                self.world.want(task, TaskState::Shutdown);
+            if self.state.tasks[task as usize].desired <= TaskState::Running {
+                self.state.set_desired_state(task, TaskState::Shutdown);
             }
         }
     }

@@ -12,10 +12,10 @@ impl RolloutRun<'_> {
     /// Creates, restarts and removes the tasks of a job. Each update of the service starts a new
     /// run.
     pub(super) fn reconcile_job(&mut self, service: u32) {
-        let record = &self.world.services[service as usize];
+        let record = &self.state.services[service as usize];
         let spec = record.spec;
         let version = record.version;
-        let task = |id: &u32| &self.world.tasks[*id as usize];
+        let task = |id: &u32| &self.state.tasks[*id as usize];
         let (current, mut earlier): (Vec<u32>, Vec<u32>) =
             record.places.values().flatten().partition(|&it| task(it).version == version);
 
@@ -38,13 +38,13 @@ impl RolloutRun<'_> {
 
         for place in places {
             // `Complete` is the desired state: a job's task is meant to run to its end.
-            self.world.create(service, place, TaskState::Complete);
+            self.state.create(service, place, TaskState::Complete);
         }
         for task in failed {
             self.restart(task);
         }
         for task in earlier {
-            self.world.want(task, TaskState::Remove);
+            self.state.set_desired_state(task, TaskState::Remove);
         }
     }
 
@@ -53,14 +53,14 @@ impl RolloutRun<'_> {
     fn slots_to_run(&mut self, mode: &JobMode, current: &[u32]) -> Vec<SlotOrNode> {
         let at_once = mode.max_concurrent.unwrap_or(1);
         let total = mode.total_completions.unwrap_or(at_once);
-        let tasks = current.iter().map(|&it| &self.world.tasks[it as usize]);
+        let tasks = current.iter().map(|&it| &self.state.tasks[it as usize]);
         let counted = tasks.filter(|it| it.state == TaskState::Complete || it.is_wanted());
         let begun = counted.clone().count() as u64;
         let unfinished = counted.clone().filter(|it| it.state != TaskState::Complete).count();
         let taken: FxHashSet<SlotOrNode> = counted.map(|it| it.place).collect();
 
         let missing = at_once.saturating_sub(unfinished as u64).min(total.saturating_sub(begun));
-        let room = MOST_TASKS.saturating_sub(self.world.tasks.len()) as u64;
+        let room = MOST_TASKS.saturating_sub(self.state.tasks.len()) as u64;
         self.is_cut |= missing > room;
 
         let free = (0..total).map(SlotOrNode::Slot).filter(|it| !taken.contains(it));
@@ -69,14 +69,14 @@ impl RolloutRun<'_> {
 
     /// Returns the nodes that get a task of a global job now. `current` are the tasks of this run.
     fn nodes_to_run(&self, version: u32, current: &[u32]) -> Vec<SlotOrNode> {
-        let tasks = current.iter().map(|&it| &self.world.tasks[it as usize]);
+        let tasks = current.iter().map(|&it| &self.state.tasks[it as usize]);
         let taken: FxHashSet<SlotOrNode> =
             tasks.filter(|it| it.is_wanted()).map(|it| it.place).collect();
         let is_due = |&node: &u32| {
-            self.world.node(node).is_some_and(crate::cluster::Node::is_ready)
+            self.state.node(node).is_some_and(crate::cluster::Node::is_ready)
                 && !taken.contains(&SlotOrNode::Node(node))
                 && self.allows(Some(node), version)
         };
-        (0..self.world.nodes.len() as u32).filter(is_due).map(SlotOrNode::Node).collect()
+        (0..self.state.nodes.len() as u32).filter(is_due).map(SlotOrNode::Node).collect()
     }
 }

@@ -33,7 +33,7 @@ impl RolloutRun<'_> {
         self.queue(task);
         self.forget(task);
 
-        let record = &self.world.tasks[task as usize];
+        let record = &self.state.tasks[task as usize];
         if record.desired <= TaskState::Running && matches!(record.place, SlotOrNode::Slot(_)) {
             self.changed.insert(record.service);
         }
@@ -44,9 +44,9 @@ impl RolloutRun<'_> {
         self.lost_node(node);
         self.end_tasks(node);
 
-        for task in 0..self.world.tasks.len() as u32 {
-            if self.world.tasks[task as usize].place == SlotOrNode::Node(node) {
-                self.world.delete(task);
+        for task in 0..self.state.tasks.len() as u32 {
+            if self.state.tasks[task as usize].place == SlotOrNode::Node(node) {
+                self.state.delete(task);
             }
         }
     }
@@ -55,15 +55,15 @@ impl RolloutRun<'_> {
         self.queue(task);
         self.notify_updater(task);
 
-        let record = &self.world.tasks[task as usize];
+        let record = &self.state.tasks[task as usize];
         if record.is_over() {
             self.stopped(task);
         }
 
-        let record = &self.world.tasks[task as usize];
+        let record = &self.state.tasks[task as usize];
         let is_slot = matches!(record.place, SlotOrNode::Slot(_));
-        let lost = |node: u32| is_lost(self.world.node(node));
-        let is_job = self.world.services[record.service as usize].spec.mode.is_job();
+        let lost = |node: u32| is_lost(self.state.node(node));
+        let is_job = self.state.services[record.service as usize].spec.mode.is_job();
         let should_run = record.desired <= TaskState::Running && !is_job && !record.is_deleted;
         if should_run && (record.is_over() || is_slot && record.node.is_some_and(lost)) {
             self.ended.insert(task);
@@ -77,7 +77,7 @@ impl RolloutRun<'_> {
 
     fn observe_node(&mut self, node: u32) {
         self.waiting.is_due = true;
-        let Some(machine) = self.world.node(node) else { return };
+        let Some(machine) = self.state.node(node) else { return };
 
         if machine.state.value == NodeStatus::Down {
             self.lost_node(node);
@@ -94,9 +94,9 @@ impl RolloutRun<'_> {
 
     /// Queues the tasks of a lost node for replacement.
     fn end_tasks(&mut self, node: u32) {
-        for (task, record) in (0..).zip(&self.world.tasks) {
+        for (task, record) in (0..).zip(&self.state.tasks) {
             // The job orchestrator does not watch node events.
-            let is_job = self.world.services[record.service as usize].spec.mode.is_job();
+            let is_job = self.state.services[record.service as usize].spec.mode.is_job();
             let is_slot = matches!(record.place, SlotOrNode::Slot(_)) && !is_job;
             if record.node == Some(node)
                 && is_slot
@@ -115,7 +115,7 @@ impl RolloutRun<'_> {
         }
 
         for task in std::mem::take(&mut self.ended) {
-            let record = &self.world.tasks[task as usize];
+            let record = &self.state.tasks[task as usize];
             if record.desired <= TaskState::Running && !record.is_deleted {
                 self.replace_ended_task(task);
             }
@@ -123,12 +123,12 @@ impl RolloutRun<'_> {
 
         for service in std::mem::take(&mut self.changed) {
             let skipped_draws =
-                std::mem::take(&mut self.world.services[service as usize].skipped_draws);
+                std::mem::take(&mut self.state.services[service as usize].skipped_draws);
             self.skip_draws(skipped_draws);
             self.reconcile_service(service);
         }
 
-        let skipped_draws = std::mem::take(&mut self.world.skipped_draws);
+        let skipped_draws = std::mem::take(&mut self.state.skipped_draws);
         self.skip_draws(skipped_draws);
         true
     }
@@ -141,7 +141,7 @@ impl RolloutRun<'_> {
 
     /// Runs the orchestrator for the mode of a service, unless the service was removed.
     fn reconcile_service(&mut self, service: u32) {
-        let record = &self.world.services[service as usize];
+        let record = &self.state.services[service as usize];
         if record.is_removed {
             return;
         }
@@ -156,15 +156,15 @@ impl RolloutRun<'_> {
     /// Replaces a task that has ended or lost its node. A task of a global service is replaced only
     /// if its node is still active and eligible.
     fn replace_ended_task(&mut self, task: u32) {
-        let record = &self.world.tasks[task as usize];
-        let version = self.world.services[record.service as usize].version;
+        let record = &self.state.tasks[task as usize];
+        let version = self.state.services[record.service as usize].version;
         if let SlotOrNode::Node(node) = record.place {
-            let Some(machine) = self.world.node(node).filter(|it| !is_lost(Some(it))) else {
+            let Some(machine) = self.state.node(node).filter(|it| !is_lost(Some(it))) else {
                 return;
             };
             let is_paused = machine.availability.value == Availability::Pause;
             if is_paused || !self.allows(Some(node), version) {
-                self.world.want(task, TaskState::Shutdown);
+                self.state.set_desired_state(task, TaskState::Shutdown);
                 return;
             }
         }

@@ -47,14 +47,14 @@ impl Stage {
 impl RolloutRun<'_> {
     /// Queues the slot or node of a newly created task.
     pub(super) fn reap_place(&mut self, task: u32) {
-        let record = &self.world.tasks[task as usize];
+        let record = &self.state.tasks[task as usize];
         self.reaper.places.insert((record.service, record.place));
         self.reap_later();
     }
 
     /// Queues a changed task for deletion if it is marked for removal and has stopped.
     pub(super) fn reap_task(&mut self, task: u32) {
-        let record = &self.world.tasks[task as usize];
+        let record = &self.state.tasks[task as usize];
         if record.desired == TaskState::Remove && !record.is_deleted && !record.occupies() {
             self.reaper.tasks.insert(task);
             self.reap_later();
@@ -62,8 +62,8 @@ impl RolloutRun<'_> {
     }
 
     fn reap_later(&mut self) {
-        self.reaper.turn = self.world.clock.turn();
-        self.world.clock.after(DEBOUNCE, Timer::Reap { turn: self.reaper.turn });
+        self.reaper.turn = self.state.clock.turn();
+        self.state.clock.after(DEBOUNCE, Timer::Reap { turn: self.reaper.turn });
     }
 
     pub(super) fn reap(&mut self, turn: u64) {
@@ -71,7 +71,7 @@ impl RolloutRun<'_> {
             return;
         }
         for task in std::mem::take(&mut self.reaper.tasks) {
-            self.world.delete(task);
+            self.state.delete(task);
         }
         for (service, place) in self.reaper.places.clone() {
             self.reap_history(service, place);
@@ -81,14 +81,14 @@ impl RolloutRun<'_> {
     /// Deletes the oldest spent tasks of a place that has more tasks than it may keep. Such a place
     /// stays queued if it has several live tasks.
     fn reap_history(&mut self, service: u32, place: SlotOrNode) {
-        let record = &self.world.services[service as usize];
+        let record = &self.state.services[service as usize];
         let tasks = record.places.get(&place).map_or(&[][..], Vec::as_slice);
         let policy = record.spec.task_template.restart_policy.as_ref();
         let limit = policy.and_then(attempt_limit).map_or(HISTORY_LIMIT, |it| it.saturating_add(1));
         let excess = if record.is_removed { 0 } else { tasks.len().saturating_sub(limit) };
 
         let all = |stage| {
-            let records = &self.world.tasks;
+            let records = &self.state.tasks;
             tasks.iter().copied().filter(move |&it| Stage::of(&records[it as usize]) == stage)
         };
         let spent: Vec<u32> = all(Stage::Spent).take(excess).collect();
@@ -100,7 +100,7 @@ impl RolloutRun<'_> {
         }
 
         for task in spent {
-            self.world.delete(task);
+            self.state.delete(task);
         }
     }
 }

@@ -31,7 +31,7 @@ impl RolloutRun<'_> {
     /// Creates, updates and removes tasks so that a replicated service matches its spec.
     pub(super) fn reconcile_replicated(&mut self, service: u32) {
         let Scaling { mut kept, surplus, added, leftovers } = self.scaling(service);
-        self.is_cut |= ((kept.len() + added.len()) as u64) < self.world.replicas(service);
+        self.is_cut |= ((kept.len() + added.len()) as u64) < self.state.replicas(service);
 
         if surplus.is_empty() {
             self.choice.arrange(&mut kept);
@@ -39,19 +39,19 @@ impl RolloutRun<'_> {
         self.update(service, kept);
 
         for place in added {
-            self.world.create(service, place, TaskState::Running);
+            self.state.create(service, place, TaskState::Running);
         }
         for task in leftovers {
-            self.world.delete(task);
+            self.state.delete(task);
         }
         for task in surplus.iter().flat_map(|it| &it.tasks) {
-            self.world.want(task.id, TaskState::Remove);
+            self.state.set_desired_state(task.id, TaskState::Remove);
         }
     }
 
     /// Decides which slots a service keeps, gives up and adds to reach its number of replicas.
     fn scaling(&self, service: u32) -> Scaling {
-        let places = &self.world.services[service as usize].places;
+        let places = &self.state.services[service as usize].places;
         let occupy = |(&place, tasks): (&SlotOrNode, &Vec<u32>)| {
             Some(UpdateSlot { place, tasks: self.snapshot(&self.updatable(service, tasks)?) })
         };
@@ -59,8 +59,8 @@ impl RolloutRun<'_> {
         let is_free = |place: &SlotOrNode| kept.binary_search_by_key(place, |it| it.place).is_err();
 
         // Scaling up takes the lowest free slots.
-        let wanted = usize::try_from(self.world.replicas(service)).unwrap_or(usize::MAX);
-        let room = MOST_TASKS.saturating_sub(self.world.tasks.len());
+        let wanted = usize::try_from(self.state.replicas(service)).unwrap_or(usize::MAX);
+        let room = MOST_TASKS.saturating_sub(self.state.tasks.len());
         let missing = wanted.saturating_sub(kept.len()).min(room);
         let added: Vec<SlotOrNode> =
             (1..).map(SlotOrNode::Slot).filter(is_free).take(missing).collect();
@@ -79,7 +79,7 @@ impl RolloutRun<'_> {
     }
 
     fn replica(&self, slot: &UpdateSlot) -> Replica {
-        let task = |id: u32| &self.world.tasks[id as usize];
+        let task = |id: u32| &self.state.tasks[id as usize];
         Replica {
             node: if let [only] = slot.tasks[..] { task(only.id).node } else { None },
             is_running: slot.tasks.iter().any(|it| task(it.id).state == TaskState::Running),
@@ -90,7 +90,7 @@ impl RolloutRun<'_> {
     /// is free.
     pub(super) fn updatable(&self, service: u32, tasks: &[u32]) -> Option<Vec<u32>> {
         let mut occupants = tasks.to_vec();
-        occupants.retain(|&it| self.world.tasks[it as usize].desired <= TaskState::Running);
+        occupants.retain(|&it| self.state.tasks[it as usize].desired <= TaskState::Running);
         if !occupants.is_empty() {
             return Some(occupants);
         }

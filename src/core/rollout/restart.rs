@@ -59,16 +59,16 @@ impl RolloutRun<'_> {
             return;
         }
 
-        let old = &self.world.tasks[task as usize];
+        let old = &self.state.tasks[task as usize];
         let service = old.service;
         let place = old.place;
-        if old.is_deleted || !old.is_wanted() || self.world.services[service as usize].is_removed {
+        if old.is_deleted || !old.is_wanted() || self.state.services[service as usize].is_removed {
             return;
         }
 
-        self.world.want(task, TaskState::Shutdown);
+        self.state.set_desired_state(task, TaskState::Shutdown);
         if self.may_restart(task) {
-            let new = self.world.create(service, place, TaskState::Ready);
+            let new = self.state.create(service, place, TaskState::Ready);
             self.charge(new);
             let (wait, waits_for_old) = self.handover(task);
             self.delay(Some(task), new, wait, waits_for_old);
@@ -78,7 +78,7 @@ impl RolloutRun<'_> {
     /// Returns the milliseconds for which the replacement of `old` is delayed, and whether it also
     /// waits if `old` has not stopped by then.
     fn handover(&self, old: u32) -> (u64, bool) {
-        let node = self.world.tasks[old as usize].node.and_then(|it| self.world.node(it));
+        let node = self.state.tasks[old as usize].node.and_then(|it| self.state.node(it));
         let is_drained = node.is_some_and(|it| it.availability.value == Availability::Drain);
         let is_down = node.is_some_and(|it| it.state.value == NodeStatus::Down);
         let delay = self.policy(old).and_then(|it| it.delay).map_or(DEFAULT_DELAY, millis);
@@ -90,7 +90,7 @@ impl RolloutRun<'_> {
         if self.policy(task).and_then(attempt_limit).is_none() {
             return;
         }
-        let RolloutTask { service, place, version, created, .. } = self.world.tasks[task as usize];
+        let RolloutTask { service, place, version, created, .. } = self.state.tasks[task as usize];
         let charges = self.restarts.charges.entry((service, place)).or_default();
         if charges.version != version {
             *charges = Charges { version, times: Vec::new() };
@@ -101,24 +101,24 @@ impl RolloutRun<'_> {
     /// Returns the number of restarts that count against `task`. If `window` is above 0, a restart
     /// counts for only that many milliseconds.
     fn attempts(&self, task: u32, window: u64) -> usize {
-        let RolloutTask { service, place, version, .. } = self.world.tasks[task as usize];
+        let RolloutTask { service, place, version, .. } = self.state.tasks[task as usize];
         let charges = self.restarts.charges.get(&(service, place));
         let Some(Charges { times, .. }) = charges.filter(|it| it.version == version) else {
             return 0;
         };
-        let is_expired = |at: &u64| window > 0 && self.world.clock.now - at >= window;
+        let is_expired = |at: &u64| window > 0 && self.state.clock.now - at >= window;
         times.len() - times.partition_point(is_expired)
     }
 
     /// Returns the restart policy of the spec from which `task` was created.
     fn policy(&self, task: u32) -> Option<&RestartPolicy> {
-        self.world.spec_of(task).task_template.restart_policy.as_ref()
+        self.state.spec_of(task).task_template.restart_policy.as_ref()
     }
 
     /// Whether the restart policy allows `task` to be replaced.
     pub(super) fn may_restart(&self, task: u32) -> bool {
         let Some(policy) = self.policy(task) else { return true };
-        match (policy.condition.as_str(), self.world.tasks[task as usize].state) {
+        match (policy.condition.as_str(), self.state.tasks[task as usize].state) {
             ("none", _) | ("on-failure", TaskState::Complete) => false,
             _ => attempt_limit(policy)
                 .is_none_or(|limit| self.attempts(task, policy.window.map_or(0, millis)) < limit),
@@ -128,16 +128,16 @@ impl RolloutRun<'_> {
     /// Starts `task` after `delay` milliseconds. If `waits` is set, also waits for `old` to stop.
     pub(super) fn delay(&mut self, old: Option<u32>, task: u32, delay: u64, waits: bool) {
         let before = self.restarts.delays.remove(&task);
-        let runs = |old: &u32| !self.world.tasks[*old as usize].is_over();
+        let runs = |old: &u32| !self.state.tasks[*old as usize].is_over();
         let old = old.filter(|it| waits && runs(it));
 
-        let turn = self.world.clock.turn();
+        let turn = self.state.clock.turn();
         if let Some(old) = old {
             self.restarts.waiters.entry(old).or_default().push(task);
-            self.world.clock.after(PATIENCE, Timer::OldTaskTimeout { task, turn });
+            self.state.clock.after(PATIENCE, Timer::OldTaskTimeout { task, turn });
         }
         if delay > 0 {
-            self.world.clock.after(delay, Timer::RestartDelayOver { task, turn });
+            self.state.clock.after(delay, Timer::RestartDelayOver { task, turn });
         }
 
         let is_delay_over = delay == 0;
@@ -177,7 +177,7 @@ impl RolloutRun<'_> {
     }
 
     pub(super) fn lost_node(&mut self, node: u32) {
-        let tasks = &self.world.tasks;
+        let tasks = &self.state.tasks;
         let waiters = self.restarts.waiters.keys();
         let on_it = waiters.filter(|&&it| tasks[it as usize].node == Some(node));
         for old in on_it.copied().collect::<Vec<_>>() {
@@ -187,7 +187,7 @@ impl RolloutRun<'_> {
 
     pub(super) fn forget(&mut self, task: u32) {
         if self.restarts.delays.remove(&task).is_some() {
-            self.world.changes.push_back(Notification::Started(task));
+            self.state.changes.push_back(Notification::Started(task));
         }
     }
 
@@ -200,15 +200,15 @@ impl RolloutRun<'_> {
         let Some(delay) = delay.filter(|it| it.is_delay_over && it.is_old_stopped) else { return };
         let is_over = delay.is_over;
         self.restarts.delays.remove(&task);
-        self.world.changes.push_back(Notification::Started(task));
+        self.state.changes.push_back(Notification::Started(task));
 
-        let record = &self.world.tasks[task as usize];
-        let is_job = self.world.services[record.service as usize].spec.mode.is_job();
+        let record = &self.state.tasks[task as usize];
+        let is_job = self.state.services[record.service as usize].spec.mode.is_job();
         let wanted = if is_job { TaskState::Complete } else { TaskState::Running };
         if record.desired < TaskState::Running {
-            self.world.want(task, wanted);
+            self.state.set_desired_state(task, wanted);
         }
-        if is_over && self.world.tasks[task as usize].desired <= wanted {
+        if is_over && self.state.tasks[task as usize].desired <= wanted {
             self.restart(task);
         }
     }

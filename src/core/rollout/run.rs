@@ -102,7 +102,7 @@ fn left(tasks: &[RolloutTask], service: &RolloutService) -> Vec<Left> {
 
 /// One simulation of a [`Scenario`]: the managers' state, and the components that react to it.
 ///
-/// SwarmKit's components run concurrently, and communicate through changes to a shared store. Here, `world` is
+/// SwarmKit's components run concurrently, and communicate through changes to a shared store. Here, `state` is
 /// that store, and each component is a group of methods in its own file: the control API (`control`), the
 /// orchestrators (`replicated`, `global` and `job`), the `updater`, the restart supervisor (`restart`), the
 /// scheduler (`scheduling`), the constraint enforcer (`enforce`), the task `reaper`, and each node's `agent`.
@@ -117,7 +117,7 @@ fn left(tasks: &[RolloutTask], service: &RolloutService) -> Vec<Left> {
 /// orders that Swarm can take, which `choice` selects.
 pub(super) struct RolloutRun<'a> {
     pub(super) scenario: &'a Scenario<'a>,
-    pub(super) world: RolloutState<'a>,
+    pub(super) state: RolloutState<'a>,
     pub(super) waiting: SchedulerQueue,
     pub(super) restarts: RestartSupervisor,
     /// The updates in progress, by service index.
@@ -145,7 +145,7 @@ impl<'a> RolloutRun<'a> {
     pub(super) fn new(scenario: &'a Scenario<'a>, world: RolloutState<'a>) -> Self {
         Self {
             scenario,
-            world,
+            state: world,
             waiting: SchedulerQueue::default(),
             restarts: RestartSupervisor::default(),
             updaters: BTreeMap::new(),
@@ -170,10 +170,10 @@ impl<'a> RolloutRun<'a> {
         // Set a timer for each step, and announce the initial tasks to the components.
         for (rank, &step) in self.order.iter().enumerate() {
             let at = self.scenario.steps[step].at;
-            self.world.clock.after(at, Timer::Step { step: rank });
+            self.state.clock.after(at, Timer::Step { step: rank });
         }
-        let tasks = 0..self.world.tasks.len() as u32;
-        self.world.changes.extend(tasks.map(Notification::Task));
+        let tasks = 0..self.state.tasks.len() as u32;
+        self.state.changes.extend(tasks.map(Notification::Task));
 
         let mut due = Vec::new();
         loop {
@@ -182,7 +182,7 @@ impl<'a> RolloutRun<'a> {
                 break;
             }
 
-            self.world.clock.advance(self.scenario.until, &mut due);
+            self.state.clock.advance(self.scenario.until, &mut due);
             if due.is_empty() || self.is_cut {
                 break;
             }
@@ -209,19 +209,19 @@ impl<'a> RolloutRun<'a> {
     /// Processes changes at the current instant until no component has work left.
     fn settle(&mut self) {
         loop {
-            let had_changes = !self.world.changes.is_empty();
-            while let Some(change) = self.world.changes.pop_front() {
+            let had_changes = !self.state.changes.is_empty();
+            while let Some(change) = self.state.changes.pop_front() {
                 self.observe(change);
             }
             if had_changes {
                 self.debounce();
             }
 
-            self.is_cut |= self.world.events.len() > MAX_EVENTS;
+            self.is_cut |= self.state.events.len() > MAX_EVENTS;
             if self.is_cut {
                 return;
             }
-            if !self.react() && self.world.changes.is_empty() {
+            if !self.react() && self.state.changes.is_empty() {
                 return;
             }
         }
@@ -247,12 +247,12 @@ impl<'a> RolloutRun<'a> {
 
     /// Ends the simulation and returns its record.
     pub(super) fn finish(mut self) -> Timeline {
-        let end = if self.is_cut { self.world.clock.now } else { self.scenario.until };
-        let indexes = 0..self.world.services.len() as u32;
+        let end = if self.is_cut { self.state.clock.now } else { self.scenario.until };
+        let indexes = 0..self.state.services.len() as u32;
         let services = indexes.map(|index| self.take_course(index, end)).collect();
 
         // In a settled cluster, skip copying the node names unless a global service needs them.
-        let world = self.world;
+        let world = self.state;
         let nodes =
             if world.settled.is_none() || world.services.iter().any(RolloutService::is_on_nodes) {
                 world.nodes.iter().map(|it| it.name.to_owned()).collect()
@@ -273,7 +273,7 @@ impl<'a> RolloutRun<'a> {
     /// Completes the summary of a service with its state at the time `end`.
     fn take_course(&mut self, index: u32, end: u64) -> RolloutSummary {
         let stuck = self.stuck_tasks(index);
-        let RolloutState { services, tasks, names, .. } = &mut self.world;
+        let RolloutState { services, tasks, names, .. } = &mut self.state;
         let service = &mut services[index as usize];
         service.count_time(end);
 
@@ -293,8 +293,8 @@ impl<'a> RolloutRun<'a> {
     fn stuck_tasks(&self, service: u32) -> Vec<Stuck> {
         let Some(updater) = self.updaters.get(&service) else { return Vec::new() };
         let stuck = updater.awaited.keys().map(|&task| {
-            let record = &self.world.tasks[task as usize];
-            let refused = self.world.refusals(task);
+            let record = &self.state.tasks[task as usize];
+            let refused = self.state.refusals(task);
             Stuck { task, state: record.state, message: record.message.clone(), refused }
         });
         stuck.collect()

@@ -46,7 +46,7 @@ struct Group {
 impl RolloutRun<'_> {
     /// Adds a changed task to the scheduler's queues or removes it from them.
     pub(super) fn queue(&mut self, task: u32) {
-        let record = &self.world.tasks[task as usize];
+        let record = &self.state.tasks[task as usize];
         let key = (record.service, record.version);
         if record.is_deleted || record.is_over() {
             let group = self.waiting.groups.get_mut(&key);
@@ -70,7 +70,7 @@ impl RolloutRun<'_> {
 
     /// Postpones the next run of the scheduler after a change, to batch it with further changes.
     pub(super) fn debounce(&mut self) {
-        let now = self.world.clock.now;
+        let now = self.state.clock.now;
         let since = self.waiting.debounce.map_or(now, |(since, _)| since);
         if now - since > MAX_LATENCY {
             self.waiting.debounce = None;
@@ -78,9 +78,9 @@ impl RolloutRun<'_> {
             return;
         }
 
-        let turn = self.world.clock.turn();
+        let turn = self.state.clock.turn();
         self.waiting.debounce = Some((since, turn));
-        self.world.clock.after(DEBOUNCE, Timer::Schedule { turn });
+        self.state.clock.after(DEBOUNCE, Timer::Schedule { turn });
     }
 
     pub(super) fn debounced(&mut self, turn: u64) {
@@ -108,7 +108,7 @@ impl RolloutRun<'_> {
     }
 
     fn place_on_node(&mut self, task: u32) {
-        let world = &mut self.world;
+        let world = &mut self.state;
         let record = &world.tasks[task as usize];
         let Some(at) = record.node.and_then(|node| world.nodes[node as usize].at) else { return };
         let demand = &world.versions[record.version as usize].demand;
@@ -129,7 +129,7 @@ impl RolloutRun<'_> {
         else {
             return;
         };
-        let world = &mut self.world;
+        let world = &mut self.state;
         let owner = &mut world.services[service as usize];
         if owner.is_removed {
             tasks.clear();

@@ -176,7 +176,7 @@ impl<'a> Settled<'a> {
         choice: TieBreaker,
     ) -> Timeline {
         self.play(spec, Action::Update(&spec.name, spec), containers, choice, |run| {
-            let mut own = run.world.service(&spec.name).map(CrashLoop::new);
+            let mut own = run.state.service(&spec.name).map(CrashLoop::new);
             run.play_until(&mut |run| own.as_mut().is_some_and(|it| it.has_begun(run)));
         })
     }

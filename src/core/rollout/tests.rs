@@ -318,7 +318,7 @@ fn check_accounting(scenario: &Scenario) -> Result<(), TestCaseError> {
     let clusters = clusters(scenario);
     let mut run = RolloutRun::new(scenario, RolloutState::new(scenario, &[], &clusters));
     run.play();
-    let world = &mut run.world;
+    let world = &mut run.state;
     for service in &world.services {
         let tasks = || service.places.values().flatten().map(|&it| &world.tasks[it as usize]);
         let running = tasks().filter(|it| it.state == TaskState::Running).count() as u64;

@@ -101,13 +101,13 @@ pub(super) struct Updater<'a> {
 
 impl RolloutRun<'_> {
     pub(super) fn snapshot(&self, tasks: &[u32]) -> Vec<TaskSnapshot> {
-        let desired = |id: u32| self.world.tasks[id as usize].desired;
+        let desired = |id: u32| self.state.tasks[id as usize].desired;
         tasks.iter().map(|&id| TaskSnapshot { id, desired: desired(id) }).collect()
     }
 
     /// Starts an update, unless one to the same spec is already in progress.
     pub(super) fn update(&mut self, service: u32, mut slots: Vec<UpdateSlot>) {
-        let RolloutService { spec, version, .. } = self.world.services[service as usize];
+        let RolloutService { spec, version, .. } = self.state.services[service as usize];
         if self.updaters.get(&service).is_some_and(|it| it.spec == spec) {
             return;
         }
@@ -134,11 +134,11 @@ impl RolloutRun<'_> {
 
         if state == UpdateState::None {
             let status = Status::new(UpdateState::Updating, "update in progress", None);
-            self.world.report(service, Some(status));
+            self.state.report(service, Some(status));
         }
 
         let is_rollback = state == UpdateState::RollbackStarted;
-        let turn = self.world.clock.turn();
+        let turn = self.state.clock.turn();
         let updater = Updater::new(service, version, spec, is_rollback, slots, turn);
         self.updaters.insert(service, Box::new(updater));
         self.due.insert(service);
@@ -146,13 +146,13 @@ impl RolloutRun<'_> {
 
     /// Returns the state of a service's update, which is `None` if it has no status.
     pub(super) fn update_state(&self, service: u32) -> UpdateState {
-        let status = self.world.services[service as usize].status.as_ref();
+        let status = self.state.services[service as usize].status.as_ref();
         status.map_or(UpdateState::None, |it| it.state)
     }
 
     /// Notifies the updater of a task's service that the task has changed.
     pub(super) fn notify_updater(&mut self, task: u32) {
-        let record = &self.world.tasks[task as usize];
+        let record = &self.state.tasks[task as usize];
         let Some(updater) = self.updaters.get_mut(&record.service) else { return };
         self.due.insert(record.service);
 
@@ -203,7 +203,7 @@ impl RolloutRun<'_> {
 
     /// Counts a failed task, and applies the failure action if there are too many.
     fn handle_failure(&mut self, updater: &mut Updater, task: u32) {
-        let Some(outcome) = updater.count_failure(task, self.world.clock.now) else { return };
+        let Some(outcome) = updater.count_failure(task, self.state.clock.now) else { return };
 
         // After a failed rollback, Swarm goes on and reports the update as completed.
         updater.is_stopped |= outcome != Outcome::RollbackFailed;
@@ -239,7 +239,7 @@ impl RolloutRun<'_> {
 
         updater.phase = UpdatePhase::Watching;
         let timer = Timer::Watched { service: updater.service, turn: updater.turn };
-        self.world.clock.after(updater.monitor, timer);
+        self.state.clock.after(updater.monitor, timer);
     }
 
     pub(super) fn watched(&mut self, service: u32, turn: u64) {
@@ -348,7 +348,7 @@ impl RolloutRun<'_> {
     /// Reports the outcome of an update, which the task `failed` may have caused. A rollback also
     /// restores the previous spec, and does not happen without one.
     fn conclude(&mut self, service: u32, outcome: Outcome, failed: Option<u32>) {
-        let record = &mut self.world.services[service as usize];
+        let record = &mut self.state.services[service as usize];
         let restored = if outcome == Outcome::RolledBack {
             let Some(previous) = record.previous.take() else { return };
             Some(previous)
@@ -360,12 +360,12 @@ impl RolloutRun<'_> {
         let (state, words) = outcome.status(before.state == UpdateState::RollbackStarted);
         if let Some(version) = restored {
             record.version = version;
-            record.spec = self.world.versions[version as usize].spec;
+            record.spec = self.state.versions[version as usize].spec;
         }
 
         let cause =
             if failed.is_some() { " due to failure or early termination of task " } else { "" };
-        self.world.report(service, Some(Status::new(state, [words, cause].concat(), failed)));
+        self.state.report(service, Some(Status::new(state, [words, cause].concat(), failed)));
     }
 }
 
@@ -396,7 +396,7 @@ impl RolloutRun<'_> {
         let blockers: Vec<_> =
             slot.tasks.iter().copied().filter(|it| stops_first && is_old(it)).collect();
 
-        let is_removed = self.world.services[updater.service as usize].is_removed;
+        let is_removed = self.state.services[updater.service as usize].is_removed;
         let cannot_get_task = up_to_date.is_none() && is_removed;
         if cannot_get_task || self.are_stopped_by_others(&blockers) {
             return self.pause_worker(updater, worker);
@@ -408,7 +408,7 @@ impl RolloutRun<'_> {
             Some(task) => Some((task.id, WorkerState::Adopt { task: task.id })),
             None => {
                 // With the desired state `Ready`, the task is placed and prepared, but not yet started.
-                let task = self.world.create(updater.service, slot.place, TaskState::Ready);
+                let task = self.state.create(updater.service, slot.place, TaskState::Ready);
                 updater.created_tasks.insert(task, None);
                 Some((task, WorkerState::Start { task, slot }))
             }
@@ -445,14 +445,14 @@ impl RolloutRun<'_> {
                 self.pause_worker(updater, worker);
             }
             Some(WorkerState::Running { task, slot }) => {
-                let state = self.world.tasks[task as usize].state;
+                let state = self.state.tasks[task as usize].state;
                 if state < TaskState::Running {
                     updater.worker_states[worker] = Some(WorkerState::Running { task, slot });
                     return;
                 }
 
                 // The task runs or has ended. With start-first, the old ones stop only if it runs.
-                updater.created_tasks.insert(task, Some(self.world.clock.now));
+                updater.created_tasks.insert(task, Some(self.state.clock.now));
                 updater.awaited.remove(&task);
                 if updater.is_start_first && state == TaskState::Running {
                     self.stop_all(&slot.tasks);
@@ -472,7 +472,7 @@ impl RolloutRun<'_> {
         updater.worker_states[worker] = Some(WorkerState::Pause);
         let service = updater.service;
         let turn = updater.turn();
-        self.world.clock.after(updater.delay, Timer::Worker { service, turn, worker });
+        self.state.clock.after(updater.delay, Timer::Worker { service, turn, worker });
     }
 
     /// Whether some of `tasks` were live when the update started, and none of those still is.
@@ -482,7 +482,7 @@ impl RolloutRun<'_> {
     }
 
     fn is_removable(&self, task: u32) -> bool {
-        let record = &self.world.tasks[task as usize];
+        let record = &self.state.tasks[task as usize];
         !record.is_deleted && record.desired <= TaskState::Running
     }
 
@@ -491,7 +491,7 @@ impl RolloutRun<'_> {
         let was_live = tasks.iter().filter(|it| it.desired <= TaskState::Running);
         let live: Vec<u32> = was_live.map(|it| it.id).filter(|&it| self.is_removable(it)).collect();
         for &task in &live {
-            self.world.want(task, TaskState::Shutdown);
+            self.state.set_desired_state(task, TaskState::Shutdown);
         }
         live.last().copied()
     }

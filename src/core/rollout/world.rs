@@ -432,7 +432,7 @@ impl RolloutState<'_> {
         task
     }
 
-    pub(super) fn want(&mut self, task: u32, desired: TaskState) {
+    pub(super) fn set_desired_state(&mut self, task: u32, desired: TaskState) {
         let record = &mut self.tasks[task as usize];
         if record.desired == desired || record.is_deleted {
             return;

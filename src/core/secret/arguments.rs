@@ -3,12 +3,12 @@
 use std::ops::Range;
 
 use crate::secret::command::{LeakInItem, hit};
-use crate::secret::name::{NameSensitivity, level};
+use crate::secret::name::{NameSensitivity, name_sensitivity};
 use crate::secret::purpose;
 use crate::secret::reference::has_shell_variable;
 use crate::secret::shell::UnquotedWord;
 use crate::secret::strength::looks_random;
-use crate::secret::value::{is_number, judge};
+use crate::secret::value::{classify_credential, is_number};
 
 /// Options that take a credential although their names do not suggest one.
 const OPTIONS: &[(&str, NameSensitivity)] = &[
@@ -70,7 +70,7 @@ fn by_option(
     let is_name = is_long || name.len() > 3;
     let (level, is_credential) = match name {
         "auth" => (level_of_auth(next.map_or("", |it| &it.text)), true),
-        _ => (level(name), level(name) >= NameSensitivity::Secret),
+        _ => (name_sensitivity(name), name_sensitivity(name) >= NameSensitivity::Secret),
     };
     if !is_name || !is_credential {
         return false;
@@ -114,7 +114,7 @@ fn with_value(name: &str, word: &UnquotedWord, from: usize, hits: &mut Vec<LeakI
         report(name, word, from..end, level_of_auth(value), hits);
     } else {
         let known = OPTIONS.iter().find(|(option, _)| *option == name).map(|(_, level)| *level);
-        report(name, word, from..end, known.unwrap_or_else(|| level(name)), hits);
+        report(name, word, from..end, known.unwrap_or_else(|| name_sensitivity(name)), hits);
     }
 }
 
@@ -139,7 +139,7 @@ fn by_name(word: &UnquotedWord, hits: &mut Vec<LeakInItem>) {
     if let Some((name, value)) = text.split_once(": ")
         && is_name(name)
     {
-        report(name, word, text.len() - value.len()..text.len(), level(name), hits);
+        report(name, word, text.len() - value.len()..text.len(), name_sensitivity(name), hits);
         return;
     }
     // Some words have a password at a fixed position, such as `pass:hunter2` and `ann:hunter2:1001`.
@@ -157,7 +157,7 @@ fn by_name(word: &UnquotedWord, hits: &mut Vec<LeakInItem>) {
             && is_name(name)
         {
             let from = start + name.len() + 1;
-            report(name, word, from..from + value.len(), level(name), hits);
+            report(name, word, from..from + value.len(), name_sensitivity(name), hits);
         }
         start += piece.len() + 1;
     }
@@ -193,6 +193,6 @@ fn report(
     hits: &mut Vec<LeakInItem>,
 ) {
     let literal = word.text.get(part.clone()).filter(|it| !has_shell_variable(it));
-    let gravity = literal.and_then(|it| judge(it, level));
+    let gravity = literal.and_then(|it| classify_credential(it, level));
     hits.extend(gravity.map(|gravity| hit(name, word, &part, level, gravity)));
 }

@@ -5,11 +5,11 @@ use std::ops::Range;
 
 use crate::secret::collector::LeakCollector;
 use crate::secret::dollar::is_random;
-use crate::secret::name::{NameSensitivity, each_keyword, level};
+use crate::secret::name::{NameSensitivity, each_keyword, name_sensitivity};
 use crate::secret::path::is_path;
 use crate::secret::reference::is_variable_name;
 use crate::secret::text::{Context, Text};
-use crate::secret::unmistakable::is_odd;
+use crate::secret::unmistakable::looks_like_password;
 use crate::secret::written::InterpolatedText;
 use crate::secret::{find_shapes, in_deployed, login};
 
@@ -74,7 +74,9 @@ fn suspect_value(text: &str, Range { start, end }: Range<usize>) -> Option<Range
     };
     let word = &text[value.clone()];
     // In `./secrets:certs`, the name is the source of a mount, and the word is its target.
-    let is_mount = text[..start].ends_with("./") && value.start == end + ":".len() && !is_odd(word);
+    let is_mount = text[..start].ends_with("./")
+        && value.start == end + ":".len()
+        && !looks_like_password(word);
     // In `${TOKEN:-${OTHER}}`, the word starts with the operator.
     let is_default_variable = is_variable && is_reference(word.trim_start_matches('-'));
     let is_harmless = is_reference(word) || reads_file(word) || is_mount || is_default_variable;
@@ -83,7 +85,7 @@ fn suspect_value(text: &str, Range { start, end }: Range<usize>) -> Option<Range
     }
 
     // Classifying the name is the slowest check, so it comes last.
-    (level(name.trim_start_matches('-')) >= least_level).then_some(value)
+    (name_sensitivity(name.trim_start_matches('-')) >= least_level).then_some(value)
 }
 
 /// Whether the text after the name of a variable is a message, as in `:?set it}`. Docker takes whatever follows a `-` in
@@ -166,7 +168,7 @@ fn is_matched_credential(name: &str, value: &str) -> bool {
 /// Whether the name of a variable says that its value is secret.
 #[doc(hidden)]
 pub fn is_secret_name(name: &str) -> bool {
-    level(name) >= NameSensitivity::Secret
+    name_sensitivity(name) >= NameSensitivity::Secret
 }
 
 /// Returns the byte ranges of credentials in the value of the variable `name`.
@@ -288,7 +290,7 @@ fn is_reference(value: &str) -> bool {
     let is_relative_path =
         value.contains('/') && is_path(value) || value.starts_with("run/secrets/");
     value.starts_with('/') && is_path(value)
-        || is_relative_path && !is_odd(value)
+        || is_relative_path && !looks_like_password(value)
         || value.starts_with('.') && (value.contains('/') || !is_random(value))
         || name.is_some_and(is_variable_name)
 }

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use crate::secret::name::{NameSensitivity, level};
+use crate::secret::name::{NameSensitivity, name_sensitivity};
 use crate::secret::segments::segments;
 use crate::secret::written::name_length;
 
@@ -54,7 +54,7 @@ pub(super) fn is_stray(text: &str, at: usize) -> bool {
     // An option, as in `-p$word`, is not text.
     let follows_text = before.contains(char::is_alphanumeric) && !before.starts_with('-');
     if is_random(name) {
-        return follows_text || level(name) == NameSensitivity::None;
+        return follows_text || name_sensitivity(name) == NameSensitivity::None;
     }
 
     // Names are put together as in `shop-$stage`, `$app$stage` and `shop$STAGE`.
@@ -63,7 +63,7 @@ pub(super) fn is_stray(text: &str, at: usize) -> bool {
         before.strip_prefix('$').is_some_and(|it| !is_random(&it[..name_length(it.as_bytes())]));
     let is_upper_after_lower = !has_lower && before.bytes().all(|it| it.is_ascii_lowercase());
     let is_composed_name = is_joined || follows_variable || is_upper_after_lower;
-    follows_text && !is_composed_name && level(name) == NameSensitivity::None
+    follows_text && !is_composed_name && name_sensitivity(name) == NameSensitivity::None
 }
 
 /// Returns the part of a word that precedes the offset `end`, up to [`CONTEXT`] bytes of it.

@@ -3,7 +3,7 @@
 use crate::secret::collector::{LeakCollector, RawLeak};
 use crate::secret::leak::{Confidence, LeakKind, LeakSeverity};
 use crate::secret::name::NameSensitivity;
-use crate::secret::value::judge;
+use crate::secret::value::classify_credential;
 use crate::secret::written::InterpolatedText;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -69,7 +69,7 @@ pub(super) fn find_scheme(
     let gravity = match scheme.to_ascii_lowercase().as_str() {
         "basic" => is_user_and_password(credential).then_some(LeakSeverity::Major),
         "bearer" | "token" | "apikey" if credential.len() >= 8 => {
-            judge(credential, NameSensitivity::Secret)
+            classify_credential(credential, NameSensitivity::Secret)
         }
         _ => None,
     };

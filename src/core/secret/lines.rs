@@ -8,7 +8,7 @@ use crate::secret::command;
 use crate::secret::expression::is_expression;
 use crate::secret::formats;
 use crate::secret::json;
-use crate::secret::name::{NameSensitivity, level};
+use crate::secret::name::{NameSensitivity, name_sensitivity};
 use crate::secret::named;
 use crate::secret::strength::looks_random;
 use crate::secret::text::Context;
@@ -351,8 +351,8 @@ fn directive<'a>(text: &'a str, range: &Range<usize>) -> Option<(&'a str, Range<
     let quoted = text[value.clone()].starts_with(['"', '\'']);
     let is_clear = quoted || header.is_some();
     let is_clear = is_clear || looks_random(&text[value.clone()]);
-    let promises =
-        level(name) >= if is_clear { NameSensitivity::Secret } else { NameSensitivity::Password };
+    let promises = name_sensitivity(name)
+        >= if is_clear { NameSensitivity::Secret } else { NameSensitivity::Password };
     (is_name && one_word && promises).then(|| (name, unquoted(text, value)))
 }
 

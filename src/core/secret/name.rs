@@ -171,7 +171,7 @@ fn patterns() -> &'static FxHashMap<&'static str, Vec<NamePattern>> {
 /// The last keyword in the name decides, as `PASSWORD` does in `DB_PASSWORD`. The words around it can weaken
 /// that: `TOKEN_TTL` is a duration, and `ALLOW_EMPTY_PASSWORD` is a switch, whose value must look random to
 /// count.
-pub(super) fn level(name: &str) -> NameSensitivity {
+pub(super) fn name_sensitivity(name: &str) -> NameSensitivity {
     // Most names contain no keyword, so avoid splitting them into words.
     if name.is_ascii() && !keywords().is_any_in(name) {
         return NameSensitivity::None;
@@ -284,7 +284,8 @@ pub(super) fn is_amount(name: &str) -> bool {
     let name = segments(name);
     let mut words = name.iter().filter(|it| !it.bytes().all(|byte| byte.is_ascii_digit()));
     let counts = |it: &str| {
-        matches!(it, "tokens" | "seed") || it != "code" && level(it) == NameSensitivity::None
+        matches!(it, "tokens" | "seed")
+            || it != "code" && name_sensitivity(it) == NameSensitivity::None
     };
     words.next_back().is_some_and(counts)
 }
@@ -298,7 +299,7 @@ pub(super) fn is_file(name: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{NameSensitivity, is_amount, is_file, level};
+    use super::{NameSensitivity, is_amount, is_file, name_sensitivity};
 
     #[test]
     fn the_last_keyword_decides_the_level() {
@@ -333,7 +334,7 @@ mod tests {
             ),
         ] {
             for name in names.split_whitespace() {
-                assert_eq!(level(name), expected, "{name}");
+                assert_eq!(name_sensitivity(name), expected, "{name}");
             }
         }
     }

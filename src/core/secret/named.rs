@@ -6,14 +6,14 @@ use crate::secret::encoded;
 use crate::secret::header;
 use crate::secret::json;
 use crate::secret::leak::{Confidence, LeakKind, LeakSeverity};
-use crate::secret::name::{NameSensitivity, is_amount, is_file, level};
+use crate::secret::name::{NameSensitivity, is_amount, is_file, name_sensitivity};
 use crate::secret::pairs;
 use crate::secret::placeholder::is_placeholder;
 use crate::secret::purpose::names_secret;
 use crate::secret::strength::looks_random;
 use crate::secret::text::Context;
 use crate::secret::token;
-use crate::secret::value::{is_number, judge, judge_password};
+use crate::secret::value::{classify_credential, is_number, judge_password};
 use crate::secret::words::words;
 use crate::secret::written::InterpolatedText;
 use std::ops::Range;
@@ -51,7 +51,7 @@ pub(super) fn find(
         command::find(&range, written, found);
     }
 
-    let name_level = level(name);
+    let name_level = name_sensitivity(name);
     logins(name, name_level, &range, written, found);
 
     // In `caddy.tls.dns: cloudflare TOKEN`, the token follows the name of the provider.
@@ -96,7 +96,7 @@ pub(super) fn credential(
     written: &InterpolatedText,
     found: &mut LeakCollector,
 ) {
-    credential_at_level(name, level(name), range, kind, written, found);
+    credential_at_level(name, name_sensitivity(name), range, kind, written, found);
 }
 
 /// Reports the whole value at `range` if it is a credential. `level` says how strongly `name` suggests one,
@@ -115,19 +115,19 @@ fn credential_at_level(
         // A `_FILE` variable whose value looks random probably holds the secret instead of its
         // path.
         NameSensitivity::None if is_file(name) && looks_random(value) => {
-            (judge(value, NameSensitivity::Evidence), Confidence::Low)
+            (classify_credential(value, NameSensitivity::Evidence), Confidence::Low)
         }
         NameSensitivity::None if may_replace_path(name, value) => {
-            (judge(value, NameSensitivity::Password), Confidence::Low)
+            (classify_credential(value, NameSensitivity::Password), Confidence::Low)
         }
         NameSensitivity::None => return,
         // The value is the name of a Docker secret, or a quantity as in `TOKEN_BUDGET=4000`.
         NameSensitivity::Secret if names_secret(name, value) => return,
         NameSensitivity::Secret if is_number(value.trim()) && is_amount(name) => return,
         NameSensitivity::Password if is_small_number(value.trim()) && is_amount(name) => return,
-        NameSensitivity::Evidence => (judge(value, level), Confidence::Low),
-        NameSensitivity::Secret => (judge(value, level), Confidence::Medium),
-        NameSensitivity::Password => (judge(value, level), Confidence::High),
+        NameSensitivity::Evidence => (classify_credential(value, level), Confidence::Low),
+        NameSensitivity::Secret => (classify_credential(value, level), Confidence::Medium),
+        NameSensitivity::Password => (classify_credential(value, level), Confidence::High),
     };
 
     if let Some(gravity) = gravity {
@@ -149,7 +149,7 @@ pub(crate) fn may_replace_path(name: &str, value: &str) -> bool {
     let Some(stem) = name.strip_suffix("_FILE") else { return false };
     !value.contains(['/', '\\', '.', '$'])
         && !super::looks_like_name(value)
-        && level(stem.trim_end_matches('_')) >= NameSensitivity::Secret
+        && name_sensitivity(stem.trim_end_matches('_')) >= NameSensitivity::Secret
 }
 
 fn trimmed(text: &str, range: Range<usize>) -> Range<usize> {
@@ -303,5 +303,5 @@ fn password(
 /// Whether the last dot-separated part of a label's name suggests a credential.
 fn is_secret_label(name: &str) -> bool {
     let last = name.rsplit('.').next().unwrap_or(name);
-    level(last) > NameSensitivity::None
+    name_sensitivity(last) > NameSensitivity::None
 }

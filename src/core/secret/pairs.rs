@@ -2,7 +2,7 @@
 
 use crate::secret::collector::LeakCollector;
 use crate::secret::leak::LeakKind;
-use crate::secret::name::{NameSensitivity, level};
+use crate::secret::name::{NameSensitivity, name_sensitivity};
 use crate::secret::named::credential;
 use crate::secret::strength::looks_random;
 use crate::secret::written::InterpolatedText;
@@ -38,7 +38,7 @@ pub(super) fn find(
     let Some(pairs) = attempts.find(|it| !it.is_empty()) else { return };
 
     for (name, value) in pairs {
-        if level(name) >= NameSensitivity::Secret {
+        if name_sensitivity(name) >= NameSensitivity::Secret {
             let value = range.start + value.start..range.start + value.end;
             credential(name, value, LeakKind::ConnectionString, written, found);
         }
@@ -76,7 +76,7 @@ fn with_colons(range: &Range<usize>, written: &InterpolatedText, found: &mut Lea
 
     let pairs: Option<Vec<_>> = pieces(text, 0, |it| it == ',').into_iter().map(pair).collect();
     for (name, value) in pairs.filter(|it| it.len() > 1).unwrap_or_default() {
-        if level(name) >= NameSensitivity::Secret {
+        if name_sensitivity(name) >= NameSensitivity::Secret {
             credential(name, value, LeakKind::ConnectionString, written, found);
         }
     }

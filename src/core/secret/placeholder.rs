@@ -1,9 +1,9 @@
 //! Placeholders that the user is meant to replace, such as `<password>`, `xxxx` or
 //! `your-token-here`.
 
-use crate::secret::name::{NameSensitivity, level};
+use crate::secret::name::{NameSensitivity, name_sensitivity};
 use crate::secret::segments::segments;
-use crate::secret::unmistakable::is_odd;
+use crate::secret::unmistakable::looks_like_password;
 
 /// Whether the value is a placeholder.
 pub(super) fn is_placeholder(value: &str) -> bool {
@@ -21,7 +21,7 @@ pub(super) fn is_placeholder(value: &str) -> bool {
 fn is_constant(value: &str) -> bool {
     value.contains('_')
         && value.bytes().all(|it| it.is_ascii_uppercase() || it == b'_')
-        && level(value) >= NameSensitivity::Secret
+        && name_sensitivity(value) >= NameSensitivity::Secret
 }
 
 /// Whether the value has template delimiters: `<…>`, `[…]`, `__X__`, `%X%`, `@X@` or `#{…}#`.
@@ -42,7 +42,8 @@ fn is_wrapped(value: &str) -> bool {
     });
 
     // A generated password such as `Kx9<Tq27>Lm4` can contain both brackets.
-    let is_generated = is_odd(value) && !value.starts_with('<') && !value.ends_with('>');
+    let is_generated =
+        looks_like_password(value) && !value.starts_with('<') && !value.ends_with('>');
 
     has_angle_tag && !is_generated
         || inside("[", "]").is_some_and(|it| lacks(it, ']'))

@@ -1,6 +1,6 @@
 //! Names and values that point to a Docker secret instead of holding it.
 
-use crate::secret::name::{NameSensitivity, level};
+use crate::secret::name::{NameSensitivity, name_sensitivity};
 use crate::secret::segments::segments;
 use crate::secret::strength::{is_weak, looks_random};
 
@@ -32,11 +32,12 @@ pub fn takes_value(name: &str) -> bool {
             false
         }
         [before @ .., "key"] => {
-            level(name) >= NameSensitivity::Secret
+            name_sensitivity(name) >= NameSensitivity::Secret
                 && !before.iter().any(|it| KEY_FILES.contains(it))
         }
         [.., last] => {
-            SETTINGS.contains(last) || level(name) >= NameSensitivity::Secret && !takes_name(name)
+            SETTINGS.contains(last)
+                || name_sensitivity(name) >= NameSensitivity::Secret && !takes_name(name)
         }
     }
 }
@@ -50,7 +51,7 @@ pub(crate) fn is_plain_setting(name: &str, value: &str) -> bool {
     let segments = segments(name);
     let words: Vec<&str> = segments.iter().filter(|it| *it != "file").collect();
     words.last().is_some_and(|it| PLAIN.contains(it))
-        && words.iter().all(|it| level(it) < NameSensitivity::Secret)
+        && words.iter().all(|it| name_sensitivity(it) < NameSensitivity::Secret)
         && value.bytes().all(|it| it.is_ascii_alphanumeric() || b"_-.".contains(&it))
         && !looks_random(value)
 }
@@ -60,7 +61,7 @@ fn takes_name(name: &str) -> bool {
     let segments = segments(name);
     let words: Vec<&str> = segments.iter().collect();
     matches!(words.as_slice(), [.., before, "secret"]
-        if matches!(*before, "docker" | "swarm") || level(before) == NameSensitivity::Password)
+        if matches!(*before, "docker" | "swarm") || name_sensitivity(before) == NameSensitivity::Password)
 }
 
 /// Whether a value is written like the name of a Docker secret, such as `wiki_db_password_v2`.
@@ -72,14 +73,14 @@ pub(crate) fn looks_like_name(value: &str) -> bool {
     let words: Vec<&str> = value.split(['_', '-', '.']).collect();
     words.len() > 1
         && words.iter().all(|it| is_word(it))
-        && words.iter().any(|it| level(it) > NameSensitivity::None)
+        && words.iter().any(|it| name_sensitivity(it) > NameSensitivity::None)
 }
 
 /// Whether `name` asks for a secret and `value` names one, even if no stack declares it.
 pub(super) fn names_secret(name: &str, value: &str) -> bool {
     let is_of_password = || {
         segments(name).iter().next_back() == Some("secret")
-            && level(value) == NameSensitivity::Password
+            && name_sensitivity(value) == NameSensitivity::Password
     };
     // A label has dots, and configures a tool that looks the secret up.
     let is_reference = || is_of_password() && (name.contains('.') || !is_weak(value));

@@ -2,10 +2,10 @@
 
 use crate::secret::dollar::{is_random, is_stray};
 use crate::secret::expression::is_lookup;
-use crate::secret::name::{NameSensitivity, level};
+use crate::secret::name::{NameSensitivity, name_sensitivity};
 use crate::secret::reference::Mark::{Begins, Holds, Within};
 use crate::secret::strength::looks_random;
-use crate::secret::unmistakable::is_odd;
+use crate::secret::unmistakable::looks_like_password;
 use crate::secret::written::UNKNOWN;
 
 /// A pattern that identifies a reference.
@@ -92,7 +92,7 @@ pub(super) fn only_resembles_template(value: &str) -> bool {
     const DELIMITERS: [(&str, &str); 6] =
         [("{{", "}}"), ("{%", "%}"), ("%(", ")"), ("$(", ")"), ("<%", "%>"), ("<|", "|>")];
 
-    is_odd(value)
+    looks_like_password(value)
         && !value.contains(UNKNOWN)
         && DELIMITERS.iter().any(|(open, close)| value.contains(open) && !value.contains(close))
 }
@@ -172,5 +172,5 @@ fn is_variable(value: &str) -> bool {
 /// Whether a word after `$` is the name of a variable, and not the rest of a password.
 pub(super) fn is_variable_name(word: &str) -> bool {
     word.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'_')
-        && !(is_random(word) && level(word) == NameSensitivity::None)
+        && !(is_random(word) && name_sensitivity(word) == NameSensitivity::None)
 }

@@ -5,7 +5,7 @@ use std::ops::Range;
 use crate::secret::leak::LeakSeverity;
 use crate::secret::name::NameSensitivity;
 use crate::secret::unmistakable::is_unmistakable;
-use crate::secret::value::judge;
+use crate::secret::value::classify_credential;
 
 /// The lengths, in bytes, of the secrets that are searched for. Shorter ones would match by chance.
 const LENGTHS: Range<usize> = 6..257;
@@ -20,7 +20,7 @@ pub fn is_distinctive(secret: &str) -> bool {
     if !LENGTHS.contains(&secret.len()) {
         return false;
     }
-    match judge(secret, NameSensitivity::Password) {
+    match classify_credential(secret, NameSensitivity::Password) {
         Some(LeakSeverity::Major) => true,
         Some(LeakSeverity::Minor) => secret.contains(char::is_alphabetic) && !may_be_word(secret),
         Some(LeakSeverity::Placeholder) | None => false,

@@ -15,12 +15,13 @@ pub fn is_unmistakable(text: &str) -> bool {
         || bytes.iter().all(|it| it.is_ascii_hexdigit() || *it == b'-');
     let switches = bytes.windows(2).filter(|it| it[0].is_ascii_digit() != it[1].is_ascii_digit());
     (MIN_SEARCH_LENGTH..=MAX_SEARCH_LENGTH).contains(&text.len())
-        && (is_odd(text) || is_token && switches.count() >= 4 && text.contains(char::is_alphabetic))
+        && (looks_like_password(text)
+            || is_token && switches.count() >= 4 && text.contains(char::is_alphabetic))
 }
 
 /// Whether `text` looks like a password rather than a name: a single word with lowercase letters,
 /// uppercase letters and digits.
-pub fn is_odd(text: &str) -> bool {
+pub fn looks_like_password(text: &str) -> bool {
     let has = |class: fn(&u8) -> bool| text.as_bytes().iter().any(class);
     has(u8::is_ascii_lowercase)
         && has(u8::is_ascii_uppercase)

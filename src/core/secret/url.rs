@@ -4,11 +4,11 @@
 use crate::secret::collector::{LeakCollector, RawLeak};
 use crate::secret::leak::{Confidence, LeakKind, LeakSeverity};
 use crate::secret::lines::is_comment;
-use crate::secret::name::{NameSensitivity, level};
+use crate::secret::name::{NameSensitivity, name_sensitivity};
 use crate::secret::named::credential;
 use crate::secret::reference::is_reference;
 use crate::secret::strength::looks_random;
-use crate::secret::unmistakable::is_odd;
+use crate::secret::unmistakable::looks_like_password;
 use crate::secret::userinfo::{is_delimiter, password_after, password_before, rest_of_url};
 use crate::secret::value::judge_url_password;
 use crate::secret::written::InterpolatedText;
@@ -72,7 +72,7 @@ fn password_without_scheme(text: &str, at: usize) -> Option<Range<usize>> {
         && !SCHEMES.contains(&user);
     // Without a port, `user:ann@example.org` and `key:auth@file` have the same form.
     let is_password = !password.contains(['/', ':', ',', '=', '(', '{'])
-        && (has_port || is_odd(password) && !password.contains('.'));
+        && (has_port || looks_like_password(password) && !password.contains('.'));
     (is_user && is_host && is_password).then(|| at - password.len()..at)
 }
 
@@ -192,7 +192,7 @@ fn in_query(range: Range<usize>, written: &InterpolatedText, found: &mut LeakCol
         let end = start + pair.len();
         let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
         let name = if has_user && name == "p" { "password" } else { name };
-        if level(name) >= NameSensitivity::Secret {
+        if name_sensitivity(name) >= NameSensitivity::Secret {
             let start = end - value.len();
             let value = start..start + parameter_length(value);
             credential(name, value, LeakKind::ConnectionString, written, found);
@@ -208,7 +208,7 @@ fn parameter_length(text: &str) -> usize {
     let (value, rest) = text.split_at(end);
 
     let continues = if value.is_empty() {
-        is_odd(rest)
+        looks_like_password(rest)
     } else {
         !is_reference(value) && rest.contains(|it: char| it.is_ascii_digit() || it.is_uppercase())
     };

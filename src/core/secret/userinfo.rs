@@ -6,7 +6,7 @@
 use std::net::Ipv4Addr;
 use std::ops::Range;
 
-use crate::secret::unmistakable::is_odd;
+use crate::secret::unmistakable::looks_like_password;
 use crate::secret::written::UNKNOWN;
 
 /// The maximum number of bytes that are examined in each direction.
@@ -69,7 +69,8 @@ pub(super) fn password_after(text: &str, at: usize, separator: char) -> Option<R
     let is_drive =
         user.len() == 1 && user.contains(char::is_uppercase) && rest.starts_with(['/', '\\']);
     // As in `ssh://git@host:team/app@v1`.
-    let is_repository = user.contains('@') && password.contains('/') && !is_odd(password);
+    let is_repository =
+        user.contains('@') && password.contains('/') && !looks_like_password(password);
     let is_port = !user.is_empty() && starts_with_port(password, is_http);
 
     let start = at + user.len() + 1;
@@ -142,10 +143,10 @@ fn starts_with_port(text: &str, is_http: bool) -> bool {
     }
 
     match rest.chars().next() {
-        Some('/') => is_http || has_parameter(rest) || !is_odd(rest),
+        Some('/') => is_http || has_parameter(rest) || !looks_like_password(rest),
         Some(',' | ';') => has_parameter(rest),
         Some(it) if it == '?' || it == '#' || is_delimiter(it) => {
-            has_parameter(rest) || is_http && !is_odd(rest)
+            has_parameter(rest) || is_http && !looks_like_password(rest)
         }
         _ => false,
     }

@@ -7,7 +7,7 @@ use crate::secret::path::{is_path, is_store_path};
 use crate::secret::placeholder::is_placeholder;
 use crate::secret::reference::{is_reference, only_resembles_template};
 use crate::secret::strength::{is_weak, looks_random};
-use crate::secret::unmistakable::is_odd;
+use crate::secret::unmistakable::looks_like_password;
 use crate::secret::words::words;
 
 /// The maximum length of a password, in bytes. Longer values are only searched for tokens.
@@ -35,7 +35,7 @@ const HARMLESS: &[(Test, NameSensitivity)] = &[
 
 /// Returns the gravity of a value whose name has the given level, or `None` if the value is not a
 /// credential.
-pub(super) fn judge(value: &str, level: NameSensitivity) -> Option<LeakSeverity> {
+pub(super) fn classify_credential(value: &str, level: NameSensitivity) -> Option<LeakSeverity> {
     let value = value.trim();
     let is_harmless = || HARMLESS.iter().any(|(is, most)| level <= *most && is(value));
     if level == NameSensitivity::None || value.len() > LONGEST || is_harmless() {
@@ -56,7 +56,7 @@ pub(super) fn judge(value: &str, level: NameSensitivity) -> Option<LeakSeverity>
     Some(weight(value))
 }
 
-/// Like [`judge`], for a position that can only hold a password.
+/// Like [`classify_credential`], for a position that can only hold a password.
 pub(super) fn judge_password(value: &str) -> Option<LeakSeverity> {
     (!value.is_empty() && !is_reference(value)).then(|| weight(value))
 }
@@ -64,7 +64,7 @@ pub(super) fn judge_password(value: &str) -> Option<LeakSeverity> {
 /// Like [`judge_password`], for the password in a URL.
 pub(super) fn judge_url_password(value: &str) -> Option<LeakSeverity> {
     // Documentation writes `mysql://app:<password>@db`.
-    if value.starts_with('<') && value.ends_with('>') && !is_odd(value) {
+    if value.starts_with('<') && value.ends_with('>') && !looks_like_password(value) {
         return None;
     }
     if only_resembles_template(value) { Some(weight(value)) } else { judge_password(value) }
@@ -241,7 +241,7 @@ fn is_about_password(value: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::judge;
+    use super::classify_credential;
     use crate::secret::leak::LeakSeverity::{Major, Minor, Placeholder};
     use crate::secret::name::NameSensitivity::{Evidence, Password, Secret};
 
@@ -286,7 +286,7 @@ mod tests {
             "eth,usdc",
             "0x8f788cde61cd80e149a44c6d9050ed56c13d0a83",
         ] {
-            assert_eq!(judge(value, Secret), None, "{value}");
+            assert_eq!(classify_credential(value, Secret), None, "{value}");
         }
     }
 
@@ -310,9 +310,9 @@ mod tests {
             ("[12,55,7,201,33,4,91,18,240,6,77,130,5,9,61,100]", Evidence, Major),
             ("meadow.example.com", Password, Major),
         ] {
-            assert_eq!(judge(value, level), Some(gravity), "{value}");
+            assert_eq!(classify_credential(value, level), Some(gravity), "{value}");
         }
-        assert_eq!(judge("certificate", Evidence), None);
-        assert_eq!(judge("db1.example.com:5432", Evidence), None);
+        assert_eq!(classify_credential("certificate", Evidence), None);
+        assert_eq!(classify_credential("db1.example.com:5432", Evidence), None);
     }
 }

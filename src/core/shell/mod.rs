@@ -29,7 +29,7 @@ pub fn program_name(word: &str) -> &str {
 }
 
 /// Whether a text can be the name of a variable.
-pub fn is_name(name: &str) -> bool {
+pub fn is_shell_identifier(name: &str) -> bool {
     name.starts_with(|it: char| it.is_ascii_alphabetic() || it == '_')
         && name.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'_')
 }
@@ -38,5 +38,5 @@ pub fn is_name(name: &str) -> bool {
 pub fn is_assignment(word: &str) -> bool {
     let Some((name, _)) = word.split_once('=') else { return false };
     let name = name.trim_end_matches('+').split('[').next().unwrap_or_default();
-    is_name(name)
+    is_shell_identifier(name)
 }

@@ -55,7 +55,7 @@ pub trait Files {
 }
 
 /// Removes `.` and, if possible, `..` from a path without accessing the file system.
-pub fn clean(path: &Path) -> PathBuf {
+pub fn normalize_path(path: &Path) -> PathBuf {
     let mut found = PathBuf::with_capacity(path.as_os_str().len());
     for part in path.components() {
         match part {

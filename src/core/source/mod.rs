@@ -14,7 +14,9 @@ mod lines;
 use std::num::NonZeroU32;
 use std::ops::{Deref, Range};
 
-pub use files::{Files, NoFiles, Unreadable, clean, decode, go_error, is_ours, without_number};
+pub use files::{
+    Files, NoFiles, Unreadable, decode, go_error, is_ours, normalize_path, without_number,
+};
 pub use json::read_json;
 
 // The released API also has these names.
@@ -22,6 +24,8 @@ pub use json::read_json;
 pub use self::SourceMapping as Written;
 #[doc(hidden)]
 pub use self::ValueLocation as Place;
+#[doc(hidden)]
+pub use self::normalize_path as clean;
 
 /// Identifies a file in [`Sources`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -164,7 +168,9 @@ impl ValueLocation {
         matches!(self.written, SourceMapping::Interpolated { .. })
     }
 
-    /// Whether the value uses an unset variable, so that its real content is unknown.
+    /// Whether the value is unknown, because it uses a variable that is unset or set only at deploy time.
+    ///
+    /// The key itself is present: this is true for `image: app:${TAG}` without a value for `TAG`.
     pub fn is_unset(self) -> bool {
         matches!(self.written, SourceMapping::Interpolated { unset: true })
     }

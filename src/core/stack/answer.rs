@@ -8,7 +8,7 @@ use crate::stack::fault::{Crash, Undecodable};
 use crate::stack::problem::{Object, Problem, Refusal, Step};
 use crate::value::cast::Cast;
 use crate::value::interpolation::{Error, ErrorKind};
-use crate::value::quote::quote;
+use crate::value::quote::go_quote;
 use crate::value::release::Release;
 
 /// The group of errors that Docker prints as one message.
@@ -151,7 +151,7 @@ impl Problem {
             StackProblemDetails::ImageMissing => self.image("no image specified"),
             StackProblemDetails::ImageInvalid { reason } => self.image(reason),
             StackProblemDetails::Undefined { object, name, .. } => {
-                format!("undefined {} {}", object.word(), quote(name))
+                format!("undefined {} {}", object.word(), go_quote(name))
             }
             StackProblemDetails::FileUnreadable { path, reason, .. } => {
                 let is_opened = matches!(reason, Unreadable::IsDirectory);
@@ -184,7 +184,7 @@ impl Problem {
                 format!("{} not found: {name}", object.word())
             }
             StackProblemDetails::InvalidStackName { name } => {
-                format!("invalid stack name: {}", quote(name))
+                format!("invalid stack name: {}", go_quote(name))
             }
             StackProblemDetails::SecondDocument
             | StackProblemDetails::Wrapped { .. }

@@ -11,7 +11,7 @@ use crate::image::build::Builds;
 use crate::image::quirks::keeps_newline;
 use crate::memo::Memo;
 use crate::shell::deploy::CommandRefusal;
-use crate::source::{Files, Named, Span, Unreadable, clean};
+use crate::source::{Files, Named, Span, Unreadable, normalize_path};
 use crate::stack::derived::DerivedCache;
 use crate::stack::exposure::secret_file;
 use crate::stack::field::{has_unknown, known_items};
@@ -221,8 +221,8 @@ fn files_in_parents(stack: &Stack, disk: &dyn Files) -> BTreeMap<Span, String> {
 /// Returns `../conf/site.conf` for a missing `./conf/site.conf`, if that file exists. People often write a path from
 /// the directory in which they run Docker, but Docker starts from that of the first stack file.
 fn find_in_parents(missing: &str, stack: &Stack, disk: &dyn Files) -> Option<String> {
-    let directory = clean(Path::new(&stack.working_dir));
-    let missing = clean(&directory.join(missing));
+    let directory = normalize_path(Path::new(&stack.working_dir));
+    let missing = normalize_path(&directory.join(missing));
     let relative = directory.ancestors().find_map(|it| missing.strip_prefix(it).ok())?;
 
     let repository = stack.unknown.files.repository.as_ref();

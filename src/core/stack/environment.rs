@@ -21,7 +21,7 @@ pub use self::DeployTimeVariables as Given;
 #[derive(Clone, Debug, Default)]
 pub struct Environment {
     variables: Arc<Variables>,
-    given: Arc<DeployTimeVariables>,
+    deploy_time_variables: Arc<DeployTimeVariables>,
     assumed: Arc<BTreeSet<String>>,
     unknown: Arc<UnknownDeployInputs>,
     loader: Option<Arc<dyn StackLoader>>,
@@ -45,6 +45,7 @@ pub struct DeployTimeVariables {
 }
 
 impl DeployTimeVariables {
+    /// Whether the variable is, or may be, set at deploy time.
     pub fn holds(&self, name: &str) -> bool {
         self.others || self.names.contains(name)
     }
@@ -68,7 +69,7 @@ impl Environment {
 
     /// Returns a copy in which the `given` variables are set at deploy time.
     pub fn with(&self, given: DeployTimeVariables) -> Self {
-        Self { given: Arc::new(given), ..self.clone() }
+        Self { deploy_time_variables: Arc::new(given), ..self.clone() }
     }
 
     /// Returns a copy in which only the deploy knows the values of these variables.
@@ -76,15 +77,17 @@ impl Environment {
     pub fn with_unknown_values(&self, names: &BTreeSet<String>) -> Self {
         let mut values = BTreeMap::clone(self);
         values.retain(|name, _| !names.contains(name));
-        let given =
-            DeployTimeVariables { names: &self.given.names | names, others: self.given.others };
+        let given = DeployTimeVariables {
+            names: &self.deploy_time_variables.names | names,
+            others: self.deploy_time_variables.others,
+        };
         let assumed = Arc::new(&*self.assumed - names);
         Self { variables: Self::from(values).variables, assumed, ..self.with(given) }
     }
 
     /// Returns the variables that are set only at deploy time.
     pub fn given(&self) -> &DeployTimeVariables {
-        &self.given
+        &self.deploy_time_variables
     }
 
     /// Returns the same environment for a deploy with unknown inputs.

@@ -108,7 +108,7 @@ fn read_dockerfile(build: &Build, input: &Input) -> Option<ImageConfig> {
         None => None,
     };
 
-    let dockerfile = source::clean(&input.working_dir.join(Path::new(context)).join(name));
+    let dockerfile = source::normalize_path(&input.working_dir.join(Path::new(context)).join(name));
     let arguments = build.args.iter().map(|argument| {
         let value = argument.value.as_ref().and_then(known).map(str::to_owned);
         (argument.name.value.clone(), value)

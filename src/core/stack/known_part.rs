@@ -41,6 +41,6 @@ impl Stack {
         let Some((_, target)) = values.texts.get(&span).and_then(|it| it.rsplit_once(':')) else {
             return false;
         };
-        !values.names.are_in(target) && port::read_as(target, self.release).is_err()
+        !values.names.occur_in(target) && port::read_as(target, self.release).is_err()
     }
 }

@@ -40,7 +40,7 @@ pub fn load(sources: &mut Sources, input: &Input) -> Stack {
         return loader.load(sources, input);
     }
 
-    let marks = &input.environment.unknown().marks;
+    let marks = &input.environment.unknown().substitution_markers;
     let parse = |&file: &SourceId| (file, marks::parse(file, &sources.get(file).text, marks));
     let documents = input.files.iter().map(parse).collect();
     load_documents(sources, input, documents, None)
@@ -70,7 +70,7 @@ pub fn load_documents(
     };
     stack.files = files;
     // `Stack::is_unknown` does a binary search in these spans.
-    stack.given.sort_unstable();
+    stack.unknown_value_spans.sort_unstable();
     merge_sections(sections, &mut stack);
 
     image::read(&mut stack);
@@ -154,7 +154,8 @@ fn decode_files(
         // Docker rejects forbidden keys before it substitutes variables, so this reads the tree as written.
         support::forbidden(&file.document.root, file_index, release, &mut stack.problems);
 
-        let has_variables = !stack.unknown.marks.is_empty() || has_dollar(&file.document.root);
+        let has_variables =
+            !stack.unknown.substitution_markers.is_empty() || has_dollar(&file.document.root);
         if input.interpolate && has_variables {
             file.interpolated = Some(interpolate(file, file_index, sources, input, stack));
         }
@@ -290,10 +291,10 @@ fn interpolate(
         stray: exposure::stray_names(&file.document, source, input.environment),
         problems: &mut stack.problems,
         uses: &mut stack.variables,
-        given: &mut stack.given,
+        given: &mut stack.unknown_value_spans,
         unknown: &mut stack.unknown_variables,
         values: &mut stack.unknown_values,
-        marks: marks::find(source, &stack.unknown.marks),
+        marks: marks::find(source, &stack.unknown.substitution_markers),
     };
     interpolation.tree(&file.document.root)
 }

@@ -96,7 +96,7 @@ pub use self::StackProblemDetails as Fact;
 /// `web`, not `shop_web`.
 ///
 /// Loading fills in what follows from the files and the environment. The analysis in the main crate then sets
-/// `neighbors`, `exposures`, `beside` and `surroundings`, and adds the `problems` of the later steps of a
+/// `neighbors`, `exposures`, `beside` and `context`, and adds the `problems` of the later steps of a
 /// deploy, such as the manager's refusals.
 #[derive(Clone, Debug, Default)]
 pub struct Stack {
@@ -119,11 +119,11 @@ pub struct Stack {
     pub env_files: Vec<SourceId>,
     /// The secrets in plain text. Empty until it is set from [`exposure::find`].
     pub exposures: Vec<exposure::Exposure>,
-    /// Facts about related files. Empty until it is set from [`beside::read`].
+    /// Facts from `.env` and from the files of configs and secrets. Empty until it is set from [`beside::read`].
     pub beside: beside::Beside,
     /// The name of the stack, and facts about the files of its configs and secrets.
     #[doc(hidden)]
-    pub surroundings: beside::StackContext,
+    pub context: beside::StackContext,
     /// Facts about the images, from lookups and Dockerfiles.
     #[doc(hidden)]
     pub images: images::StackImages,
@@ -136,7 +136,7 @@ pub struct Stack {
     pub incomplete: Vec<Problem>,
     /// The spans of the strings that contain an unknown value, sorted.
     #[doc(hidden)]
-    pub given: Vec<Span>,
+    pub unknown_value_spans: Vec<Span>,
     /// What is known about those strings.
     #[doc(hidden)]
     pub unknown_values: unknown::UnknownValues,
@@ -182,7 +182,7 @@ impl File {
 impl Stack {
     /// Removes the problems that an unknown value may resolve.
     pub(crate) fn without_given(&self, mut problems: Vec<Problem>) -> Vec<Problem> {
-        if self.given.is_empty() {
+        if self.unknown_value_spans.is_empty() {
             return problems;
         }
 
@@ -206,8 +206,8 @@ impl Stack {
     #[doc(hidden)]
     pub fn is_unknown(&self, span: Span) -> bool {
         let start = |span: &Span| (span.source, span.start());
-        let after = self.given.partition_point(|it| start(it) <= start(&span));
-        let outer = after.checked_sub(1).and_then(|it| self.given.get(it));
+        let after = self.unknown_value_spans.partition_point(|it| start(it) <= start(&span));
+        let outer = after.checked_sub(1).and_then(|it| self.unknown_value_spans.get(it));
         outer.is_some_and(|it| it.source == span.source && span.end() <= it.end())
     }
 

@@ -330,7 +330,7 @@ impl Named<Network> {
     /// The name that the network has in the swarm if a stack of this name creates it.
     pub fn real_name(&self, stack: &str) -> String {
         match text(self.value.name.as_ref()) {
-            "" => Namespace(stack).name_of(&self.name.value),
+            "" => Namespace(stack).qualify(&self.name.value),
             own => own.to_owned(),
         }
     }

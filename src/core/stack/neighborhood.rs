@@ -265,7 +265,7 @@ impl Stack {
     /// The other stacks of the swarm.
     #[doc(hidden)]
     pub fn neighborhood(&self) -> &Neighborhood {
-        self.surroundings.neighborhood.get_or_init(|| Neighborhood::of(&self.neighbors))
+        self.context.neighborhood.get_or_init(|| Neighborhood::of(&self.neighbors))
     }
 }
 

@@ -169,7 +169,7 @@ fn name_volumes(service: &mut Service, stack: &Stack, stack_name: &str) {
         };
         match text(volume.value.name.as_ref()) {
             "" if is_true(&volume.external) => {}
-            "" => source.value = Namespace(stack_name).name_of(&source.value),
+            "" => source.value = Namespace(stack_name).qualify(&source.value),
             own => own.clone_into(&mut source.value),
         }
     }

@@ -83,7 +83,8 @@ impl SwarmNodes {
             Self::Assumed(_) => excludes_managers(service),
         };
         !self.are_for_development()
-            && (needs_worker || is_spread && self.let_move(service) == HoldsOnNodes::Yes)
+            && (needs_worker
+                || is_spread && self.has_several_nodes_for(service) == HoldsOnNodes::Yes)
     }
 
     /// Whether the swarm has a worker.
@@ -95,7 +96,7 @@ impl SwarmNodes {
     }
 
     /// Whether more than one node can run a service. An unknown constraint may allow only one.
-    pub fn let_move(&self, service: &Named<Service>) -> HoldsOnNodes {
+    pub fn has_several_nodes_for(&self, service: &Named<Service>) -> HoldsOnNodes {
         if service.constraints().is_empty() {
             return self.are_several();
         }

@@ -31,7 +31,7 @@ impl Placeholders {
     }
 
     /// Whether a text has an unknown part.
-    pub fn are_in(&self, text: &str) -> bool {
+    pub fn occur_in(&self, text: &str) -> bool {
         self.ranges(text).next().is_some()
     }
 

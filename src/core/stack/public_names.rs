@@ -70,12 +70,12 @@ pub fn public_names(
         secrets.any(|it| name.value.contains(it.as_str()) && !naming.values.contains(it))
     };
 
-    let mut names = vec![stack_name.to_owned(), Namespace(stack_name).name_of("default")];
+    let mut names = vec![stack_name.to_owned(), Namespace(stack_name).qualify("default")];
     for (key, own_name) in services.chain(networks).chain(volumes).chain(files) {
         match own_name {
             Some(name) if has_secret(name) => {}
             Some(name) => names.push(name.value.clone()),
-            None => names.push(Namespace(stack_name).name_of(&key.value)),
+            None => names.push(Namespace(stack_name).qualify(&key.value)),
         }
     }
     names

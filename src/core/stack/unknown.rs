@@ -19,7 +19,7 @@ use crate::yaml::{self, Node};
 ///
 /// Most fields follow from the script that deploys the stack:
 ///
-/// - `sed "s/__TAG__/$TAG/" stack.yml`, with a `TAG` that only CI knows, puts `__TAG__` in `marks`.
+/// - `sed "s/__TAG__/$TAG/" stack.yml`, with a `TAG` that only CI knows, puts `__TAG__` in `substitution_markers`.
 /// - `envsubst < stack.yml` sets `is_substituted`.
 /// - Piping the file through a program whose effect is not modeled adds that program to `steps`.
 /// - A second `-c` with a file that is not in the repository sets `partial`.
@@ -49,7 +49,7 @@ pub struct UnknownDeployInputs {
     /// Why Docker might get other input than these files, although no such program is known.
     pub doubt: Option<Doubt>,
     /// Strings in the stack files that a script replaces before the deploy, such as `__TAG__`.
-    pub marks: Vec<String>,
+    pub substitution_markers: Vec<String>,
     /// Whether a program such as `envsubst` or Compose replaces the variables before Docker parses the files.
     pub is_substituted: bool,
     /// Whether the marks are the placeholders of a template.
@@ -65,7 +65,7 @@ pub struct UnknownDeployInputs {
 impl UnknownDeployInputs {
     /// Whether the name of an object comes from a key with a mark.
     pub(crate) fn has_mark(&self, name: &str) -> bool {
-        self.marks.iter().any(|mark| {
+        self.substitution_markers.iter().any(|mark| {
             name.contains(&super::marks::masked(mark))
                 || name.contains(&super::marks::in_object_name(mark))
         })
@@ -76,11 +76,11 @@ impl UnknownDeployInputs {
         let shown = |mark: &String| {
             if super::marks::is_statement(mark) { "{% … %}".to_owned() } else { mark.clone() }
         };
-        self.marks.iter().map(shown).collect()
+        self.substitution_markers.iter().map(shown).collect()
     }
 
     /// Whether Docker gets these files as they are, and no others.
-    pub fn is_final(&self) -> bool {
+    pub fn reaches_docker_unchanged(&self) -> bool {
         self.partial.is_none() && !self.may_be_repaired()
     }
 

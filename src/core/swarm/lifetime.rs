@@ -103,7 +103,7 @@ impl<'a> LifetimeClues<'a> {
     /// Returns the image if it is that of a known server, and the command starts that server. Such
     /// images also have clients and tools, as for a backup.
     fn server_of_image(&self) -> Option<RecognizedImage<'a>> {
-        let known = image::known(self.image)
+        let known = image::recognize_image(self.image)
             .filter(|it| it.product.kind != Kind::Other || !it.product.ports.is_empty())?;
 
         let products =

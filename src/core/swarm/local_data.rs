@@ -51,7 +51,7 @@ pub fn data_mounts(spec: &ServiceSpec) -> impl Iterator<Item = &Mount> {
 }
 
 fn is_bound_data(mount: &Mount, spec: &ServiceSpec) -> bool {
-    let known = image::known(&spec.task_template.container_spec.image);
+    let known = image::recognize_image(&spec.task_template.container_spec.image);
     let usual = known.iter().flat_map(|it| it.product.data).map(|(_, path)| *path);
     let paths: Vec<&str> =
         usual.chain(known.as_ref().and_then(|it| moved_directory(spec, it))).collect();
@@ -67,7 +67,9 @@ fn is_bound_data(mount: &Mount, spec: &ServiceSpec) -> bool {
         return DATA_FILES.iter().any(|it| target.ends_with(it));
     }
     // The images of LinuxServer.io keep their databases in `/config`.
-    holds("/var/lib", target) || target == "/config" || is_data_directory(&mount.source, &[])
+    path_contains("/var/lib", target)
+        || target == "/config"
+        || is_data_directory(&mount.source, &[])
 }
 
 /// Returns the directory that a variable such as `PGDATA` names.
@@ -83,8 +85,9 @@ pub fn moved_directory<'a>(spec: &'a ServiceSpec, known: &RecognizedImage) -> Op
 #[doc(hidden)]
 pub fn is_data_directory(target: &str, paths: &[&str]) -> bool {
     let target = target.trim_end_matches('/');
-    paths.iter().any(|path| holds(target, path) || holds(path, target) && !has_extension(target))
-        || image::keeping(target).is_some()
+    paths.iter().any(|path| {
+        path_contains(target, path) || path_contains(path, target) && !has_extension(target)
+    }) || image::keeping(target).is_some()
         || target.rsplit('/').next().is_some_and(|it| DATA_DIRECTORIES.contains(&it))
 }
 
@@ -92,14 +95,14 @@ pub fn is_data_directory(target: &str, paths: &[&str]) -> bool {
 #[doc(hidden)]
 pub fn is_scratch(target: &str) -> bool {
     matches!(target.trim_end_matches('/'), "/tmp" | "/var/tmp")
-        || holds("/run", target)
-        || holds("/var/run", target)
+        || path_contains("/run", target)
+        || path_contains("/var/run", target)
         || target.rsplit('/').next().is_some_and(|it| PACKAGES.contains(&it))
 }
 
 /// Whether the path `inner` is `outer`, or is below it.
 #[doc(hidden)]
-pub fn holds(outer: &str, inner: &str) -> bool {
+pub fn path_contains(outer: &str, inner: &str) -> bool {
     let outer = outer.trim_end_matches('/');
     inner.strip_prefix(outer).is_some_and(|it| it.is_empty() || it.starts_with('/'))
 }
@@ -110,10 +113,11 @@ fn has_extension(path: &str) -> bool {
 
 /// Returns the writable volumes and directories that stay on a node when a task moves away.
 #[doc(hidden)]
-pub fn left_behind(spec: &ServiceSpec, shared: &SharedPaths) -> Vec<String> {
+pub fn node_local_storage(spec: &ServiceSpec, shared: &SharedPaths) -> Vec<String> {
     let mounts = data_mounts(spec).filter(|it| is_on_node(it));
     let places = mounts.map(|it| host_directory(it).unwrap_or(&it.source));
-    let mut found: Vec<String> = places.filter(|it| !shared.holds(it)).map(str::to_owned).collect();
+    let mut found: Vec<String> =
+        places.filter(|it| !shared.contains_path(it)).map(str::to_owned).collect();
     found.sort();
     found.dedup();
     found
@@ -144,7 +148,7 @@ pub fn host_directory(mount: &Mount) -> Option<&str> {
 pub fn is_system_path(path: &str) -> bool {
     // A path below `/var/lib/docker/volumes` has the data of one volume.
     matches!(path.trim_end_matches('/'), "" | "/var/lib/docker" | "/var/lib/docker/volumes")
-        || SYSTEM_DIRECTORIES.iter().any(|it| holds(it, path))
+        || SYSTEM_DIRECTORIES.iter().any(|it| path_contains(it, path))
 }
 
 /// Whether the files of a mount are on the node, and not on a file server.
@@ -165,7 +169,7 @@ fn is_on_node(mount: &Mount) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{SharedPaths, left_behind};
+    use super::{SharedPaths, node_local_storage};
     use crate::swarm::spec::ServiceSpec;
     use serde_json::json;
 
@@ -192,9 +196,9 @@ mod tests {
         let spec = json!({ "TaskTemplate": { "ContainerSpec": { "Mounts": mounts } } });
         let spec: ServiceSpec = serde_json::from_value(spec).unwrap_or_default();
         let mut shared = SharedPaths::NONE;
-        assert_eq!(left_behind(&spec, &shared), ["/mnt/bound", "/srv/files", "data"]);
+        assert_eq!(node_local_storage(&spec, &shared), ["/mnt/bound", "/srv/files", "data"]);
         shared.add("/mnt");
         shared.add("/srv/files");
-        assert_eq!(left_behind(&spec, &shared), ["data"]);
+        assert_eq!(node_local_storage(&spec, &shared), ["data"]);
     }
 }

@@ -4,7 +4,7 @@ use std::fmt;
 use std::net::IpAddr;
 use std::path::Path;
 
-use crate::source::clean;
+use crate::source::normalize_path;
 use crate::swarm::spec::ServiceSpec;
 use crate::value::path::is_windows_absolute;
 use crate::value::{capability, signal};
@@ -98,7 +98,7 @@ pub fn is_address(text: &str) -> bool {
 
 /// Whether a mount would replace the whole file system of a container.
 pub fn is_root(target: &str) -> bool {
-    target.starts_with('/') && clean(Path::new(target)) == Path::new("/")
+    target.starts_with('/') && normalize_path(Path::new(target)) == Path::new("/")
 }
 
 /// Whether the service's CPU limit exceeds `nano_cpus`, so that a node of that size rejects its

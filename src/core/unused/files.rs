@@ -32,7 +32,7 @@ impl Declared {
             let is_external = is_true(external);
             match given_name.filter(|it| !it.value.is_empty() || it.place.is_unset()) {
                 None if is_external => _ = self.names.insert((object.word(), key.to_owned())),
-                None => _ = self.names.insert((object.word(), Namespace(name).name_of(key))),
+                None => _ = self.names.insert((object.word(), Namespace(name).qualify(key))),
                 Some(given) if !given.place.is_unset() => {
                     self.names.insert((object.word(), given.value.clone()));
                 }

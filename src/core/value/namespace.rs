@@ -6,7 +6,7 @@ pub struct Namespace<'a>(pub &'a str);
 
 impl Namespace<'_> {
     /// Returns the name in the swarm for a key in the stack file.
-    pub fn name_of(self, key: &str) -> String {
+    pub fn qualify(self, key: &str) -> String {
         format!("{}_{key}", self.0)
     }
 
@@ -41,10 +41,10 @@ mod tests {
 
     #[test]
     fn adds_and_removes_the_prefix_once() {
-        assert_eq!(SHOP.name_of("shop_web"), "shop_shop_web");
+        assert_eq!(SHOP.qualify("shop_web"), "shop_shop_web");
         assert_eq!(SHOP.key_of("shop_shop_web"), Some("shop_web"));
         assert_eq!(SHOP.key_of("shop_"), Some(""));
-        assert_eq!(Namespace("").name_of("web"), "_web");
+        assert_eq!(Namespace("").qualify("web"), "_web");
     }
 
     #[test]

@@ -5,6 +5,10 @@ use std::sync::LazyLock;
 
 use regex::Regex;
 
+// The released API also has this name.
+#[doc(hidden)]
+pub use self::go_quote as quote;
+
 // The Go version that builds Docker supports Unicode 15.0.
 static PRINTABLE: LazyLock<Option<Regex>> =
     LazyLock::new(|| Regex::new(r"^[[\p{L}\p{M}\p{N}\p{P}\p{S}]&&\p{age:15.0}]$").ok());
@@ -13,7 +17,7 @@ static LETTER: LazyLock<Option<Regex>> =
 
 /// Quotes a string like Go's `%q` and `strconv.Quote`, which escape control and invisible
 /// characters.
-pub fn quote(text: &str) -> String {
+pub fn go_quote(text: &str) -> String {
     let mut out = String::with_capacity(text.len() + 2);
     out.push('"');
     for c in text.chars() {
@@ -68,7 +72,7 @@ pub(crate) fn lower_text(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::quote;
+    use super::go_quote;
 
     #[test]
     fn escapes_only_invisible_characters() {
@@ -83,7 +87,7 @@ mod tests {
             ("\u{2ffc}\u{13c2d}", "\"\\u2ffc\\U00013c2d\""),
             ("\u{1f600}\u{e0001}\u{10ffff}", "\"\u{1f600}\\U000e0001\\U0010ffff\""),
         ] {
-            assert_eq!(quote(text), quoted);
+            assert_eq!(go_quote(text), quoted);
         }
     }
 }

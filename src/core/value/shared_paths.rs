@@ -23,7 +23,7 @@ impl SharedPaths {
     }
 
     /// Whether an absolute path is one of the directories, or is under one.
-    pub fn holds(&self, path: &str) -> bool {
+    pub fn contains_path(&self, path: &str) -> bool {
         path.starts_with('/')
             && self.0.iter().any(|it| components(path).starts_with(&components(it)))
     }
@@ -51,10 +51,10 @@ mod tests {
         let mut shared = SharedPaths::NONE;
         shared.add("/mnt/nas/");
         for path in ["/mnt/nas", "/mnt/nas/db", "/mnt//nas/./db/"] {
-            assert!(shared.holds(path), "{path}");
+            assert!(shared.contains_path(path), "{path}");
         }
         for path in ["/mnt", "/mnt/nas2", "/mnt/nas/../db", "mnt/nas"] {
-            assert!(!shared.holds(path), "{path}");
+            assert!(!shared.contains_path(path), "{path}");
         }
     }
 }

@@ -13,7 +13,7 @@ use crate::value::{
 /// Runs every parser on `text`, and returns a range of an error or a part that is not within it.
 fn misplaced(text: &str) -> Option<Range<usize>> {
     let lookup = |name: &str| name.len().is_multiple_of(2).then(|| name.to_owned());
-    let _ = quote::quote(text);
+    let _ = quote::go_quote(text);
     let _ = capability::effective(&[text], &[text]);
     let _ = path::resolve_bind(text, Some(text), text);
     let _ = path::is_windows_absolute(text);

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use crate::plural::count;
+use crate::plural::format_count;
 use crate::source::{SourceId, Span};
 use crate::yaml::problem::{GoYamlError, GoYamlProblem, GoYamlStage};
 use crate::yaml::recover::{RecoveredError, SyntaxErrorCause};
@@ -120,7 +120,7 @@ fn by_cause(text: &str, failure: &GoYamlError, cause: SyntaxErrorCause) -> Optio
         SyntaxErrorCause::Indentation { start, width, lines } => {
             let indent = indentation(text, start).len();
             let side = if indent < width { "left" } else { "right" };
-            let distance = count(indent.abs_diff(width), "space");
+            let distance = format_count(indent.abs_diff(width), "space");
             let message = format!("wrong indentation: the line is {distance} too far {side}");
             Advice::new(word(text, start + indent), message).help(move_lines(width, lines))
         }
@@ -172,7 +172,7 @@ fn needs_quotes(text: &str, range: Range<usize>, problem: GoYamlProblem) -> Opti
 fn move_lines(width: usize, lines: usize) -> String {
     let first = match width {
         0 => "remove the spaces at the start of the line".to_owned(),
-        _ => format!("indent the line with {}", count(width, "space")),
+        _ => format!("indent the line with {}", format_count(width, "space")),
     };
     match lines {
         1 => first,

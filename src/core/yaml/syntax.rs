@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use crate::value::number::format_float;
-use crate::value::quote::quote;
+use crate::value::quote::go_quote;
 use crate::yaml::node::{Entry, Map, Timestamp, Value};
 
 /// Formats a value like Go's `%#v`.
@@ -15,7 +15,7 @@ pub(crate) fn of(value: &Value) -> String {
         Value::Uint(it) => format!("{it:#x}"),
         Value::Float(it) => format_float(*it),
         Value::Timestamp(it) => time(it),
-        Value::Text(it) => quote(it),
+        Value::Text(it) => go_quote(it),
         Value::List(items) => {
             let items: Vec<_> = items.iter().map(|it| of(&it.value)).collect();
             format!("[]interface {{}}{{{}}}", items.join(", "))
@@ -30,7 +30,8 @@ fn map(map: &Map) -> String {
     let mut entries: Vec<_> = map.entries.iter().collect();
     entries.sort_by(|a, b| (a.key.is_text, &a.key.text).cmp(&(b.key.is_text, &b.key.text)));
     let entry = |entry: &Entry| {
-        let key = if entry.key.is_text { quote(&entry.key.text) } else { entry.key.text.clone() };
+        let key =
+            if entry.key.is_text { go_quote(&entry.key.text) } else { entry.key.text.clone() };
         format!("{key}:{}", of(&entry.node.value))
     };
     let entries: Vec<_> = entries.into_iter().map(entry).collect();

@@ -33,7 +33,7 @@ use crate::deploy::export::objects::{DefaultAddressPool, ExportedObjects, KeyAll
 use crate::deploy::export::service::ServiceWriter;
 use crate::deploy::export::variables::ExtractedVariables;
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::masking::escape::escaped;
+use crate::masking::escape::escape_control_chars;
 use crate::masking::mask::stream;
 
 /// The start of every exported file.
@@ -191,7 +191,7 @@ impl Exporter {
             .argument(stack)
             .to_string();
         // A line break in the name of the stack would end the comment.
-        let deploy = escaped(&deploy).replace(['\n', '\u{2028}', '\u{2029}'], " ");
+        let deploy = escape_control_chars(&deploy).replace(['\n', '\u{2028}', '\u{2029}'], " ");
         // The file may be printed in CI, so secrets are masked, and text that a runner would obey is escaped.
         let deploy = stream::for_log(&deploy);
         let mut text = format!(
@@ -257,7 +257,7 @@ fn stack_of(spec: &ServiceSpec) -> Option<&str> {
 fn append_comment(text: &str, indent: usize, out: &mut String) {
     let mut lines: Vec<String> = Vec::new();
     let text = stream::for_log(text);
-    for word in text.split_whitespace().map(escaped) {
+    for word in text.split_whitespace().map(escape_control_chars) {
         match lines.last_mut() {
             Some(line) if indent + line.len() + word.len() + 3 <= COMMENT_WIDTH => {
                 line.push(' ');

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 use swarm_plan_core::cluster::running::RunningService;
-use swarm_plan_core::plural::few;
+use swarm_plan_core::plural::join_abbreviated;
 use swarm_plan_core::swarm::spec::{Platform, ServiceSpec, TaskSpec};
 
 /// Gives a service whose last update is unfinished the version that most of its tasks run. Returns the
@@ -58,7 +58,7 @@ pub(super) fn platform_filter(spec: &ServiceSpec, nodes: Option<&[Value]>) -> Op
         return None;
     }
 
-    let names = if names.is_empty() { "any node".to_owned() } else { few(&names) };
+    let names = if names.is_empty() { "any node".to_owned() } else { join_abbreviated(&names) };
     Some(format!(
         "`--resolve-image changed` removes the platform filter of this image, so new tasks can go to \
          {names}. Add a constraint on `node.platform`, or omit the flag, which updates the image if its \

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
-use swarm_plan_core::cluster::running::{DeployedState, is_of};
+use swarm_plan_core::cluster::running::{DeployedState, belongs_to_stack};
 use swarm_plan_core::cluster::subnet::Subnet;
 use swarm_plan_core::secret::Context;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
@@ -91,7 +91,7 @@ impl Section {
         for (name, definitions) in self.declared {
             for (key, definition) in definitions {
                 let (implied_name, rest) = match definition {
-                    Some(Item::Map(rest)) => (Namespace(stack).name_of(&key), rest),
+                    Some(Item::Map(rest)) => (Namespace(stack).qualify(&key), rest),
                     _ => (key.clone(), vec![("external".to_owned(), Item::Bool(true))]),
                 };
                 let name = (name != implied_name).then(|| ("name".to_owned(), literal(&name)));
@@ -134,7 +134,7 @@ impl<'a> ExportedObjects<'a> {
     /// Declares a network. It is external unless it belongs to the stack.
     pub(super) fn network(&mut self, name: &str, variables: &mut ExtractedVariables) -> String {
         let spec = self.running.networks.get(name).map(|it| &it.spec);
-        let own = spec.filter(|it| is_of(&it.labels, self.stack));
+        let own = spec.filter(|it| belongs_to_stack(&it.labels, self.stack));
         let definition = own.map(|it| self.network_definition(it, variables));
         self.networks.declare(self.stack, name, definition)
     }

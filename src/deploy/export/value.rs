@@ -156,7 +156,7 @@ pub(super) fn size(bytes: i64) -> Item {
 
 /// Billionths of a CPU as a decimal string: `0.5`.
 pub(super) fn cpus(nano_cpus: i64) -> Item {
-    Item::Text(amount::cpus(nano_cpus))
+    Item::Text(amount::format_cpus(nano_cpus))
 }
 
 pub(super) fn number(value: impl Into<i128>) -> Item {

@@ -8,10 +8,10 @@ use swarm_plan_core::source::{Files, read_json};
 
 use crate::analysis::tally::{FindingTally, TallyEntry};
 use crate::deploy::report::StackReport;
-use crate::deploy::{InputError, StackDeploy, directory_of, full_path, relative};
+use crate::deploy::{InputError, StackDeploy, directory_of, full_path, relativize_path};
 use crate::models::subject::step;
 use crate::repository::disk::decode::decode;
-use crate::repository::disk::shown;
+use crate::repository::disk::path_for_display;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::identity::SavedSubject;
@@ -88,7 +88,7 @@ impl Baseline {
         listed.retain(|(path, _)| !files.size(path).is_ok_and(|it| it == 0));
         listed
             .into_iter()
-            .map(|(path, folder)| Self::read(&relative(path.clone()), folder, files))
+            .map(|(path, folder)| Self::read(&relativize_path(path.clone()), folder, files))
             .collect()
     }
 
@@ -103,7 +103,7 @@ impl Baseline {
         let not_a_report = |why: String| {
             let advice = "save one with `swarm-plan check --format json > FILE`";
             InputError::Invalid {
-                input: format!("the baseline {} is not a report", shown(path)),
+                input: format!("the baseline {} is not a report", path_for_display(path)),
                 details: format!("{why}; {advice}"),
             }
         };

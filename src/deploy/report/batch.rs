@@ -56,7 +56,7 @@ impl StackInBatch {
         // Comparing two revisions needs the stack several times, so a small one is parsed now, through the
         // workspace's cache. Any other stack is parsed later, by its analysis.
         let (sources, stack) = if options.is_compared && inputs.size() < LARGE_SOURCE_BYTES {
-            let (sources, stack) = stacks.workspace.memory.load(&inputs);
+            let (sources, stack) = stacks.workspace.parse_cache.load(&inputs);
             (sources, Some(stack))
         } else {
             (std::mem::take(&mut inputs.sources), None)

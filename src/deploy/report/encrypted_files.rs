@@ -13,7 +13,7 @@ use crate::deploy::{StackDeploy, full_path};
 impl StackDeploy {
     /// Whether a file that gives values to this deploy has changed since `revision`, behind a filter.
     pub(crate) fn has_changed_encrypted_values(&self, revision: &dyn Files) -> bool {
-        let loaded = self.source.method.loaded.files.iter().map(|it| it.path.as_str());
+        let loaded = self.source.method.loaded_env_files.files.iter().map(|it| it.path.as_str());
         let scripts = loaded.chain(self.script()).map(|it| self.source.root.join(it));
         scripts
             .chain(self.all_env_files().map(|it| full_path(it)))

@@ -92,7 +92,7 @@ impl StackReport {
         // `given` has the variables that are set only at deploy time, such as CI secrets.
         let is_set = |name: &String| {
             inputs.environment.get(name).is_some()
-                || inputs.deploy.source.given.names.contains(name)
+                || inputs.deploy.source.deploy_time_variables.names.contains(name)
         };
         let variables = stack.variables.iter().map(|used| (used.name.clone(), is_set(&used.name)));
         let services = stack.services.iter().map(|service| service.name.value.clone());

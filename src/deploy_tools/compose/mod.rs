@@ -27,7 +27,7 @@ use std::sync::Arc;
 
 pub(crate) use pipeline::ComposePipeline;
 
-use swarm_plan_core::source::{Named, Sources, Spanned, clean};
+use swarm_plan_core::source::{Named, Sources, Spanned, normalize_path};
 use swarm_plan_core::stack::environment::{DeployTimeVariables, Environment};
 use swarm_plan_core::stack::model::{Text, is_true, text};
 use swarm_plan_core::stack::{
@@ -114,7 +114,7 @@ fn read_project(
     let start = Path::new(&first).parent().unwrap_or(Path::new(""));
     let shown = |path: &Path| {
         let path = start.join(project::relative(path, input.working_dir));
-        clean(&path).to_string_lossy().into_owned()
+        normalize_path(&path).to_string_lossy().into_owned()
     };
 
     let directory = pipeline.project_directory.as_ref().map(|it| root.join(it));
@@ -199,7 +199,7 @@ fn name_objects(stack: &mut Stack, project: &str) {
 
     let set_name = |key: &Text, name: &mut Option<Text>, is_external: bool| {
         if !is_external && text(name.as_ref()).is_empty() {
-            *name = Some(Spanned::new(Namespace(project).name_of(&key.value), key.place));
+            *name = Some(Spanned::new(Namespace(project).qualify(&key.value), key.place));
         }
     };
     for Named { name, value } in &mut stack.networks {

@@ -7,7 +7,7 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use swarm_plan_core::source::{Span, ValueLocation, clean};
+use swarm_plan_core::source::{Span, ValueLocation, normalize_path};
 use swarm_plan_core::stack::check::{Violation, ViolationKind};
 use swarm_plan_core::stack::keys::{SERVICE, Type};
 use swarm_plan_core::stack::loader::{ComposeForm, ComposeOutput, Likelihood};
@@ -213,7 +213,7 @@ impl<'a> ComposeConfigPrinter<'a> {
 
             let absolute = self.input.working_dir.join(item.as_text().unwrap_or_default());
             if is_raw {
-                self.raw_env_files.borrow_mut().insert(clean(&absolute));
+                self.raw_env_files.borrow_mut().insert(normalize_path(&absolute));
             }
             let required = required.and_then(|it| Cast::Boolean.read(&it).ok());
             required != Some(Scalar::Boolean(false)) || self.input.disk.size(&absolute).is_ok()

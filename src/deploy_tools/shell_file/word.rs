@@ -1,6 +1,6 @@
 //! The exact value that a shell gives to the word after `NAME=`.
 
-use swarm_plan_core::shell::{PieceKind, ShellPieces, is_name};
+use swarm_plan_core::shell::{PieceKind, ShellPieces, is_shell_identifier};
 
 use crate::deploy_tools::compose::template::{self, InterpolationPart};
 use crate::deploy_tools::env_file::MAX_VALUE;
@@ -71,7 +71,7 @@ fn is_plain_dollar(expansion: &str, after: &str, is_quoted: bool) -> bool {
 /// Writes an expansion of the shell in the syntax of a Compose file, if it refers to a variable.
 fn reference(expansion: &str) -> Option<String> {
     let inner = match expansion.strip_prefix('$')? {
-        name if is_name(name) => name,
+        name if is_shell_identifier(name) => name,
         braced => braced.strip_prefix('{')?.strip_suffix('}')?,
     };
 

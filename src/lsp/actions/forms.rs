@@ -12,7 +12,7 @@ use crate::lsp::actions::{ActionContext, EditorAction, adds_no_errors};
 use crate::lsp::complete::matches;
 use crate::lsp::target::{holds, written};
 use crate::rules::framework::diagnostic::Edit;
-use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment, quoted};
+use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment, to_yaml_scalar};
 
 /// The code action kind of these refactorings.
 pub(super) const KIND: &str = "refactor.rewrite";
@@ -187,8 +187,8 @@ fn mount_form(node: &Node) -> Option<(&'static str, Form)> {
 
         let mut entries = vec![
             ("type", read.kind.as_str().to_owned()),
-            ("source", quoted(&source.text)),
-            ("target", quoted(&read.target.text)),
+            ("source", to_yaml_scalar(&source.text)),
+            ("target", to_yaml_scalar(&read.target.text)),
         ];
         if read.read_only {
             entries.push(("read_only", "true".to_owned()));
@@ -210,15 +210,15 @@ fn mount_form(node: &Node) -> Option<(&'static str, Form)> {
     let read_only = node.get("read_only").and_then(Node::as_bool) == Some(true);
     let end = if read_only { ":ro" } else { "" };
     let text = format!("{}:{}{end}", get("source")?, get("target")?);
-    Some((SHORT, Form::Short(quoted(&text))))
+    Some((SHORT, Form::Short(to_yaml_scalar(&text))))
 }
 
 fn reference_form(node: &Node) -> Option<(&'static str, Form)> {
     if let Some(name) = node.as_text() {
-        return Some((LONG, Form::Long(vec![("source", quoted(name))])));
+        return Some((LONG, Form::Long(vec![("source", to_yaml_scalar(name))])));
     }
     let source = node.get("source").and_then(Node::as_text)?;
-    has_only(node, &["source", "target"]).then(|| (SHORT, Form::Short(quoted(source))))
+    has_only(node, &["source", "target"]).then(|| (SHORT, Form::Short(to_yaml_scalar(source))))
 }
 
 /// Returns an action that replaces an environment variable with a secret, if the image can read the

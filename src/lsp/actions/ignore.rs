@@ -60,7 +60,7 @@ fn acceptances(context: &ActionContext) -> Vec<EditorAction> {
     let actions = here.take(MAX_FINDINGS).filter_map(|impact| {
         let name = impact.name_in_comment();
         // No action may copy a secret into the file.
-        if context.snapshot.mask().text(&name) != name {
+        if context.snapshot.mask().redact(&name) != name {
             return None;
         }
         let mut candidates = edits(context, &name, impact.span).into_iter();

@@ -19,7 +19,7 @@ fn correction(problem: &Problem, text: &str) -> Option<EditorAction> {
     else {
         return None;
     };
-    let meant = words::nearest(word, known.iter().copied())?;
+    let meant = words::closest_spelling(word, known.iter().copied())?;
     let start = text.get(problem.span.range())?.find(word.as_str())?;
 
     let span = problem.span.part(start, start + word.len());

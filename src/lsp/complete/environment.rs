@@ -154,7 +154,7 @@ fn reachable_hosts(
         }
 
         let image = service.node.get("image").and_then(Node::as_text).unwrap_or_default();
-        let product = image::known(image).map(|it| it.product);
+        let product = image::recognize_image(image).map(|it| it.product);
         let scheme = match product.and_then(|it| scheme_of(it.speaks)) {
             Some(scheme) if is_url && value.is_empty() => format!("{scheme}://"),
             _ => String::new(),

@@ -26,7 +26,8 @@ pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
         context.images.iter().map(|it| (it.clone(), "used in this repository")).collect();
 
     // If a tag has been started, the name is complete and only its versions are offered.
-    let typed_repository = image::tag(context.typed()).map(|_| image::repository(context.typed()));
+    let typed_repository =
+        image::tag(context.typed()).map(|_| image::image_repository_name(context.typed()));
     let today = Some(clock::today());
     let offered =
         if let Some(name) = typed_repository { vec![name] } else { ranked_names(context) };

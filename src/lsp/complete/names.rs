@@ -50,7 +50,7 @@ pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
 
 /// Returns the directory in which the service's image stores its data, or an empty string.
 fn data_of(context: &CompletionInputs) -> &'static str {
-    let image = context.image().and_then(image::known);
+    let image = context.image().and_then(image::recognize_image);
     image.and_then(|it| it.data()).unwrap_or_default()
 }
 

@@ -112,7 +112,8 @@ fn label_item(
 fn options(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     let typed = context.typed();
     let is_traefik = |name: &str| {
-        image::has_role(name, Role::Traefik) || image::repository(name).ends_with("/traefik")
+        image::has_role(name, Role::Traefik)
+            || image::image_repository_name(name).ends_with("/traefik")
     };
     let is_begun = typed.is_empty() || typed.starts_with('-') && !typed.contains(['=', ' ']);
     if !context.image().is_some_and(is_traefik) || !is_begun {

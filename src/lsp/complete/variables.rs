@@ -108,7 +108,7 @@ pub(super) fn keys(context: &CompletionInputs) -> Vec<CompletionCandidate> {
 
 fn detail(context: &CompletionInputs, path: Option<&String>) -> String {
     let image = context.image().unwrap_or_default();
-    let name = image::repository(image);
+    let name = image::image_repository_name(image);
     match path {
         Some(_) => format!("{name} reads the value from a file"),
         None => format!("variable for {name}"),

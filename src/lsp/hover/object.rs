@@ -6,7 +6,7 @@ use swarm_plan_core::yaml::Node;
 
 use crate::lsp::symbols::{self, SymbolCategory};
 use crate::lsp::trees::ParsedStackFile;
-use crate::output::few;
+use crate::output::join_abbreviated;
 
 /// Describes a declared service, network, volume, secret or config.
 pub(super) fn describe(
@@ -54,7 +54,7 @@ fn used_by(trees: &[ParsedStackFile], kind: SymbolCategory, name: &str) -> Optio
 
     let users = trees.iter().flat_map(|it| symbols::services_using(it, kind, name));
     let users: BTreeSet<_> = users.map(|it| format!("`{it}`")).collect();
-    (!users.is_empty()).then(|| format!("Used by {}.", few(&Vec::from_iter(users))))
+    (!users.is_empty()).then(|| format!("Used by {}.", join_abbreviated(&Vec::from_iter(users))))
 }
 
 /// Explains how Swarm treats an object that the stack creates with the default driver.

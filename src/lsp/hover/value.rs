@@ -74,7 +74,7 @@ pub(in crate::lsp) fn nodes_that_meet(text: &str, cluster: &Cluster) -> Option<S
 }
 
 fn listed(names: &[&str]) -> String {
-    plural::in_column(names, MAX_NAMES)
+    plural::comma_list_at_most(names, MAX_NAMES)
 }
 
 fn constraint_text(text: &str, cluster: Option<&Cluster>) -> Option<String> {
@@ -122,7 +122,7 @@ fn ports(text: &str) -> Option<String> {
 /// Describes a well-known image: its data, ports, end of support, and variables that name files.
 fn image_text(text: &str) -> Option<String> {
     let mut description = Vec::new();
-    if let Some(known) = image::known(text) {
+    if let Some(known) = image::recognize_image(text) {
         if let Some(data) = known.data() {
             description.push(format!("Stores its data in `{data}`."));
         }
@@ -163,7 +163,7 @@ fn spelled(nanoseconds: i64) -> String {
         let count = rest / size;
         rest %= size;
         if count > 0 {
-            words.push(plural::count(count, name));
+            words.push(plural::format_count(count, name));
         }
     }
 

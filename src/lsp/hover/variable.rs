@@ -74,7 +74,7 @@ fn describe(server: &mut Server, path: &Path, used: &VariableUse) -> String {
     stacks.extend(server.other_snapshots(path));
     let is_public = |value: &str| {
         secret::in_variable(name, value).is_empty()
-            && stacks.iter().all(|it| it.mask().text(value) == value)
+            && stacks.iter().all(|it| it.mask().redact(value) == value)
     };
 
     // The environment of the process wins over files.
@@ -88,7 +88,7 @@ fn describe(server: &mut Server, path: &Path, used: &VariableUse) -> String {
             format!("is `{}`, from {source}", short.replace('`', "'").escape_debug())
         }
         Some((_, source)) => format!("is a hidden value, from {source}"),
-        None if jobs.iter().any(|it| it.deploy.source.given.holds(name)) => {
+        None if jobs.iter().any(|it| it.deploy.source.deploy_time_variables.holds(name)) => {
             "is set at deploy time".to_owned()
         }
         None => "is not set".to_owned(),

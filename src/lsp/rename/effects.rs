@@ -5,7 +5,7 @@ use crate::change::consequences;
 use crate::change::old_state::OldState;
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::{StackDeploy, Workspace};
-use crate::output::few;
+use crate::output::join_abbreviated;
 use crate::rules::id;
 
 /// Returns a warning if a renamed service keeps running under its old name.
@@ -44,5 +44,6 @@ pub(super) fn restarts(before: &Analysis, after: &Analysis) -> Option<String> {
             names.push(format!("`{key}`"));
         }
     }
-    (!names.is_empty()).then(|| format!("The next deploy will restart {}", few(&names)))
+    (!names.is_empty())
+        .then(|| format!("The next deploy will restart {}", join_abbreviated(&names)))
 }

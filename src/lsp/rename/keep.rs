@@ -11,7 +11,7 @@ use crate::lsp::rename::Rename;
 use crate::lsp::server::Server;
 use crate::lsp::symbols::{SECRETS, SymbolCategory, entries, items};
 use crate::lsp::trees::ParsedStackFile;
-use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment, quoted};
+use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment, to_yaml_scalar};
 
 /// The name that an object has in the swarm.
 enum RealName {
@@ -113,7 +113,7 @@ impl Rename<'_> {
             self.jobs.iter().map(|it| &it.deploy).filter(|it| it.source.files.contains(&tree.path));
         let mut names: BTreeSet<_> = deploys
             .clone()
-            .map(|it| Namespace(&it.stack_name()).name_of(&self.symbol.name))
+            .map(|it| Namespace(&it.stack_name()).qualify(&self.symbol.name))
             .collect();
 
         let is_used = names.iter().any(|name| texts.iter().any(|it| mentions(it, name) > 0));
@@ -174,7 +174,7 @@ impl Rename<'_> {
             self.edits.remove(&(tree.path.clone(), name.start(), name.end()));
             Some(Patch::raw(
                 item.span(),
-                format!("{{source: {}, target: {}}}", self.new, quoted(old)),
+                format!("{{source: {}, target: {}}}", self.new, to_yaml_scalar(old)),
             ))
         } else {
             site(tree, item.span()).and_then(|it| it.insert(&["target"], YamlFragment::text(old)))
@@ -223,14 +223,14 @@ fn with_name(tree: &ParsedStackFile, entry: &Entry, name: &str) -> Option<Patch>
     {
         return Some(Patch::raw(
             alias,
-            format!("{{<<: {}, name: {}}}", tree.text.get(alias.range())?, quoted(name)),
+            format!("{{<<: {}, name: {}}}", tree.text.get(alias.range())?, to_yaml_scalar(name)),
         ));
     }
 
     site(tree, entry.key.span)?.insert(&["name"], YamlFragment::text(name)).or_else(|| {
         let space = if node.span().range().is_empty() { " " } else { "" };
         matches!(node.value, Value::Null)
-            .then(|| Patch::raw(node.span(), format!("{space}{{name: {}}}", quoted(name))))
+            .then(|| Patch::raw(node.span(), format!("{space}{{name: {}}}", to_yaml_scalar(name))))
     })
 }
 

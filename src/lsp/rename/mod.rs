@@ -24,7 +24,7 @@ use crate::lsp::project::CheckJob;
 use crate::lsp::server::{RequestError, Server};
 use crate::lsp::symbols::{self, Symbol, SymbolCategory};
 use crate::lsp::trees::ParsedStackFile;
-use crate::output::few;
+use crate::output::join_abbreviated;
 
 /// A rename and its edits.
 struct Rename<'a> {
@@ -160,7 +160,7 @@ fn check_new_name(symbol: &Symbol, new: &str) -> Result<(), String> {
             let bad = |c: char| c.is_whitespace() || "[]{},:*&#".contains(c);
             !new.is_empty() && !new.contains(bad)
         }
-        _ => Names::Object.fits(new) && crate::rules::framework::edit::quoted(new) == new,
+        _ => Names::Object.fits(new) && crate::rules::framework::edit::to_yaml_scalar(new) == new,
     };
     if !fits {
         return Err(format!(
@@ -207,7 +207,7 @@ fn add_hosts(
         format!(
             "Check the hosts that still have the name `{}`: {}",
             service.name,
-            few(&unedited_places)
+            join_abbreviated(&unedited_places)
         )
     })
 }

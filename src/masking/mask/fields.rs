@@ -42,7 +42,7 @@ impl Mask {
             Value::String(it) => self.values(it).into(),
             Value::Array(items) => items.iter().map(|it| self.masked(it)).collect(),
             Value::Object(map) => {
-                map.iter().map(|(key, it)| (self.text(key), self.masked(it))).collect()
+                map.iter().map(|(key, it)| (self.redact(key), self.masked(it))).collect()
             }
             other => other.clone(),
         }

@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use rustc_hash::FxHashSet;
-use swarm_plan_core::hidden::is_odd;
+use swarm_plan_core::hidden::looks_like_password;
 use swarm_plan_core::secret;
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::value::interpolation;
-use swarm_plan_core::value::quote::quote;
+use swarm_plan_core::value::quote::go_quote;
 use swarm_plan_core::yaml::{self, Value};
 
 /// The minimum length in bytes of a masked secret. Shorter strings occur in ordinary sentences.
@@ -36,7 +36,7 @@ pub(super) fn add_forms(text: &str, forms: &mut BTreeSet<String>) {
     for line in values.iter().flat_map(|it| it.lines()) {
         let is_syntax = |c: char| c.is_whitespace() || "\"'*&@%!".contains(c);
         let line = line.trim_matches(is_syntax);
-        let quoted = quote(line);
+        let quoted = go_quote(line);
 
         // A YAML tag or a command-line option can precede the value.
         let is_distinctive_word = |it: &&str| it.len() >= BEGINNING && !it.bytes().all(is_plain);
@@ -57,7 +57,7 @@ fn interpolated_forms(secret: &str) -> Vec<String> {
         secret::stray_variables(secret, 0..secret.len()).map(|it| it.start).collect();
     let real = substitution.uses.iter().filter(|it| !stray.contains(&it.range.start));
     let mut public: FxHashSet<&str> =
-        real.map(|it| it.written.as_str()).filter(|it| !is_odd(it)).collect();
+        real.map(|it| it.written.as_str()).filter(|it| !looks_like_password(it)).collect();
 
     let is_separator = |c: char| !c.is_alphanumeric() && c != '_';
     let hashes = secret::HASH_PREFIXES.iter().filter_map(|it| secret.find(it));

@@ -10,7 +10,7 @@ use std::sync::OnceLock;
 
 use aho_corasick::AhoCorasick;
 use rustc_hash::FxHashSet;
-use swarm_plan_core::hidden::{is_odd, is_unmistakable};
+use swarm_plan_core::hidden::{is_unmistakable, looks_like_password};
 use swarm_plan_core::memo::{MultiSearchMode, searcher};
 
 use crate::masking::mask::forms::{add_forms, beginning};
@@ -103,8 +103,9 @@ impl SecretMatcher {
     /// Hides the words of a secret that cannot be a name or a word of a sentence.
     fn add_random_words(&mut self, secret: &str) {
         let all = words::ranges(secret).map(|it| &secret[it]);
-        let mut random =
-            all.filter(|it| it.len() >= MIN_VALUE && is_odd(it) || is_unmistakable(it)).peekable();
+        let mut random = all
+            .filter(|it| it.len() >= MIN_VALUE && looks_like_password(it) || is_unmistakable(it))
+            .peekable();
         // Once a word has stars, no later filter recognizes the rest of the secret.
         if random.peek().is_some() {
             self.add_value(secret, false);
@@ -227,7 +228,7 @@ impl SecretMatcher {
 
 /// Returns whether a value is too long or too random to be a name or a word.
 pub(super) fn is_unique(value: &str) -> bool {
-    value.len() >= MIN_UNIQUE || (value.len() >= FRAGMENT && is_odd(value))
+    value.len() >= MIN_UNIQUE || (value.len() >= FRAGMENT && looks_like_password(value))
 }
 
 /// Returns whether a word is part of a number in JSON, where stars would be a syntax error.

@@ -58,7 +58,7 @@ impl Mask {
     }
 
     /// Masks a text that may be a whole value of the stack.
-    pub(crate) fn text(&self, text: &str) -> String {
+    pub(crate) fn redact(&self, text: &str) -> String {
         self.whole(text, TextKind::Message)
     }
 

@@ -84,7 +84,7 @@ fn foreign<'a>(
     running: &'a DeployedState,
     stack: &'a Stack,
 ) -> impl Iterator<Item = &'a ServiceSpec> {
-    let own = running.services_of(&stack.surroundings.stack_name);
+    let own = running.services_of(&stack.context.stack_name);
     let own: BTreeSet<_> = own.map(|(name, _)| name).collect();
     running.services.values().map(|it| &it.spec).filter(move |it| !own.contains(it.name.as_str()))
 }

@@ -22,7 +22,7 @@ pub(crate) struct ServiceId {
 impl ServiceId {
     /// Returns the service, which is in `stack` or in one of its neighbors.
     pub(crate) fn find<'a>(&self, stack: &'a Stack) -> Option<&'a Named<Service>> {
-        if self.stack == stack.surroundings.stack_name {
+        if self.stack == stack.context.stack_name {
             return stack.service(&self.service);
         }
         let stacks = stack.neighborhood().stacks(StackName(self.stack.clone()));
@@ -34,7 +34,7 @@ impl ServiceId {
     pub(crate) fn full_name(&self) -> String {
         match self.stack.as_str() {
             "" => self.service.clone(),
-            stack => Namespace(stack).name_of(&self.service),
+            stack => Namespace(stack).qualify(&self.service),
         }
     }
 }

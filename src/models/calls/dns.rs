@@ -18,7 +18,7 @@ use crate::models::calls::call::{
     CallTarget, DnsAnswer, HostResolution, NameKind, ServiceCall, ServiceId, TASKS,
 };
 use crate::models::calls::networks::{
-    SwarmName, has_key, is_internal, is_isolated, networks, swarm_name,
+    SwarmName, attached_network_keys, has_key, is_internal, is_isolated, swarm_name,
 };
 
 /// The ends of domains that can follow `tasks.`, and are unlikely as the name of a service.
@@ -77,7 +77,7 @@ impl<'a> DnsMember<'a> {
 
     fn stack_name(self) -> &'a str {
         match self.home {
-            Home::Own(stack) => &stack.surroundings.stack_name,
+            Home::Own(stack) => &stack.context.stack_name,
             Home::Neighbor(stack, _) => &stack.name,
         }
     }
@@ -98,7 +98,7 @@ impl<'a> DnsMember<'a> {
     pub(super) fn networks(self, alias: Option<&str>) -> Vec<JoinedNetwork<'a>> {
         match self.home {
             Home::Own(stack) => {
-                let keys = networks(self.service).into_iter();
+                let keys = attached_network_keys(self.service).into_iter();
                 let keys = keys.filter(|key| alias.is_none_or(|it| self.has_alias_on(key, it)));
                 keys.map(|key| self.own_network(key, stack)).collect()
             }
@@ -138,14 +138,14 @@ impl<'a> DnsMember<'a> {
         }
 
         // A stack need not declare its default network.
-        if alias.is_none() && networks(self.service).contains(&"default") {
+        if alias.is_none() && attached_network_keys(self.service).contains(&"default") {
             add(Some(self.prefixed("default")));
         }
         joined
     }
 
     fn prefixed(self, key: &str) -> Cow<'a, str> {
-        Namespace(self.stack_name()).name_of(key).into()
+        Namespace(self.stack_name()).qualify(key).into()
     }
 
     /// Returns the names that the service has in the swarm, as keys.
@@ -441,7 +441,7 @@ impl<'a> Dns<'a> {
         query: &DnsQuery,
     ) -> Vec<Candidate> {
         let candidate = |member| Candidate::new(caller, networks, member, query);
-        let key = Namespace(&self.stack.surroundings.stack_name).key_of_host(query.name);
+        let key = Namespace(&self.stack.context.stack_name).key_of_host(query.name);
         let named = |name: &str| self.index().by_name.get(name).into_iter().flatten().copied();
         let own = named(query.name).chain(key.into_iter().flat_map(named));
         let mut all: Vec<_> = own.filter_map(candidate).collect();

@@ -17,7 +17,7 @@ pub(crate) enum SwarmName<'a> {
 }
 
 /// The keys of the networks that a service is on.
-pub(crate) fn networks(service: &Service) -> Vec<&str> {
+pub(crate) fn attached_network_keys(service: &Service) -> Vec<&str> {
     if service.networks.is_empty() {
         return vec![DEFAULT_NETWORK];
     }
@@ -58,7 +58,7 @@ pub(crate) fn has_key(name: &str, key: &str) -> bool {
 
 /// Whether all networks of a service belong to its stack alone.
 pub(super) fn is_isolated(service: &Service, stack: &Stack) -> bool {
-    networks(service).iter().all(|key| {
+    attached_network_keys(service).iter().all(|key| {
         let is_attachable =
             declared(key, stack).is_some_and(|it| FieldValue::of(&it.attachable).may_be(|it| *it));
         !is_attachable && matches!(swarm_name(key, stack), SwarmName::Prefixed(_))

@@ -12,7 +12,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::address::{ExpectedValue, addresses};
 use crate::models::calls::dns::DnsMember;
-use crate::models::calls::networks::networks;
+use crate::models::calls::networks::attached_network_keys;
 use crate::models::calls::{AddressRole, ServiceCall, ServiceId, settings};
 
 /// The names and addresses under which a container reaches its own node.
@@ -67,7 +67,9 @@ impl NeighborKey for CalledPort {
         };
         let mut calls = Vec::new();
         settings::read(DnsMember::neighbor(stack, service), None, &mut calls);
-        calls.retain(|it| !it.is_loopback() || networks(&service.service).contains(&"host"));
+        calls.retain(|it| {
+            !it.is_loopback() || attached_network_keys(&service.service).contains(&"host")
+        });
         let of_engine =
             engine_calls(&service.service).filter_map(|(_, host, port)| key(host, port));
         calls.iter().filter_map(|it| key(&it.host, it.port)).chain(of_engine).collect()
@@ -125,8 +127,11 @@ impl PublishedPort<'_> {
         for call in
             calls.iter().chain(&calls_of_others).filter(|it| it.role == AddressRole::Connect)
         {
-            let is_on_node =
-                || call.caller.find(stack).is_some_and(|it| networks(it).contains(&"host"));
+            let is_on_node = || {
+                call.caller
+                    .find(stack)
+                    .is_some_and(|it| attached_network_keys(it).contains(&"host"))
+            };
             if call.target().is_none() && self.is_at(&call.host, call.port, is_on_node) {
                 users.insert(PortUser { purpose: PortNeed::Call, service: call.caller.clone() });
             }

@@ -83,7 +83,8 @@ pub(super) fn read_image(caller: DnsMember, stack: &Stack, calls: &mut Vec<Servi
     Reader { caller, sources: None, calls }.script(&words, CallSource::ImageHealthCheck);
 }
 
-/// The items of the entrypoint and of the command, as they are written. To find an option, use `execution::words`.
+/// The items of the entrypoint and of the command, as they are written. To find an option, use
+/// `execution::command_words`.
 pub(crate) fn command_line(service: &Service) -> impl Iterator<Item = &Text> + Clone {
     service.entrypoint.iter().chain(&service.command).flatten()
 }

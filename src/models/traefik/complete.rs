@@ -5,7 +5,7 @@ use swarm_plan_core::stack::Stack;
 
 use crate::models::calls::config::traefik::tree::{TraefikNode, has_unknown_part};
 use crate::models::reach::known_name;
-use crate::models::services::{may_have_one_per_node, replicas};
+use crate::models::services::{known_replica_count, may_have_one_per_node};
 use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
 use crate::models::traefik::labels::{
     TraefikLabels, TraefikObject, TraefikProtocol, TraefikSection,
@@ -13,7 +13,7 @@ use crate::models::traefik::labels::{
 use crate::models::traefik::select::ProviderSelection;
 use crate::models::traefik::version::ReleaseRange;
 use crate::models::traefik::view::{ProviderEntry, ProxyView, TraefikDefinition};
-use crate::models::words::{code, listed};
+use crate::models::words::{backticked, backticked_sorted_list};
 
 /// Returns the fault of a service that Traefik drops for lack of a port.
 pub(super) fn check_ports(
@@ -43,13 +43,13 @@ fn check_server(
     version: ReleaseRange,
     stack: &Stack,
 ) -> Option<TraefikFault> {
-    let key = |name| service.node.get("loadbalancer.server")?.filled(name);
+    let key = |name| service.node.get("loadbalancer.server")?.get_non_empty(name);
     let port = key("port");
     // Older releases have no `url` in labels.
     let url = if version.is_before([3, 0, 1]) { None } else { key("url") };
 
     if port.is_none() && url.is_none() {
-        let lacking = format!("the port of its service {}", code(service.name()));
+        let lacking = format!("the port of its service {}", backticked(service.name()));
         let help = port_help(service.protocol, Some(service.name()), entry, stack);
         let fault = no_port(service.node, entry, "", &lacking).help(help);
         return Some(fault.only_if(key("url").is_some(), FaultCertainty::ForThisProxy));
@@ -63,7 +63,7 @@ fn check_server(
     let message = "Traefik does not accept `url` together with `port` or `scheme`";
     let fault =
         TraefikFault::new(FaultTopic::Value, FaultEffect::DropsService, &url.value_at, message);
-    Some(fault.help("keep only `url`, or remove it").only(FaultCertainty::ForThisProxy))
+    Some(fault.help("keep only `url`, or remove it").cap_certainty(FaultCertainty::ForThisProxy))
 }
 
 /// Returns the fault of labels that have a router or a middleware for a protocol, but no Traefik service.
@@ -114,8 +114,10 @@ fn check_frontend(entry: &ProviderEntry) -> Option<TraefikFault> {
 
 /// Starts the fault about a missing `port`. `what` precedes the name of the service, if Traefik ignores only a part.
 fn no_port(node: &TraefikNode, entry: &ProviderEntry, what: &str, port: &str) -> TraefikFault {
-    let message =
-        format!("Traefik ignores {what}{}, because no label sets {port}", code(&entry.service));
+    let message = format!(
+        "Traefik ignores {what}{}, because no label sets {port}",
+        backticked(&entry.service)
+    );
     TraefikFault::new(FaultTopic::NoPort, FaultEffect::DropsService, &node.name_at, message)
         .only_if(entry.labels.router().is_none(), FaultCertainty::Likely)
 }
@@ -167,7 +169,7 @@ fn port_help(
 pub(super) fn check_replicas(entry: &ProviderEntry, stack: &Stack) -> Option<TraefikFault> {
     let labels = &entry.labels;
     let service = stack.service(&entry.service)?;
-    if replicas(service)? < 2 || may_have_one_per_node(service) || !entry.is_active() {
+    if known_replica_count(service)? < 2 || may_have_one_per_node(service) || !entry.is_active() {
         return None;
     }
     let router = labels.objects(TraefikSection::Routers).find(|it| {
@@ -177,8 +179,8 @@ pub(super) fn check_replicas(entry: &ProviderEntry, stack: &Stack) -> Option<Tra
 
     let message = format!(
         "the replicas of {} define the router {} differently if they share Traefik's node",
-        code(&entry.service),
-        code(router.name())
+        backticked(&entry.service),
+        backticked(router.name())
     );
     let help = format!(
         "give them one Traefik service, with the label `traefik.{}.services.NAME.loadbalancer.server.port=PORT`",
@@ -186,7 +188,7 @@ pub(super) fn check_replicas(entry: &ProviderEntry, stack: &Stack) -> Option<Tra
     );
     let fault =
         TraefikFault::new(FaultTopic::Conflict, FaultEffect::DisablesRouter, router.at(), message);
-    Some(fault.help(help).only(FaultCertainty::Likely))
+    Some(fault.help(help).cap_certainty(FaultCertainty::Likely))
 }
 
 /// Returns the name of a router's service: the one that it names, or else the only one of the same labels.
@@ -194,7 +196,7 @@ pub(super) fn service_of<'a>(
     router: TraefikObject<'a>,
     labels: Option<&'a TraefikLabels>,
 ) -> Option<&'a str> {
-    router.node.filled("service").map(TraefikNode::written).or_else(|| {
+    router.node.get_non_empty("service").map(TraefikNode::written).or_else(|| {
         let [only] = TraefikSection::Services.nodes(router.protocol, &labels?.tree) else {
             return None;
         };
@@ -207,7 +209,7 @@ pub(super) fn check_service(
     TraefikDefinition { object: router, entry }: TraefikDefinition,
     view: &ProxyView,
 ) -> Option<TraefikFault> {
-    if router.is_open || router.node.filled("service").is_some() {
+    if router.is_open || router.node.get_non_empty("service").is_some() {
         return None;
     }
 
@@ -217,14 +219,15 @@ pub(super) fn check_service(
         if names.clone().filter(|it| !has_unknown_part(it)).count() < 2 {
             return None;
         }
-        format!("add the option `service` with one of {}", listed(names))
+        format!("add the option `service` with one of {}", backticked_sorted_list(names))
     } else if view.has_child_routers {
         return None;
     } else {
         "add the option `service`".to_owned()
     };
 
-    let message = format!("router {} does not say which service it uses", code(router.name()));
+    let message =
+        format!("router {} does not say which service it uses", backticked(router.name()));
     Some(
         TraefikFault::new(
             FaultTopic::Reference,
@@ -245,14 +248,14 @@ pub(super) fn check_rule(
     if router.protocol == TraefikProtocol::Udp
         || router.is_open
         || node.children.is_empty()
-        || node.filled("rule").is_some()
+        || node.get_non_empty("rule").is_some()
     {
         return None;
     }
 
     let mut siblings =
         entry.iter().flat_map(|it| it.labels.of_protocol(router.protocol, TraefikSection::Routers));
-    let other = siblings.find(|it| it.node.filled("rule").is_some());
+    let other = siblings.find(|it| it.node.get_non_empty("rule").is_some());
 
     let mut effect = FaultEffect::DisablesRouter;
     if router.protocol == TraefikProtocol::Http && entry.is_some() {
@@ -267,12 +270,12 @@ pub(super) fn check_rule(
         );
     }
 
-    let message = format!("router {} has no rule", code(router.name()));
+    let message = format!("router {} has no rule", backticked(router.name()));
     let mut fault = TraefikFault::new(FaultTopic::NoRule, effect, &node.name_at, message);
     let Some(other) = other else { return Some(fault.help("add a `rule`")) };
     fault.related = Some((other.at().place.span, "this router has a rule".to_owned()));
 
-    let name = code(other.name());
+    let name = backticked(other.name());
     Some(fault.help(if is_separate_router(router, other) {
         format!("add a `rule`, such as that of {name}")
     } else {

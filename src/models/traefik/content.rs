@@ -17,11 +17,11 @@ use crate::models::calls::config::traefik::file::{
 use crate::models::calls::config::traefik::tree::{
     TraefikFileRange, TraefikLocation, TraefikNode, TraefikOrigin, TraefikValue,
 };
-use crate::models::mounts::{has_unknown_target, holds};
+use crate::models::mounts::{has_unknown_target, path_contains};
 use crate::models::traefik::decode::TraefikTreeKind;
 use crate::models::traefik::fault::{FaultCertainty, FaultTopic, TraefikFault};
 use crate::models::traefik::template::{self, TemplateInfluence, TemplateMistake};
-use crate::models::words::code;
+use crate::models::words::backticked;
 
 /// The endings of the files that Traefik reads, in the order in which it looks for them.
 pub(super) const ENDINGS: [&str; 3] = [".toml", ".yaml", ".yml"];
@@ -122,7 +122,7 @@ impl<'a> ContainerFiles<'a> {
 
         // The search starts at the directory, and at each directory that is mounted below it.
         let mut tops = BTreeSet::from([directory.to_owned()]);
-        for mount in self.mounts.all.iter().filter(|it| holds(directory, &it.target)) {
+        for mount in self.mounts.all.iter().filter(|it| path_contains(directory, &it.target)) {
             if has_known_ending(&mount.target) {
                 listing.paths.insert(mount.target.clone());
             } else if !mount.is_file {
@@ -268,7 +268,7 @@ impl Reader<'_> {
         } else if let Some((key, offset)) = &parsed.duplicate {
             return Some((
                 *offset,
-                format!("has the key {} twice", code(key)),
+                format!("has the key {} twice", backticked(key)),
                 "remove one of the two, or merge them",
             ));
         } else if let Some(offset) = parsed.empty_item {
@@ -289,7 +289,7 @@ impl Reader<'_> {
         let TraefikFileSource { path, place, is_final, .. } = self.source;
         let line = line_of(content, offset);
         let part = TraefikFileRange { path: path.into(), line, range: offset..offset, is_final };
-        let message = format!("Traefik cannot read {}, which {problem}", code(part.name()));
+        let message = format!("Traefik cannot read {}, which {problem}", backticked(part.name()));
         let at = TraefikLocation { place, origin: TraefikOrigin::File(part) };
         let fault = TraefikFault::new(FaultTopic::File, self.input.effect(), &at, message);
         PathContent::Refused(Box::new(fault.help(help).only_if(!is_final, FaultCertainty::Likely)))

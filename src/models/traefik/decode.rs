@@ -9,7 +9,7 @@ use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, Tra
 use crate::models::traefik::form::OptionsSyntax;
 use crate::models::traefik::placeholder;
 use crate::models::traefik::version::{ReleaseRange, shown};
-use crate::models::words::{code, listed, nearest};
+use crate::models::words::{backticked, backticked_sorted_list, closest_spelling};
 
 /// What a tree holds.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -108,7 +108,7 @@ fn meant(node: &TraefikNode, parent: &TraefikKey, names: &[&str]) -> Option<Stri
     let sections = parent.children.iter().filter(|it| names.contains(&it.name));
     let holders: Vec<_> = sections.filter(|it| it.names.contains(&word.as_str())).collect();
     let holder = holders.iter().find(|it| it.name == "server" || holders.len() == 1);
-    let near = nearest(&word, names.iter().copied()).map(str::to_owned);
+    let near = closest_spelling(&word, names.iter().copied()).map(str::to_owned);
     near.or_else(|| Some(format!("{}.{}", holder?.name, node.name)))
 }
 
@@ -176,7 +176,8 @@ impl Decoder {
     fn items(&mut self, node: &mut TraefikNode, key: &'static TraefikKey) {
         let is_item = |it: &TraefikNode| it.name.starts_with('[');
         if !node.children.iter().all(is_item) || !node.is_unknown() && !node.items().is_empty() {
-            let message = format!("Traefik needs a list of sections for {}", code(&node.name));
+            let message =
+                format!("Traefik needs a list of sections for {}", backticked(&node.name));
             let name = &node.name;
             let first = key.names.first().unwrap_or(&"");
             let help = match node.name_at.file() {
@@ -198,7 +199,8 @@ impl Decoder {
         let is_on = |it: &&str| it.is_empty() || it.eq_ignore_ascii_case("true");
         let Some(text) = node.text().filter(|it| !is_on(it)) else { return false };
         if boolean(text) != Some(false) && !matches!(text, "no" | "off") {
-            let message = format!("{} turns Traefik's {} off", code(text), code(&node.name));
+            let message =
+                format!("{} turns Traefik's {} off", backticked(text), backticked(&node.name));
             let effect = FaultEffect::Other("Traefik also ignores all keys of the section.");
             let fault = TraefikFault::new(FaultTopic::Value, effect, &node.value_at, message);
             self.faults.push(fault.help("write `true`, or set only keys of the section"));
@@ -217,7 +219,7 @@ impl Decoder {
             return;
         }
 
-        let name = code(&node.name);
+        let name = backticked(&node.name);
         let (effect, message) = if is_user_chosen_name {
             (
                 FaultEffect::Other("Traefik ignores the value."),
@@ -234,7 +236,7 @@ impl Decoder {
                 )
             }
             ["*"] => "add a name with its keys, or remove this".to_owned(),
-            _ => format!("add one of {}", listed(key.names.iter().copied())),
+            _ => format!("add one of {}", backticked_sorted_list(key.names.iter().copied())),
         };
         self.faults
             .push(TraefikFault::new(FaultTopic::Value, effect, &node.name_at, message).help(help));
@@ -269,8 +271,9 @@ impl Decoder {
         };
 
         if !fits {
-            let value = if text.is_empty() { "an empty value".to_owned() } else { code(text) };
-            let message = format!("Traefik does not accept {value} for {}", code(&node.name));
+            let value =
+                if text.is_empty() { "an empty value".to_owned() } else { backticked(text) };
+            let message = format!("Traefik does not accept {value} for {}", backticked(&node.name));
             let fault = TraefikFault::new(FaultTopic::Value, effect, &node.value_at, message);
             let fault = fault.only_if(key.is_text_in_2, FaultCertainty::ForThisProxy);
             self.faults.push(fault.help(format!("write {}", expectation(key.kind))));
@@ -282,12 +285,13 @@ impl Decoder {
         let above = self.path.iter().map(|it| if *it == "*" { "NAME" } else { it });
         // A flag that lacks `=` has its value in its name.
         let own = node.name.split([' ', ':']).next().unwrap_or_default();
-        code(&above.chain([own]).collect::<Vec<_>>().join("."))
+        backticked(&above.chain([own]).collect::<Vec<_>>().join("."))
     }
 
     /// Starts the fault about a key that does not exist. `message` is for options and files.
     fn refusal(&self, node: &TraefikNode, message: String) -> TraefikFault {
-        let word = if node.name.is_empty() { "a stray dot".to_owned() } else { code(&node.name) };
+        let word =
+            if node.name.is_empty() { "a stray dot".to_owned() } else { backticked(&node.name) };
         let (topic, message) = match self.input {
             TraefikTreeKind::Labels => (
                 FaultTopic::Label,
@@ -336,10 +340,14 @@ impl Decoder {
         } else if is_rest_of_name {
             "write the name before the key without dots".to_owned()
         } else {
-            format!("replace {} with one of {}", code(&node.name), listed(names.iter().copied()))
+            format!(
+                "replace {} with one of {}",
+                backticked(&node.name),
+                backticked_sorted_list(names.iter().copied())
+            )
         };
         let fault = self.refusal(node, format!("Traefik has no option {path}"));
-        let fault = fault.help(help).meant(&node.name, meant.as_deref());
+        let fault = fault.help(help).with_spelling_suggestion(&node.name, meant.as_deref());
 
         let is_misspelled = meant.is_some() || is_rest_of_name || takes_no_keys;
         let looks_like_typo = is_misspelled || resembles_a_key(node, &names);
@@ -360,7 +368,7 @@ impl Decoder {
         is_slip: bool,
     ) -> TraefikFault {
         if self.version.is_fully_known() {
-            return fault.only(FaultCertainty::ForThisProxy);
+            return fault.cap_certainty(FaultCertainty::ForThisProxy);
         }
         let may_be_newer = !self.version.is_known() || self.version.is_newer_patch();
         if is_slip || !may_be_newer {
@@ -368,7 +376,7 @@ impl Decoder {
         }
 
         let checked = shown(self.version.last_checked());
-        fault.message = format!("Traefik {checked} has no option {}", code(&node.name));
+        fault.message = format!("Traefik {checked} has no option {}", backticked(&node.name));
         fault.effect = FaultEffect::Other(
             "If Traefik does not know a key, it rejects all the keys that come with it.",
         );
@@ -429,14 +437,14 @@ impl Decoder {
                 )
             }
         };
-        self.refusal(node, message).help(help).only(FaultCertainty::ForThisProxy)
+        self.refusal(node, message).help(help).cap_certainty(FaultCertainty::ForThisProxy)
     }
 }
 
 /// Returns the fault of a label that only a file of routes can have. It matters only if something uses it.
 pub(super) fn only_in_files(node: &TraefikNode) -> TraefikFault {
-    let message = format!("Traefik ignores {} in labels", code(&node.name));
+    let message = format!("Traefik ignores {} in labels", backticked(&node.name));
     TraefikFault::new(FaultTopic::Label, FaultEffect::Other(""), &node.name_at, message)
         .help("define it in a dynamic configuration file, and refer to it as `NAME@file`")
-        .only(FaultCertainty::Possible)
+        .cap_certainty(FaultCertainty::Possible)
 }

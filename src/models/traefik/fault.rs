@@ -7,7 +7,7 @@ use crate::models::calls::config::traefik::tree::TraefikLocation;
 use crate::models::calls::route::RouteFault;
 use crate::models::subject::{FindingSubject, step};
 use crate::models::traefik::version::ReleaseRange;
-use crate::models::words::guess;
+use crate::models::words::did_you_mean_help;
 
 /// Says which rule reports a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -119,24 +119,27 @@ impl TraefikFault {
     }
 
     /// Makes it at most this certain.
-    pub(crate) fn only(self, certainty: FaultCertainty) -> Self {
+    pub(crate) fn cap_certainty(self, certainty: FaultCertainty) -> Self {
         Self { certainty: self.certainty.min(certainty), ..self }
     }
 
     pub(crate) fn only_if(self, condition: bool, certainty: FaultCertainty) -> Self {
-        if condition { self.only(certainty) } else { self }
+        if condition { self.cap_certainty(certainty) } else { self }
     }
 
     /// Makes it at most this certain, because `version` can have keys that the table lacks.
     pub(crate) fn unless_added_in(self, version: ReleaseRange, certainty: FaultCertainty) -> Self {
         let known_up_to = (version != ReleaseRange::default()).then(|| version.last_checked());
-        Self { known_up_to, ..self.only(certainty) }
+        Self { known_up_to, ..self.cap_certainty(certainty) }
     }
 
     /// Suggests another word, if there is one, in place of the help so far.
-    pub(crate) fn meant(self, written: &str, meant: Option<&str>) -> Self {
+    pub(crate) fn with_spelling_suggestion(self, written: &str, meant: Option<&str>) -> Self {
         let Some(meant) = meant else { return self };
-        Self { spelling: Some((written.to_owned(), meant.to_owned())), ..self.help(guess(meant)) }
+        Self {
+            spelling: Some((written.to_owned(), meant.to_owned())),
+            ..self.help(did_you_mean_help(meant))
+        }
     }
 
     pub(crate) fn in_known_part(self) -> Self {

@@ -13,7 +13,7 @@ use crate::models::calls::config::traefik::tree::{
 use crate::models::execution;
 use crate::models::services::{command_line, has_unknown_variable};
 use crate::models::traefik::fault::{FaultEffect, FaultTopic, TraefikFault};
-use crate::models::words::code;
+use crate::models::words::backticked;
 
 /// The options of one source, before they are decoded.
 #[derive(Default)]
@@ -28,7 +28,7 @@ pub(super) struct RawOptions {
 
 /// Returns the words of any command that start with `--`, in lowercase and without the dashes.
 pub(crate) fn arguments(service: &Service) -> impl Iterator<Item = (String, Text)> {
-    let words = execution::words(service).into_iter().filter(|it| it.starts_with("--"));
+    let words = execution::command_words(service).into_iter().filter(|it| it.starts_with("--"));
     words.map(|it| (it.trim_start_matches('-').to_ascii_lowercase(), it))
 }
 
@@ -62,7 +62,7 @@ impl RawOptions {
 
         let mut own = Self { is_open, is_wrapped, ..Self::default() };
         if is_wrapped {
-            let parsed = execution::words(service);
+            let parsed = execution::command_words(service);
             own.read_flags(parsed.iter().filter(|it| it.starts_with("--") && it.len() > 2));
         } else {
             own.read_flags(words.into_iter());
@@ -127,7 +127,7 @@ impl RawOptions {
                     [] => FaultEffect::DoesNotStart,
                     _ => FaultEffect::Other("Traefik treats the next option as the value."),
                 };
-                let message = format!("Traefik needs a value for {}", code(flag));
+                let message = format!("Traefik needs a value for {}", backticked(flag));
                 self.faults.push(
                     TraefikFault::new(FaultTopic::Value, effect, at, message).help("add `=VALUE`"),
                 );

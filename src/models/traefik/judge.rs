@@ -12,7 +12,7 @@ use crate::models::traefik::select::ProviderSelection;
 use crate::models::traefik::unresolved::ReferenceChecker;
 use crate::models::traefik::view::{LabelLevel, ProxyView, TraefikDefinition};
 use crate::models::traefik::{complete, matchers, merge, select, shadow, values};
-use crate::models::words::code;
+use crate::models::words::backticked;
 
 /// Returns the faults of a definition itself, without those of the definitions that it uses.
 pub(super) fn check(
@@ -35,7 +35,8 @@ pub(super) fn check(
             if let Some(list) = object.node.get("chain.middlewares")
                 && view.parts(definition).is_cycle
             {
-                let message = format!("Traefik's chain {} contains itself", code(object.name()));
+                let message =
+                    format!("Traefik's chain {} contains itself", backticked(object.name()));
                 let fault = TraefikFault::new(
                     FaultTopic::Reference,
                     FaultEffect::DisablesRouter,
@@ -98,7 +99,7 @@ fn faults_of_view(view: &ProxyView, stack: &Stack) -> (Vec<TraefikFault>, Vec<Tr
     }
 
     // The proxy may run in another swarm, or with other options than those that we see.
-    let is_sure = view.seen.as_ref().is_some_and(|it| it.is_tied && !it.proxy.is_doubtful);
+    let is_sure = view.visible_proxy.as_ref().is_some_and(|it| it.is_tied && !it.proxy.is_doubtful);
     let of_labels = of_labels.into_iter().map(|it| limit_certainty(it, view, is_sure));
     let of_proxy = of_proxy.into_iter().map(|it| it.only_if(!is_sure, FaultCertainty::Likely));
     (of_labels.collect(), of_proxy.collect())
@@ -122,7 +123,8 @@ fn limit_certainty(fault: TraefikFault, view: &ProxyView, is_proxy_sure: bool) -
     let entry = view.entry(&fault.service);
     let is_read = entry.is_some_and(|it| it.selection == ProviderSelection::Read && it.has_tasks);
     let may_be_off = entry.is_some_and(|it| it.labels.may_be_off());
-    let holds = is_proxy_sure || view.seen.is_some() && fault.certainty == FaultCertainty::Always;
+    let holds =
+        is_proxy_sure || view.visible_proxy.is_some() && fault.certainty == FaultCertainty::Always;
 
     fault
         .only_if(!is_read || !holds, FaultCertainty::Likely)

@@ -18,7 +18,7 @@ use crate::models::traefik::decode::{TraefikTreeKind, decode, only_in_files};
 use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
 use crate::models::traefik::proxy::TRAEFIK;
 use crate::models::traefik::version::ReleaseRange;
-use crate::models::words::{code, nearest};
+use crate::models::words::{backticked, closest_spelling};
 
 const PREFIX: &str = "traefik.";
 
@@ -226,9 +226,10 @@ impl TraefikLabels {
         if is_selected && is_misspelled_prefix(first) {
             let effect =
                 if is_label(name) { FaultEffect::DropsService } else { FaultEffect::Other("") };
-            let message = format!("Traefik does not read a label that starts with {}", code(first));
+            let message =
+                format!("Traefik does not read a label that starts with {}", backticked(first));
             let fault = TraefikFault::new(FaultTopic::Label, effect, &at(0), message);
-            self.faults.push(fault.meant(first, Some(TRAEFIK)));
+            self.faults.push(fault.with_spelling_suggestion(first, Some(TRAEFIK)));
         }
 
         if is_label(name) {
@@ -248,7 +249,7 @@ impl TraefikLabels {
                     node.children.iter().filter(|it| it.is("options") || it.is("certificates"));
                 self.faults.extend(of_files.map(only_in_files));
             } else if let Some(meant) = meant_section(node) {
-                let start = code(&format!("{PREFIX}{}", node.name));
+                let start = backticked(&format!("{PREFIX}{}", node.name));
                 let message = format!("Traefik ignores a label that starts with {start}");
                 let fault = TraefikFault::new(
                     FaultTopic::Label,
@@ -256,7 +257,7 @@ impl TraefikLabels {
                     &node.name_at,
                     message,
                 );
-                self.faults.push(fault.meant(&node.name, Some(&meant)));
+                self.faults.push(fault.with_spelling_suggestion(&node.name, Some(&meant)));
             }
         }
     }
@@ -300,7 +301,7 @@ impl TraefikLabels {
             fault.help("remove the `traefik.docker` label")
         } else {
             fault
-                .meant(&docker.name, Some("swarm"))
+                .with_spelling_suggestion(&docker.name, Some("swarm"))
                 .help("replace `traefik.docker` with `traefik.swarm`")
         };
 
@@ -309,7 +310,7 @@ impl TraefikLabels {
         } else {
             FaultCertainty::Likely
         };
-        self.faults.push(fault.only(certainty));
+        self.faults.push(fault.cap_certainty(certainty));
     }
 
     /// Whether no label is meant for Traefik.
@@ -423,7 +424,7 @@ fn meant_section(node: &TraefikNode) -> Option<String> {
         node.children.first().map_or(key.is_value(), |it| key.child(&it.name).is_some())
     };
     let candidates = TraefikKey::routes().children.iter().filter(fits).map(|it| it.name);
-    nearest(&node.name, candidates).map(str::to_owned)
+    closest_spelling(&node.name, candidates).map(str::to_owned)
 }
 
 fn leads_elsewhere(router: TraefikObject) -> bool {

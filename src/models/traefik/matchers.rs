@@ -10,7 +10,9 @@ use crate::models::traefik::proxy::TraefikProxy;
 use crate::models::traefik::rule::{MatcherCall, RuleExpression, RuleParseError, parse};
 use crate::models::traefik::values::{is_range, regex_problem};
 use crate::models::traefik::version::ReleaseRange;
-use crate::models::words::{advice, code, listed, nearest};
+use crate::models::words::{
+    backticked, backticked_snippet, backticked_sorted_list, closest_spelling,
+};
 
 /// The number of alternatives of a rule that are told apart.
 const MAX_ALTERNATIVES: usize = 256;
@@ -59,8 +61,8 @@ pub(crate) fn names(
 
 /// Returns the major version whose syntax a router has, if that is known.
 pub(crate) fn syntax(router: Option<TraefikObject>, proxy: Option<&TraefikProxy>) -> Option<u32> {
-    let own = router.and_then(|it| it.node.filled("rulesyntax"));
-    match own.or_else(|| proxy?.options.filled("core.defaultrulesyntax")) {
+    let own = router.and_then(|it| it.node.get_non_empty("rulesyntax"));
+    match own.or_else(|| proxy?.options.get_non_empty("core.defaultrulesyntax")) {
         _ if proxy.is_some_and(|it| it.version.major() == Some(2)) => Some(2),
         Some(node) => node.text().map(|it| if it == "v2" { 2 } else { 3 }),
         None if router.is_some_and(|it| it.is_open) => None,
@@ -157,7 +159,7 @@ impl TraefikObject<'_> {
 
 /// Returns the worst fault of a router's rule.
 pub(super) fn check(router: TraefikObject, proxy: Option<&TraefikProxy>) -> Option<TraefikFault> {
-    let rule = router.node.filled("rule").filter(|it| it.key.is_some())?;
+    let rule = router.node.get_non_empty("rule").filter(|it| it.key.is_some())?;
     let judge = Judge::new(router, &rule.value_at, proxy);
     let expression = match parse(rule.written()) {
         Ok(expression) => expression,
@@ -223,9 +225,9 @@ impl<'a> Judge<'a> {
         let version = self.syntax.map(|it| format!(" {it}")).unwrap_or_default();
         let scope =
             if self.router.protocol == TraefikProtocol::Tcp { " for TCP routers" } else { "" };
-        self.disables(format!("Traefik{version} has no matcher {}{scope}", code(name)))
-            .help(format!("use one of {}", listed(self.known_names())))
-            .meant(name, nearest(name, self.known_names()))
+        self.disables(format!("Traefik{version} has no matcher {}{scope}", backticked(name)))
+            .help(format!("use one of {}", backticked_sorted_list(self.known_names())))
+            .with_spelling_suggestion(name, closest_spelling(name, self.known_names()))
             .in_known_part()
     }
 
@@ -244,7 +246,7 @@ impl<'a> Judge<'a> {
                 self.check_values(name, values, least, most)
             }
             // Only the other syntax has it.
-            Some(_) => Some(self.no_such_matcher(name).only(FaultCertainty::ForThisProxy)),
+            Some(_) => Some(self.no_such_matcher(name).cap_certainty(FaultCertainty::ForThisProxy)),
             None if self.version.is_known() => Some(self.no_such_matcher(name)),
             None => Some(
                 self.no_such_matcher(name).unless_added_in(self.version, FaultCertainty::Likely),
@@ -275,12 +277,16 @@ impl<'a> Judge<'a> {
         if self.syntax == Some(3) && values.len() > most {
             let single_matchers =
                 values.chunks(most).map(|it| format!("{name}(`{}`)", it.join("`, `")));
-            let help =
-                format!("write {}", advice(&single_matchers.collect::<Vec<_>>().join(" || ")));
+            let help = format!(
+                "write {}",
+                backticked_snippet(&single_matchers.collect::<Vec<_>>().join(" || "))
+            );
             let help = if most == 1 { help } else { "use one matcher for each name".to_owned() };
             let fault = self
                 .disables(format!("Traefik 3 does not accept {} values in `{name}`", values.len()));
-            return Some(fault.help(help).only(FaultCertainty::ForThisProxy).in_known_part());
+            return Some(
+                fault.help(help).cap_certainty(FaultCertainty::ForThisProxy).in_known_part(),
+            );
         }
 
         // The first of two values is the name of a header or a parameter.
@@ -296,7 +302,7 @@ impl<'a> Judge<'a> {
     /// often loads, but does not match.
     fn check_value(&self, name: &str, value: &str) -> Option<TraefikFault> {
         let has_pattern = has_named_pattern(value) && !name.starts_with("Header");
-        let shown = || code(value);
+        let shown = || backticked(value);
 
         let fault = match (name, self.syntax) {
             ("ClientIP", _) if !is_range(value) => self
@@ -315,14 +321,14 @@ impl<'a> Judge<'a> {
             ("Query", Some(2)) if !value.contains('=') => self
                 .disables("Traefik 2 needs `NAME=VALUE` in `Query`".to_owned())
                 .help("write ``Query(`NAME=VALUE`)``")
-                .only(FaultCertainty::Likely),
+                .cap_certainty(FaultCertainty::Likely),
             ("HostRegexp", Some(2)) if !value.contains('{') && value.contains(['^', '\\', '*', '+', '[']) => self
                 .misses(format!("Traefik 2 takes {} literally", shown()))
                 .help("write each variable part as `{name:pattern}`"),
             (_, Some(3) | None) if name.ends_with("Regexp") && !has_pattern => self
                 .disables(format!("Traefik cannot read the regular expression in `{name}`, which {}", regex_problem(value)?))
                 .help("use the syntax of Go, in which `.+` stands for any text")
-                .only(if self.syntax.is_some() { FaultCertainty::ForThisProxy } else { FaultCertainty::Likely }),
+                .cap_certainty(if self.syntax.is_some() { FaultCertainty::ForThisProxy } else { FaultCertainty::Likely }),
             _ => return None,
         };
         Some(fault)
@@ -332,8 +338,8 @@ impl<'a> Judge<'a> {
     fn check_host(&self, host: &str) -> Option<TraefikFault> {
         let is_tcp = self.router.protocol == TraefikProtocol::Tcp;
         if !host.is_ascii() {
-            let fault =
-                self.disables(format!("Traefik accepts only ASCII in the host {}", code(host)));
+            let fault = self
+                .disables(format!("Traefik accepts only ASCII in the host {}", backticked(host)));
             return Some(fault.help("write the host in Punycode, which starts with `xn--`"));
         }
 
@@ -341,8 +347,8 @@ impl<'a> Judge<'a> {
         if is_tcp && host != "*" && !self.router.may_have("tls") {
             let fault = self.disables(format!(
                 "router {} needs TLS to match {}",
-                code(self.router.name()),
-                code(host)
+                backticked(self.router.name()),
+                backticked(host)
             ));
             return Some(fault.help(
                 "add the option `tls` to the router, or match every host with ``HostSNI(`*`)``",
@@ -368,7 +374,10 @@ impl<'a> Judge<'a> {
             }
             _ => return None,
         };
-        Some(self.misses(format!("no request to Traefik has the host {}", code(host))).help(help))
+        Some(
+            self.misses(format!("no request to Traefik has the host {}", backticked(host)))
+                .help(help),
+        )
     }
 }
 

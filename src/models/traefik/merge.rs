@@ -17,7 +17,7 @@ use crate::models::traefik::labels::{TraefikObject, TraefikSection};
 use crate::models::traefik::select::ProviderSelection;
 use crate::models::traefik::values::is_zero;
 use crate::models::traefik::view::{ProviderEntry, ProxyView, TraefikDefinition};
-use crate::models::words::code;
+use crate::models::words::backticked;
 
 /// The number of other definitions with which one is compared.
 const MAX_COMPARED: usize = 16;
@@ -192,11 +192,11 @@ fn conflict_message(
     is_different: bool,
 ) -> String {
     let owner = if object.section == TraefikSection::Services { "Traefik " } else { "" };
-    let what = format!("the {owner}{} {}", object.section.noun(), code(object.name()));
-    let both = format!("{} and {}", code(&holder.service), code(&entry.service));
+    let what = format!("the {owner}{} {}", object.section.noun(), backticked(object.name()));
+    let both = format!("{} and {}", backticked(&holder.service), backticked(&entry.service));
 
     match &holder.stack {
-        Some(name) => format!("the stack {} also defines {what}", code(name)),
+        Some(name) => format!("the stack {} also defines {what}", backticked(name)),
         None if is_different => format!("{both} define {what} differently"),
         None => format!("{both} both define {what}"),
     }
@@ -212,7 +212,7 @@ fn conflict_help(object: TraefikObject, entry: &ProviderEntry, key: Option<&str>
         && !object.node.has("rule")
         && let Some(meant) = routers.find(|it| it.node.has("rule"))
     {
-        let name = code(meant.name());
+        let name = backticked(meant.name());
         return if is_separate_router(object, meant) {
             format!(
                 "use a different name for each router, and add a `rule`, such as that of {name}"
@@ -225,7 +225,7 @@ fn conflict_help(object: TraefikObject, entry: &ProviderEntry, key: Option<&str>
     let noun = object.section.noun();
     let users = if is_router { "" } else { ", also where routers in labels or files name it" };
     let reason =
-        key.map(|it| format!("; Traefik discards both, because they differ in {}", code(it)));
+        key.map(|it| format!("; Traefik discards both, because they differ in {}", backticked(it)));
     format!("use a different name for each {noun}{users}{}", reason.unwrap_or_default())
 }
 
@@ -239,8 +239,7 @@ pub(super) fn between(
     fault.shared_name = Some(claim.clone());
     match other.entry.and_then(|it| it.stack.as_deref()) {
         Some(name) => {
-            fault.subject =
-                Some(FindingSubject::shared(claim, [&*stack.surroundings.stack_name, name]));
+            fault.subject = Some(FindingSubject::shared(claim, [&*stack.context.stack_name, name]));
         }
         None => {
             fault.related = Some((other.object.at().place.span, "the other definition".to_owned()));

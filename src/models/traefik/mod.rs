@@ -12,8 +12,8 @@
 //! | resolve | [`resolve`], [`unresolved`] | what each name refers to |
 //! | build | [`values`], [`matchers`], [`shadow`] | whether values and rules can work |
 //!
-//! Each step leaves [`fault`]s, which the rules report by their [`FaultTopic`]. [`table`] has the views of all proxies
-//! that a stack can see.
+//! Each step leaves [`fault`]s, which the rules report by their [`FaultTopic`]. [`traefik_routing_table`] has the views
+//! of all proxies that a stack can see.
 
 mod addresses;
 mod complete;
@@ -51,6 +51,9 @@ pub(crate) use flags::arguments;
 pub(crate) use form::OptionsSyntax;
 pub(crate) use labels::{TraefikLabels, TraefikObject, TraefikProtocol, TraefikSection, is_label};
 pub(crate) use proxy::{TraefikProxy, is_traefik};
-pub(crate) use tables::{files, labels_of, options, proxy_of, read, table, unread_parts};
+pub(crate) use tables::{
+    effective_startup_options, files, labels_of, proxy_of, read, traefik_routing_table,
+    unread_parts,
+};
 pub(crate) use version::ReleaseRange;
 pub(crate) use view::{ProxyView, TraefikDefinition};

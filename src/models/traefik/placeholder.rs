@@ -4,7 +4,7 @@ use swarm_plan_core::image::traefik::TraefikValueKind;
 
 use crate::models::calls::config::traefik::tree::TraefikNode;
 use crate::models::traefik::fault::{FaultEffect, FaultTopic, TraefikFault};
-use crate::models::words::code;
+use crate::models::words::backticked;
 
 /// Returns the first value of a node that has a placeholder for a variable, although nothing renders its file.
 fn unreplaced(node: &TraefikNode) -> Option<&str> {
@@ -22,7 +22,7 @@ fn unreplaced(node: &TraefikNode) -> Option<&str> {
 /// Returns the fault of a value with such a placeholder, which has this `effect`.
 pub(super) fn check(node: &TraefikNode, effect: FaultEffect) -> Option<TraefikFault> {
     let form = if unreplaced(node)?.contains("${") { "${…}" } else { "{{ … }}" };
-    let message = format!("Traefik does not replace `{form}` in {}", code(&node.name));
+    let message = format!("Traefik does not replace `{form}` in {}", backticked(&node.name));
     let help = "write the value itself; only a dynamic configuration file can read a variable, with \
          `{{ env \"NAME\" }}`";
     Some(TraefikFault::new(FaultTopic::Value, effect, &node.value_at, message).help(help))

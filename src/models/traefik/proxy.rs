@@ -9,8 +9,8 @@ use swarm_plan_core::stack::neighbors::is_certain;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::config::traefik::tree::{TraefikNode, has_unknown_part};
-use crate::models::mounts::holds;
-use crate::models::services::{has_unknown_option, known, network};
+use crate::models::mounts::path_contains;
+use crate::models::services::{has_unknown_option, network, recognized_image};
 use crate::models::traefik::content::{ContainerFiles, ENDINGS, PathContent};
 use crate::models::traefik::decode::{TraefikTreeKind, decode};
 use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
@@ -18,7 +18,7 @@ use crate::models::traefik::flags::RawOptions;
 use crate::models::traefik::form::OptionsSyntax;
 use crate::models::traefik::startup;
 use crate::models::traefik::version::ReleaseRange;
-use crate::models::words::{code, nearest};
+use crate::models::words::{backticked, closest_spelling};
 
 /// The name of the image, and of the entry point that Traefik creates for its own pages.
 pub(super) const TRAEFIK: &str = "traefik";
@@ -32,7 +32,7 @@ const OF_VERSION_1: [&str; 5] = ["acme", "defaultentrypoints", "docker", "loglev
 /// Whether a service runs Traefik, or a copy of its image.
 pub(crate) fn is_traefik(service: &Service) -> bool {
     text(service.image.as_ref()).contains(TRAEFIK)
-        && known(service).is_some_and(|it| it.program().is(Role::Traefik))
+        && recognized_image(service).is_some_and(|it| it.program().is(Role::Traefik))
 }
 
 /// A service that runs Traefik.
@@ -106,7 +106,7 @@ impl TraefikProxy {
     fn of_service(service: &Named<Service>, stack: &Stack, builds: &Builds) -> Self {
         let image = text(service.image.as_ref());
         let is_built = stack.images.is_built(service) || builds.of(image).next().is_some();
-        let is_stock = known(service).is_some_and(|it| !it.is_copy()) && !is_built;
+        let is_stock = recognized_image(service).is_some_and(|it| !it.is_copy()) && !is_built;
 
         let version = ReleaseRange::of(image);
         let is_default_tag = version.major().is_some()
@@ -160,7 +160,7 @@ impl TraefikProxy {
         let config_file_flag = flags.tree.children.extract_if(.., |it| it.is("configfile")).last();
 
         if let Some((path, tree)) = self.find_file(config_file_flag.as_ref(), container) {
-            let reason = format!("because it reads {}", code(&path));
+            let reason = format!("because it reads {}", backticked(&path));
             self.report_ignored_variables(&variables.tree, &reason);
             self.report_ignored_flags(flags, &reason);
             self.form = OptionsSyntax::of_file(&path);
@@ -307,7 +307,8 @@ impl TraefikProxy {
         let others: Vec<_> = tree.children.extract_if(.., is_other).collect();
 
         for node in others.iter().filter(|it| !it.children.is_empty()) {
-            let message = format!("Traefik ignores the section {} of its file", code(&node.name));
+            let message =
+                format!("Traefik ignores the section {} of its file", backticked(&node.name));
             let fault = TraefikFault::new(
                 FaultTopic::IgnoredOptions,
                 FaultEffect::Other(""),
@@ -324,8 +325,8 @@ impl TraefikProxy {
                          `providers.file`"
                     }));
                 }
-            } else if let Some(meant) = nearest(&node.name, known.iter().copied()) {
-                self.faults.push(fault.meant(&node.name, Some(meant)));
+            } else if let Some(meant) = closest_spelling(&node.name, known.iter().copied()) {
+                self.faults.push(fault.with_spelling_suggestion(&node.name, Some(meant)));
             }
         }
     }
@@ -375,9 +376,9 @@ impl TraefikProxy {
     /// defined where we cannot see it.
     fn read_routes(&mut self, container: &ContainerFiles) {
         self.has_all_routes = !self.is_open;
-        let directory = self.options.filled("providers.file.directory");
+        let directory = self.options.get_non_empty("providers.file.directory");
         let Some(option) =
-            directory.or_else(|| self.options.filled("providers.file.filename")).cloned()
+            directory.or_else(|| self.options.get_non_empty("providers.file.filename")).cloned()
         else {
             return;
         };
@@ -389,7 +390,7 @@ impl TraefikProxy {
         if directory.is_some() {
             let listing = container.list(&path);
             directory_note =
-                Some(format!("Traefik loads no file of the directory {}.", code(&path)));
+                Some(format!("Traefik loads no file of the directory {}.", backticked(&path)));
             if listing.is_open || !self.shows_all_files_of(&option) {
                 self.unread.push(path);
             }
@@ -435,7 +436,7 @@ impl TraefikProxy {
                 self.routes.push(*tree);
             }
             PathContent::Absent if self.shows_all_files_of(option) => {
-                let message = format!("Traefik's container has no file {}", code(&path));
+                let message = format!("Traefik's container has no file {}", backticked(&path));
                 let effect = FaultEffect::Other("Traefik will start without its routes.");
                 let fault =
                     TraefikFault::new(FaultTopic::Reference, effect, &option.value_at, message);
@@ -468,9 +469,9 @@ impl TraefikProxy {
     pub(crate) fn watches_target(&self, path: &str) -> bool {
         let source = self
             .options
-            .filled("providers.file.directory")
-            .or_else(|| self.options.filled("providers.file.filename"));
-        source.is_some_and(|it| holds(&self.absolute(it.written()), path))
+            .get_non_empty("providers.file.directory")
+            .or_else(|| self.options.get_non_empty("providers.file.filename"));
+        source.is_some_and(|it| path_contains(&self.absolute(it.written()), path))
             && self.options.boolean_at("providers.file.watch", true) != Some(false)
             && self.options_file.as_deref() != Some(path)
     }

@@ -100,7 +100,7 @@ impl TraefikProxy {
         let is_default = |it: &EntryPoint| {
             it.options.is_some_and(|it| it.boolean_at("asdefault", false) != Some(false))
         };
-        match router.node.filled("entrypoints").map(TraefikNode::items) {
+        match router.node.get_non_empty("entrypoints").map(TraefikNode::items) {
             Some(names) => all.retain(|it| names.iter().any(|name| may_be_equal(name, it.name))),
             None if all.iter().any(is_default) => all.retain(is_default),
             None => all.retain(|it| it.name != TRAEFIK),

@@ -170,7 +170,7 @@ impl ProxyView {
         });
         let members: Vec<_> =
             stack.services.iter().map(|it| LabeledService::of(it, None)).chain(others).collect();
-        let seen = readers(&proxies(&stack.surroundings.routing, stack)).swap_remove(0);
+        let seen = readers(&proxies(&stack.context.routing, stack)).swap_remove(0);
         Self::new(seen, &members, stack)
     }
 
@@ -354,7 +354,7 @@ impl ProxyView {
 
     /// Returns the service that runs the proxy. `name` is that of the own stack.
     fn proxy_id(&self, name: &str) -> Option<ServiceId> {
-        let seen = self.seen.as_ref()?;
+        let seen = self.visible_proxy.as_ref()?;
         let stack = seen.stack.as_deref().unwrap_or(name).to_owned();
         Some(ServiceId { stack, service: seen.proxy.service.name.value.clone() })
     }
@@ -390,7 +390,7 @@ pub(crate) fn to_services(
         .iter()
         .map(|&(home, service)| LabeledService::of(service, (home != name).then_some(home)))
         .collect();
-    RoutingTable::new(&proxies(&stack.surroundings.routing, stack), &members, name, stack).routes
+    RoutingTable::new(&proxies(&stack.context.routing, stack), &members, name, stack).routes
 }
 
 /// Returns the routes that any proxy would take from the labels of a service.
@@ -414,7 +414,7 @@ pub(crate) fn on_port(service: &Named<Service>, port: u32, stack: &Stack) -> Vec
         return Vec::new();
     }
 
-    let name = &stack.surroundings.stack_name;
+    let name = &stack.context.stack_name;
     let mut all = RoutingState::of_files(stack, name, &stack.neighborhood().all()).routing().routes;
     let proxy = Some(ServiceId { stack: name.clone(), service: service.name.value.clone() });
     all.retain(|it| it.proxy == proxy && it.ports.iter().map(|it| u32::from(*it)).eq([port]));

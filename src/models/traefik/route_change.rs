@@ -81,7 +81,7 @@ pub(crate) fn of_deploy(
     let neighbors = stack.neighborhood().all();
     let in_old_swarm = others.map(|it| &it.earlier).map(|neighbors| {
         let mut stack = stack.clone();
-        stack.surroundings.neighborhood = neighbors.clone().into();
+        stack.context.neighborhood = neighbors.clone().into();
         (stack, neighbors.all())
     });
     let mut new = RoutingState::of_files(stack, diff.name, &neighbors);

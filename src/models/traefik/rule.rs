@@ -1,6 +1,6 @@
 //! Parses the expressions of routers and constraints: calls with strings, `&&`, `||`, `!` and parentheses.
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 
 /// The deepest nesting that is parsed.
 const MAX_DEPTH: usize = 64;
@@ -108,7 +108,7 @@ impl<'a> Parser<'a> {
             _ if word.contains("${") || word.starts_with("//") || word.starts_with("/*") => {
                 RuleParseError::Unknown
             }
-            _ => syntax(&format!("has {} {position}", code(word)), help),
+            _ => syntax(&format!("has {} {position}", backticked(word)), help),
         }
     }
 

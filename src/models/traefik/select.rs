@@ -9,7 +9,7 @@ use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, Tra
 use crate::models::traefik::labels::TraefikLabels;
 use crate::models::traefik::rule::{MatcherCall, RuleExpression, RuleParseError, parse};
 use crate::models::traefik::view::{ProviderEntry, ProxyView};
-use crate::models::words::{advice, code};
+use crate::models::words::{backticked, backticked_snippet};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ProviderSelection {
@@ -31,7 +31,7 @@ impl ProviderSelection {
             return Self::Off;
         }
 
-        let is_allowed = match view.provider().and_then(|it| it.filled("constraints")) {
+        let is_allowed = match view.provider().and_then(|it| it.get_non_empty("constraints")) {
             Some(node) => parse(node.written()).ok().and_then(|it| satisfies(written, &it)),
             None => Some(true),
         };
@@ -112,7 +112,7 @@ pub(super) fn check_constraints(option: &TraefikNode) -> Option<TraefikFault> {
                 )
             };
             let wrong = expression.calls().into_iter().find(|it| !is_valid(it))?;
-            format!("has a wrong call of {}", code(wrong.name))
+            format!("has a wrong call of {}", backticked(wrong.name))
         }
         Err(RuleParseError::Syntax { problem, .. }) => problem,
         Err(RuleParseError::Unknown) => return None,
@@ -126,7 +126,7 @@ pub(super) fn check_constraints(option: &TraefikNode) -> Option<TraefikFault> {
 
 /// Returns the fault of a service that has a router, although Traefik skips it.
 pub(super) fn check(entry: &ProviderEntry, view: &ProxyView) -> Option<TraefikFault> {
-    let message = format!("Traefik does not read the labels of {}", code(&entry.service));
+    let message = format!("Traefik does not read the labels of {}", backticked(&entry.service));
     let at = &entry.labels.router()?.name_at;
     let fault =
         |note| TraefikFault::new(FaultTopic::NotRead, FaultEffect::Other(note), at, message);
@@ -136,7 +136,7 @@ pub(super) fn check(entry: &ProviderEntry, view: &ProxyView) -> Option<TraefikFa
              or add `traefik.enable=false` if it should not be published",
         )),
         ProviderSelection::Excluded => {
-            let constraints = advice(view.provider()?.child("constraints")?.written());
+            let constraints = backticked_snippet(view.provider()?.child("constraints")?.written());
             let fault = fault("")
                 .help(format!("add the labels that Traefik's constraints require: {constraints}"));
             // Constraints can divide services among several proxies, and we may not know all of them.

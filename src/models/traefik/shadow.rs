@@ -10,7 +10,7 @@ use crate::models::traefik::labels::TraefikProtocol;
 use crate::models::traefik::matchers::RequestPattern;
 use crate::models::traefik::merge::between;
 use crate::models::traefik::view::{ProviderEntry, ProxyView, TraefikDefinition};
-use crate::models::words::code;
+use crate::models::words::backticked;
 
 /// The number of routers of one host with which a router is compared.
 const MAX_COMPARED: usize = 64;
@@ -126,8 +126,8 @@ fn same_rule(own: &Router, other: &Router, is_second: bool) -> Option<TraefikFau
         return None;
     }
     let holder = match &other.entry.stack {
-        Some(name) => format!("the stack {}", code(name)),
-        None if is_second => code(&other.entry.service),
+        Some(name) => format!("the stack {}", backticked(name)),
+        None if is_second => backticked(&other.entry.service),
         None => return None,
     };
 
@@ -145,8 +145,8 @@ fn outranked(own: &Router, other: &Router) -> Option<TraefikFault> {
         return None;
     }
 
-    let winner = code(other.definition.object.name());
-    let loser = code(own.definition.object.name());
+    let winner = backticked(other.definition.object.name());
+    let loser = backticked(own.definition.object.name());
     let message = format!("Traefik gives all requests of the router {loser} to {winner}");
     let effect =
         FaultEffect::Other("By default, the priority of a router is the length of its rule.");
@@ -177,8 +177,8 @@ fn takes_all_ports(
 
     let message = format!(
         "the TCP router {} also takes the connections of Traefik's entry point {}",
-        code(object.name()),
-        code(web.name)
+        backticked(object.name()),
+        backticked(web.name)
     );
     let fault = TraefikFault::new(
         FaultTopic::Conflict,

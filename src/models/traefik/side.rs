@@ -16,7 +16,7 @@ use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::calls::ServiceId;
 use crate::models::calls::route::RouteFault;
-use crate::models::services::{networks, replicas};
+use crate::models::services::{attached_network_keys, known_replica_count};
 use crate::models::subject::step;
 use crate::models::traefik::disabled::DisabledScope;
 use crate::models::traefik::labels::{self, is_label};
@@ -63,11 +63,11 @@ impl<'a> RoutingService<'a> {
             }
         });
         let may_have_other_ports = service.ports.iter().any(|it| it.place.is_unset())
-            || networks(service).iter().any(|it| it.contains("host"));
+            || attached_network_keys(service).iter().any(|it| it.contains("host"));
 
         Self {
             labels: labels::written(service).into(),
-            has_tasks: replicas(service) != Some(0),
+            has_tasks: known_replica_count(service) != Some(0),
             has_container_labels: service.labels.iter().any(|it| is_label(&it.name)),
             has_unknown_replicas: service
                 .deploy
@@ -136,7 +136,7 @@ impl<'a> RoutingState<'a> {
             let id = ServiceId { stack: stack.to_owned(), service: service.name.value.clone() };
             (id, RoutingService::of(service, tie))
         });
-        let proxies = proxies(&stack.surroundings.routing, stack);
+        let proxies = proxies(&stack.context.routing, stack);
         Self { stack, name, services: services.collect(), proxies }
     }
 

@@ -8,7 +8,7 @@ use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, Tra
 use crate::models::traefik::proxy::{TRAEFIK, TraefikProxy};
 use crate::models::traefik::version::ReleaseRange;
 use crate::models::traefik::{select, values};
-use crate::models::words::code;
+use crate::models::words::backticked;
 
 /// The options for which version 3 searches its command, even if it reads a file.
 const REMOVED: [&str; 4] =
@@ -124,13 +124,14 @@ pub(super) fn removed_flags(flags: &TraefikNode, version: ReleaseRange) -> Vec<T
 pub(super) fn check(proxy: &TraefikProxy) -> Vec<TraefikFault> {
     let mut faults = values::check(&proxy.options, FaultEffect::DoesNotStart);
     faults.extend(
-        proxy.provider().and_then(|it| select::check_constraints(it.filled("constraints")?)),
+        proxy.provider().and_then(|it| select::check_constraints(it.get_non_empty("constraints")?)),
     );
 
     if let Some(node) = proxy.options.get("core.defaultrulesyntax")
         && let Some(text) = node.text().filter(|it| !matches!(*it, "v2" | "v3"))
     {
-        let message = format!("Traefik does not accept {} for {}", code(text), code(&node.name));
+        let message =
+            format!("Traefik does not accept {} for {}", backticked(text), backticked(&node.name));
         let fault = TraefikFault::new(
             FaultTopic::Value,
             FaultEffect::DoesNotStart,
@@ -188,8 +189,8 @@ fn shared_port_fault(
 
     let message = format!(
         "Traefik's entry points {} and {} both use port {port}",
-        code(earlier.name),
-        code(point.name)
+        backticked(earlier.name),
+        backticked(point.name)
     );
     Some(
         TraefikFault::new(FaultTopic::Value, FaultEffect::DoesNotStart, &address.value_at, message)
@@ -205,7 +206,7 @@ fn missing_address(point: &EntryPoint, proxy: &TraefikProxy) -> Option<TraefikFa
         return None;
     }
 
-    let message = format!("Traefik's entry point {} has no address", code(point.name));
+    let message = format!("Traefik's entry point {} has no address", backticked(point.name));
     let effect = FaultEffect::Other("It will listen on a random port.");
     let fault = TraefikFault::new(FaultTopic::EntryPoint, effect, &options.name_at, message);
     Some(fault.help("set its `address`, or use the name of another entry point"))

@@ -38,10 +38,7 @@ impl Kept {
     }
 
     fn of(stack: &Stack) -> &Self {
-        stack
-            .surroundings
-            .routing
-            .get_or_init(|| Self::read(stack, &stack.surroundings.builds, &NoFiles))
+        stack.context.routing.get_or_init(|| Self::read(stack, &stack.context.builds, &NoFiles))
     }
 }
 
@@ -65,11 +62,11 @@ pub(crate) fn files(stack: &Stack) -> Vec<String> {
 }
 
 /// Returns the routing table of a stack whose neighbors are set.
-pub(crate) fn table(stack: &Stack) -> &Table {
+pub(crate) fn traefik_routing_table(stack: &Stack) -> &Table {
     Kept::of(stack).table.get_or_init(|| {
         let members: Vec<_> =
             stack.services.iter().map(|it| LabeledService::of(it, None)).collect();
-        let proxies = proxies(&stack.surroundings.routing, stack);
+        let proxies = proxies(&stack.context.routing, stack);
         let views = readers(&proxies).into_iter().map(|it| ProxyView::new(it, &members, stack));
         let others =
             proxies.iter().filter(|it| it.stack.is_none() && !it.proxy.may_read_services());
@@ -92,14 +89,14 @@ pub(crate) fn unread_parts(stack: &Stack) -> usize {
     let count = |it: &TraefikProxy| {
         it.unread.len() + usize::from(it.is_open) + usize::from(!it.is_complete())
     };
-    proxies(&stack.surroundings.routing, stack).iter().map(|it| count(&it.proxy)).sum()
+    proxies(&stack.context.routing, stack).iter().map(|it| count(&it.proxy)).sum()
 }
 
 /// Returns all faults in the labels, options and files of a stack.
 pub(crate) fn faults(stack: &Stack) -> &[TraefikFault] {
     let kept = Kept::of(stack);
     kept.faults.get_or_init(|| {
-        let table = table(stack);
+        let table = traefik_routing_table(stack);
         let mut faults = judge::faults(&table.views, stack);
         faults.extend(kept.proxies.iter().flat_map(|it| &it.faults).cloned());
         faults.extend(table.other_views.chunks(1).flat_map(|it| judge::faults(it, stack)));
@@ -118,14 +115,17 @@ pub(crate) fn labels_of<'s>(
     service: &Named<Service>,
     stack: &'s Stack,
 ) -> Option<&'s TraefikLabels> {
-    let entry = table(stack).views.first()?.entry(&service.name)?;
+    let entry = traefik_routing_table(stack).views.first()?.entry(&service.name)?;
     let is_on = entry.selection != ProviderSelection::Off && !entry.labels.may_be_off();
     Some(&*entry.labels).filter(|it| is_on && !it.is_empty())
 }
 
 /// Returns the options of a service as `name=value` in lowercase, each with the text that sets it. For Traefik 2 and
 /// 3 these are the options that count, wherever they are written. For other programs they are the flags.
-pub(crate) fn options(service: &Named<Service>, stack: &Stack) -> Vec<(String, Text)> {
+pub(crate) fn effective_startup_options(
+    service: &Named<Service>,
+    stack: &Stack,
+) -> Vec<(String, Text)> {
     let Some(proxy) = proxy_of(service, stack)
         .filter(|it| !it.options.children.is_empty() || !it.files.is_empty())
     else {

@@ -14,7 +14,9 @@ use crate::models::traefik::startup::EntryPoint;
 use crate::models::traefik::view::{
     CrossStackLink, LabelLevel, OfContainer, ProxyView, TraefikDefinition,
 };
-use crate::models::words::{code, listed, nearest, together};
+use crate::models::words::{
+    backticked, backticked_short_list, backticked_sorted_list, closest_spelling,
+};
 
 /// Checks the names in a definition, or in the options of the proxy.
 pub(super) struct ReferenceChecker<'a> {
@@ -74,8 +76,8 @@ impl ReferenceChecker<'_> {
             ([_], [only]) => Some(*only),
             _ => None,
         };
-        let proxy_stack = self.view.seen.as_ref().and_then(|it| it.stack.as_deref());
-        let proxy_stack = proxy_stack.unwrap_or(&self.stack.surroundings.stack_name);
+        let proxy_stack = self.view.visible_proxy.as_ref().and_then(|it| it.stack.as_deref());
+        let proxy_stack = proxy_stack.unwrap_or(&self.stack.context.stack_name);
 
         let fault = |name: &&str| {
             let mut fault = TraefikFault::new(
@@ -89,10 +91,13 @@ impl ReferenceChecker<'_> {
             fault.shared_name = Some((*name).to_owned());
             fault.subject = Some(FindingSubject::shared(claim, [proxy_stack]));
 
-            let near = nearest(name, points.usable.iter().copied());
+            let near = closest_spelling(name, points.usable.iter().copied());
             let help = points.help(name, near.is_some());
             let meant = near.or(only_choice).or_else(|| points.synonym(name));
-            fault.meant(name, meant).help(help).only(FaultCertainty::ForThisProxy)
+            fault
+                .with_spelling_suggestion(name, meant)
+                .help(help)
+                .cap_certainty(FaultCertainty::ForThisProxy)
         };
         items.iter().filter(|it| !exists(it)).map(fault).collect()
     }
@@ -142,7 +147,7 @@ impl ReferenceChecker<'_> {
             || !self.view.proxy().is_some_and(|it| it.version.is_since([2, 11, 0]));
         let may_be_tolerated =
             section == TraefikSection::TlsOptions && (is_lenient || self.user.is_none());
-        let fault = fault(format!("Traefik has no {} {}", section.noun(), code(name)))
+        let fault = fault(format!("Traefik has no {} {}", section.noun(), backticked(name)))
             .only_if(may_be_tolerated, FaultCertainty::Likely);
 
         // The provider decides where the name must be defined, and whether the fault stands.
@@ -158,7 +163,7 @@ impl ReferenceChecker<'_> {
 
         // If another provider has the name, the best help is the right suffix, such as `auth@file` for `auth`.
         let Some(elsewhere) = self.with_right_provider(reference) else { return Some(fault) };
-        Some(fault.help(format!("write {}", code(&elsewhere))))
+        Some(fault.help(format!("write {}", backticked(&elsewhere))))
     }
 
     /// Returns the full name of a definition that differs from a reference only in its provider.
@@ -182,7 +187,7 @@ impl ReferenceChecker<'_> {
         }
 
         let Some((_, option)) = INTERNAL.iter().find(|(own, _)| *own == name) else {
-            let names = listed(INTERNAL.map(|(name, _)| name));
+            let names = backticked_sorted_list(INTERNAL.map(|(name, _)| name));
             return Some(fault.help(format!("before `@internal`, use one of {names}")));
         };
 
@@ -190,14 +195,14 @@ impl ReferenceChecker<'_> {
         let proxy = self.view.proxy()?;
         let help = format!("configure Traefik with {}", proxy.option(option, ""));
         (!proxy.is_open && !proxy.options.has(option))
-            .then(|| fault.help(help).only(FaultCertainty::ForThisProxy))
+            .then(|| fault.help(help).cap_certainty(FaultCertainty::ForThisProxy))
     }
 
     /// Like [`Self::internal`], for a name of the file provider.
     fn in_files(&self, reference: TraefikReference, fault: TraefikFault) -> Option<TraefikFault> {
         let proxy = self.view.proxy()?;
         let name = reference.bare_name();
-        let fault = fault.only(FaultCertainty::ForThisProxy);
+        let fault = fault.cap_certainty(FaultCertainty::ForThisProxy);
         let nodes = proxy.routes.iter().flat_map(|it| reference.section.nodes(self.protocol(), it));
         let names = nodes.map(|it| it.name.as_str());
         if !self.view.is_complete() || names.clone().any(|it| may_be_equal(it, name)) {
@@ -212,7 +217,11 @@ impl ReferenceChecker<'_> {
                 proxy.option("providers.file.filename", "PATH")
             )
         };
-        Some(fault.help(help).meant(name, nearest(name, names.take(MAX_VISITED))))
+        Some(
+            fault
+                .help(help)
+                .with_spelling_suggestion(name, closest_spelling(name, names.take(MAX_VISITED))),
+        )
     }
 
     /// Completes the fault of a name whose provider is not in the table, such as `auth@consul`. Drops it if that
@@ -243,16 +252,16 @@ impl ReferenceChecker<'_> {
             } else {
                 FaultCertainty::Likely
             };
-            return is_of_service.then(|| fault.only(certainty));
+            return is_of_service.then(|| fault.cap_certainty(certainty));
         }
 
         let help = match (provider, self.view.provider_name()) {
             ("docker" | "swarm", Some(own)) => {
-                format!("write {}", code(&format!("{}@{own}", reference.bare_name())))
+                format!("write {}", backticked(&format!("{}@{own}", reference.bare_name())))
             }
             _ => "after `@`, specify a provider that is enabled in Traefik".to_owned(),
         };
-        Some(fault.help(help).only(FaultCertainty::ForThisProxy))
+        Some(fault.help(help).cap_certainty(FaultCertainty::ForThisProxy))
     }
 
     /// Completes the fault of a name that labels must define, or drops it if labels that we do not see may define it.
@@ -281,13 +290,13 @@ impl ReferenceChecker<'_> {
         }
 
         // A stack that we do not see may define the name.
-        fault = fault.only(FaultCertainty::Likely);
+        fault = fault.cap_certainty(FaultCertainty::Likely);
 
         // The name did not resolve, so any definition in labels is on a service that Traefik ignores.
         let ignored_definition =
             self.view.named(protocol, section, name).find_map(|it| Some((it.object, it.entry?)));
         if let Some((object, entry)) = ignored_definition {
-            let text = format!("Traefik ignores the labels of {}", code(&entry.service));
+            let text = format!("Traefik ignores the labels of {}", backticked(&entry.service));
             fault.related = entry.stack.is_none().then_some((object.at().place.span, text));
             return Some(
                 fault
@@ -310,8 +319,10 @@ impl ReferenceChecker<'_> {
         let own = entry.map_or(&[][..], |it| section.nodes(protocol, &it.labels.tree));
         let entries = self.view.entries.iter().take(MAX_VISITED);
         let others = entries.flat_map(|it| section.nodes(protocol, &it.labels.tree));
-        let near =
-            nearest(name, own.iter().chain(others).take(MAX_VISITED).map(|it| it.name.as_str()));
+        let near = closest_spelling(
+            name,
+            own.iter().chain(others).take(MAX_VISITED).map(|it| it.name.as_str()),
+        );
 
         let is_service_of_router = section == TraefikSection::Services
             && self.user.is_some_and(|it| it.object.section == TraefikSection::Routers);
@@ -341,8 +352,9 @@ impl ReferenceChecker<'_> {
         } else {
             ""
         };
-        let help = format!("define the {} {} with labels{example}", section.noun(), code(name));
-        Some(fault.help(help).meant(name, meant))
+        let help =
+            format!("define the {} {} with labels{example}", section.noun(), backticked(name));
+        Some(fault.help(help).with_spelling_suggestion(name, meant))
     }
 
     /// Whether unknown or misspelled labels, or any stack that may share a network, may define a name.
@@ -419,9 +431,9 @@ impl<'a> EntryPointNames<'a> {
             "Traefik takes a stray comma for the name of an entry point".to_owned()
         } else if self.is_defined(name) {
             let transport = if self.is_udp { "UDP" } else { "TCP" };
-            format!("Traefik's entry point {} is not for {transport}", code(name))
+            format!("Traefik's entry point {} is not for {transport}", backticked(name))
         } else {
-            format!("Traefik does not have the entry point {}", code(name))
+            format!("Traefik does not have the entry point {}", backticked(name))
         }
     }
 
@@ -432,14 +444,14 @@ impl<'a> EntryPointNames<'a> {
             return format!("define an entry point with the address `{address}`");
         }
 
-        let usable = listed(self.usable.iter().copied());
+        let usable = backticked_sorted_list(self.usable.iter().copied());
         if is_misspelled || !is_plain_name(name) || self.is_defined(name) {
             return format!("use an entry point that Traefik has: {usable}");
         }
 
         // Another entry point can be public, or lack TLS.
         let choice = match (self.synonym(name), &self.usable[..]) {
-            (Some(synonym), _) => code(synonym),
+            (Some(synonym), _) => backticked(synonym),
             (None, [_]) => "it if it serves the same clients".to_owned(),
             (None, _) => "one that serves the same clients".to_owned(),
         };
@@ -449,7 +461,7 @@ impl<'a> EntryPointNames<'a> {
             "Traefik has {}; use {choice}\n\
              or add {option} and publish that port; this will expose every router that names it \
              or has no `entrypoints`{tls}",
-            together(self.usable.iter().copied())
+            backticked_short_list(self.usable.iter().copied())
         )
     }
 }
@@ -472,10 +484,13 @@ fn certificate_resolver(node: &TraefikNode, proxy: &TraefikProxy) -> Option<Trae
             "define the resolver with the options {}",
             proxy.form.name(&format!("certificatesResolvers.{name}.acme"))
         ),
-        _ => format!("use a resolver that Traefik's options define: {}", listed(names)),
+        _ => format!(
+            "use a resolver that Traefik's options define: {}",
+            backticked_sorted_list(names)
+        ),
     };
     let effect =
         FaultEffect::Other("Traefik will serve its self-signed default certificate instead.");
-    let message = format!("Traefik has no certificate resolver {}", code(name));
+    let message = format!("Traefik has no certificate resolver {}", backticked(name));
     Some(TraefikFault::new(FaultTopic::Reference, effect, &node.value_at, message).help(help))
 }

@@ -11,7 +11,7 @@ use crate::models::traefik::labels::TraefikObject;
 use crate::models::traefik::placeholder;
 use crate::models::traefik::proxy::TraefikProxy;
 use crate::models::traefik::startup::ListenAddress;
-use crate::models::words::{code, listed, together};
+use crate::models::words::{backticked, backticked_short_list, backticked_sorted_list};
 
 const FAILS: FaultEffect = FaultEffect::Other("The router exists, but its requests will fail.");
 
@@ -117,8 +117,9 @@ fn check_item(
     let fault =
         |effect, message| TraefikFault::new(FaultTopic::Value, effect, &node.value_at, message);
     let refuse = |effect, help: &str| {
-        let value = if text.is_empty() { "an empty item".to_owned() } else { code(text) };
-        fault(effect, format!("Traefik cannot use {value} for {}", code(&node.name))).help(help)
+        let value = if text.is_empty() { "an empty item".to_owned() } else { backticked(text) };
+        fault(effect, format!("Traefik cannot use {value} for {}", backticked(&node.name)))
+            .help(help)
     };
 
     Some(match meaning {
@@ -136,7 +137,7 @@ fn check_item(
         TraefikValueKind::Regex => {
             let message = format!(
                 "Traefik cannot read the regular expression in {}, which {}",
-                code(&node.name),
+                backticked(&node.name),
                 regex_problem(text)?
             );
             fault(effect, message).help("use the syntax of Go, in which `.+` stands for any text")
@@ -150,7 +151,7 @@ fn check_item(
             )
         }
         TraefikValueKind::Url if !text.contains("://") => {
-            fault(FAILS, format!("Traefik needs a scheme in {}", code(&node.name)))
+            fault(FAILS, format!("Traefik needs a scheme in {}", backticked(&node.name)))
                 .help("start it with `http://` or `https://`")
         }
         TraefikValueKind::Status if !text.split('-').all(|it| it.trim().parse::<u32>().is_ok()) => {
@@ -163,8 +164,8 @@ fn check_item(
             if !words.split('|').any(|it| it.eq_ignore_ascii_case(text)) =>
         {
             let effect = if node.is("scheme") { FAILS } else { effect };
-            refuse(effect, &format!("use one of {}", listed(words.split('|'))))
-                .only(FaultCertainty::Likely)
+            refuse(effect, &format!("use one of {}", backticked_sorted_list(words.split('|'))))
+                .cap_certainty(FaultCertainty::Likely)
         }
         _ => return None,
     })
@@ -203,7 +204,7 @@ pub(super) fn check_middleware(
         }
         [kind] => check_type(middleware, kind, proxy),
         [_, second, ..] => {
-            let types = together(kinds.iter().map(|it| it.name.as_str()));
+            let types = backticked_short_list(kinds.iter().map(|it| it.name.as_str()));
             let fault =
                 broken_middleware(middleware, second, &format!("has several types: {types}"));
             Some(fault.help("define a middleware for each type, and list all in the router"))
@@ -231,12 +232,12 @@ fn check_type(
         return Some(fault(&problem, "set it, or remove the middleware"));
     }
 
-    let has_list = |name: &str| kind.filled(name).is_some_and(|it| !it.is_unknown());
+    let has_list = |name: &str| kind.get_non_empty(name).is_some_and(|it| !it.is_unknown());
     match key.name {
         "basicauth" | "digestauth" => check_users(kind, proxy),
-        "headers" if kind.children.iter().all(|it| is_zero(it) && it.text() != Some("0")) => {
-            Some(fault("sets no header", "remove the middleware").only(FaultCertainty::Likely))
-        }
+        "headers" if kind.children.iter().all(|it| is_zero(it) && it.text() != Some("0")) => Some(
+            fault("sets no header", "remove the middleware").cap_certainty(FaultCertainty::Likely),
+        ),
         "compress" if has_list("includedcontenttypes") && has_list("excludedcontenttypes") => {
             Some(fault("both includes and excludes content types", "keep one of the lists"))
         }
@@ -247,7 +248,7 @@ fn check_type(
 
 /// Starts a fault at a `node` of a middleware. `problem` follows the name of the middleware.
 fn broken_middleware(middleware: TraefikObject, node: &TraefikNode, problem: &str) -> TraefikFault {
-    let message = format!("Traefik's middleware {} {problem}", code(middleware.name()));
+    let message = format!("Traefik's middleware {} {problem}", backticked(middleware.name()));
     TraefikFault::new(FaultTopic::Value, FaultEffect::DisablesRouter, &node.name_at, message)
 }
 
@@ -266,7 +267,7 @@ fn check_users(login: &TraefikNode, proxy: Option<&TraefikProxy>) -> Option<Trae
         return Some(fault.help(format!("write each user as `{form}`, with commas between them")));
     }
 
-    let file = login.filled("usersfile")?;
+    let file = login.get_non_empty("usersfile")?;
     // A custom image may contain the file.
     let proxy = proxy.filter(|it| it.is_stock)?;
     // `/var/run` is a link to `/run`, so the file can be mounted under either.
@@ -275,7 +276,7 @@ fn check_users(login: &TraefikNode, proxy: Option<&TraefikProxy>) -> Option<Trae
         return None;
     }
 
-    let message = format!("Traefik's container has no file {}", code(file.written()));
+    let message = format!("Traefik's container has no file {}", backticked(file.written()));
     let fault = TraefikFault::new(
         FaultTopic::Reference,
         FaultEffect::DisablesRouter,
@@ -285,7 +286,7 @@ fn check_users(login: &TraefikNode, proxy: Option<&TraefikProxy>) -> Option<Trae
     Some(
         fault
             .help("give the file to the service that runs Traefik, as a secret or a mount with this path")
-            .only(FaultCertainty::ForThisProxy),
+            .cap_certainty(FaultCertainty::ForThisProxy),
     )
 }
 
@@ -301,7 +302,7 @@ fn check_plugin(plugin: &TraefikNode, proxy: &TraefikProxy) -> Option<TraefikFau
         return None;
     }
 
-    let message = format!("Traefik has no plugin {}", code(&plugin.name));
+    let message = format!("Traefik has no plugin {}", backticked(&plugin.name));
     let fault = TraefikFault::new(
         FaultTopic::Reference,
         FaultEffect::DisablesRouter,
@@ -309,5 +310,9 @@ fn check_plugin(plugin: &TraefikNode, proxy: &TraefikProxy) -> Option<TraefikFau
         message,
     );
     let option = proxy.option("experimental.plugins.NAME.moduleName", "MODULE");
-    Some(fault.help(format!("configure Traefik with {option}")).only(FaultCertainty::ForThisProxy))
+    Some(
+        fault
+            .help(format!("configure Traefik with {option}"))
+            .cap_certainty(FaultCertainty::ForThisProxy),
+    )
 }

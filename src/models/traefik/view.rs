@@ -13,7 +13,7 @@ use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack, SameSwar
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::config::traefik::tree::{TraefikNode, has_unknown_part};
-use crate::models::services::replicas;
+use crate::models::services::known_replica_count;
 use crate::models::traefik::complete;
 use crate::models::traefik::fault::{FaultEffect, TraefikFault};
 use crate::models::traefik::labels::{
@@ -69,7 +69,7 @@ pub(super) struct LabeledService<'a> {
 impl<'a> LabeledService<'a> {
     pub(super) fn of(service: &'a Named<Service>, stack: Option<&'a str>) -> Self {
         let labels = labels::written(service);
-        let has_tasks = replicas(service) != Some(0);
+        let has_tasks = known_replica_count(service) != Some(0);
         Self { service: &service.name, stack, labels, has_tasks, is_tied: true }
     }
 }
@@ -195,15 +195,15 @@ struct Position {
 /// defines `auth`. The view has an entry for both, so that the name resolves. Unrelated services of other stacks are
 /// left out.
 ///
-/// If no Traefik is in sight, as when another repository deploys it, `seen` is `None`. The labels are still checked,
-/// but without a version, entry points or files.
+/// If no Traefik is in sight, as when another repository deploys it, `visible_proxy` is `None`. The labels are still
+/// checked, but without a version, entry points or files.
 ///
 /// A [`TraefikProxy`] has only the proxy's own options and files. A `RoutingTable` is built from views, and has the
 /// addresses that are served.
 #[derive(Debug, Default)]
 pub(crate) struct ProxyView {
     /// `None` if no Traefik is in sight.
-    pub seen: Option<VisibleProxy>,
+    pub visible_proxy: Option<VisibleProxy>,
     pub(super) level: LabelLevel,
     /// The services that were asked for, followed by those of other stacks that matter to them.
     pub(super) entries: Vec<ProviderEntry>,
@@ -229,7 +229,7 @@ impl ProxyView {
         members: &[LabeledService],
         stack: &Stack,
     ) -> Self {
-        let mut view = Self { seen, ..Self::default() };
+        let mut view = Self { visible_proxy: seen, ..Self::default() };
         for member in members {
             view.add(member, stack);
         }
@@ -292,7 +292,8 @@ impl ProxyView {
 
     /// Builds the table for the labels of the containers of one stack.
     pub(super) fn of_containers(seen: VisibleProxy, stack: &Stack) -> Self {
-        let mut view = Self { seen: Some(seen), level: LabelLevel::Container, ..Self::default() };
+        let mut view =
+            Self { visible_proxy: Some(seen), level: LabelLevel::Container, ..Self::default() };
         for service in stack.services.iter().filter(|it| !it.labels.is_empty()) {
             let mut labels = service.labels.clone();
             labels.retain(|it| !it.name.starts_with("traefik.swarm."));
@@ -308,7 +309,9 @@ impl ProxyView {
     }
 
     fn add_files(&mut self) {
-        let Some(proxy) = self.seen.as_ref().map(|it| Arc::clone(&it.proxy)) else { return };
+        let Some(proxy) = self.visible_proxy.as_ref().map(|it| Arc::clone(&it.proxy)) else {
+            return;
+        };
         for (owner, tree) in proxy.routes.iter().enumerate() {
             self.index(tree, true, owner);
             self.has_child_routers |=
@@ -393,7 +396,7 @@ impl ProxyView {
     }
 
     pub(crate) fn proxy(&self) -> Option<&TraefikProxy> {
-        self.seen.as_ref().map(|it| &*it.proxy)
+        self.visible_proxy.as_ref().map(|it| &*it.proxy)
     }
 
     /// Returns the options of the provider that reads the labels.
@@ -420,7 +423,7 @@ impl ProxyView {
 
     /// Whether a known proxy would certainly read a service with these labels.
     pub(crate) fn would_read(&self, written: &[Named<Text>]) -> bool {
-        self.seen.as_ref().filter(|it| it.is_known()).is_some_and(|seen| {
+        self.visible_proxy.as_ref().filter(|it| it.is_known()).is_some_and(|seen| {
             ProviderSelection::of(&TraefikLabels::read(written, seen.proxy.version), written, self)
                 == ProviderSelection::Read
         })
@@ -428,7 +431,7 @@ impl ProxyView {
 
     /// Whether a known proxy certainly reads the service of the own stack with this key.
     pub(crate) fn reads(&self, service: &str) -> bool {
-        self.seen.as_ref().is_some_and(VisibleProxy::is_known)
+        self.visible_proxy.as_ref().is_some_and(VisibleProxy::is_known)
             && self
                 .entry(service)
                 .is_some_and(|it| it.selection == ProviderSelection::Read && it.has_tasks)
@@ -436,7 +439,7 @@ impl ProxyView {
 
     /// Whether the proxy is a service of the stack.
     pub(crate) fn has_own_proxy(&self) -> bool {
-        self.seen.as_ref().is_some_and(|it| it.stack.is_none())
+        self.visible_proxy.as_ref().is_some_and(|it| it.stack.is_none())
     }
 
     /// Returns the service of the own stack with this key, if it has labels for Traefik.

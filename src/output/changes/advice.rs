@@ -59,7 +59,9 @@ pub(super) fn advice(
     let placeholder = stack_placeholder_hint(guessed_stack);
     if let Some(commands) = free_ports(swarm, diff, change, guessed_stack) {
         return Some(RejectionAdvice {
-            text: SuggestedAction::FreePort.advise("free the port before the deploy") + placeholder,
+            text: SuggestedAction::FreePort
+                .sentence_with_caveats("free the port before the deploy")
+                + placeholder,
             command: Some(commands),
         });
     }
@@ -82,7 +84,7 @@ pub(super) fn advice(
         (Object::Service, Outcome::Fails) if changes_field("Mode") => {
             let spec = diff.specs.services.get(change.key.as_ref()?)?;
             Some(advise_removal(
-                SuggestedAction::Recreate(spec).advise("remove the service first"),
+                SuggestedAction::Recreate(spec).sentence_with_caveats("remove the service first"),
                 &change.name,
             ))
         }
@@ -94,7 +96,7 @@ pub(super) fn advice(
             })?;
             Some(advise_removal(
                 SuggestedAction::Remove(&old.spec, diff.specs)
-                    .advise("remove the old service before the deploy"),
+                    .sentence_with_caveats("remove the old service before the deploy"),
                 &old.spec.name,
             ))
         }

@@ -368,7 +368,7 @@ impl<'a> StepBuilder<'_, 'a> {
     }
 
     fn change(&self, change: &'a diff::Change) -> JsonChange<'a> {
-        let message = change.message().as_ref().map(|it| self.mask.text(it));
+        let message = change.message().as_ref().map(|it| self.mask.redact(it));
         let advice = advice::advice(self.comparison, change, message.as_deref());
 
         let mut notes = self.notes(change, change.remarks.iter(), change.service_notes.iter());
@@ -418,14 +418,15 @@ impl<'a> StepBuilder<'_, 'a> {
         service_notes: impl Iterator<Item = &'a diff::ServiceNote>,
     ) -> Vec<String> {
         let mut notes: Vec<_> =
-            remarks.filter_map(words::note).map(|it| self.mask.text(&it)).collect();
-        notes
-            .extend(service_notes.filter_map(service_note::sentence).map(|it| self.mask.text(&it)));
+            remarks.filter_map(words::note).map(|it| self.mask.redact(&it)).collect();
+        notes.extend(
+            service_notes.filter_map(service_note::sentence).map(|it| self.mask.redact(&it)),
+        );
 
         if change.object == Object::Service
             && let Some(reason) = self.comparison.review.image_reasons.get(&change.name)
         {
-            notes.push(self.mask.text(reason));
+            notes.push(self.mask.redact(reason));
         }
         notes
     }
@@ -459,7 +460,7 @@ impl<'a> StepBuilder<'_, 'a> {
         let note = words::field(field, change.outcome);
         FieldChangeJson {
             path: &field.path,
-            name: self.mask.text(&field.name),
+            name: self.mask.redact(&field.name),
             hidden,
             order: field.is_order,
             outcome: field.outcome,

@@ -14,7 +14,7 @@ use crate::output::finding::{ALSO, FindingBlock};
 use crate::output::plan::{STYLE, SwarmPage, escaped_html as text};
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::style::split_at_code;
-use crate::output::{escaped, few, not_checked};
+use crate::output::{escape_control_chars, join_abbreviated, not_checked};
 use crate::rules::framework::diagnostic::Severity;
 
 /// The CSS that the diff adds to that of the plan.
@@ -62,8 +62,11 @@ impl DiffReport<'_> {
         // Unchanged stacks are left out of the title and the plans, unless there is only one stack.
         let changed = self.stacks.iter().filter(|it| !it.rows.is_empty() || self.stacks.len() == 1);
         let labels: Vec<_> = changed.map(|it| &it.label).collect();
-        let title =
-            if labels.is_empty() { String::new() } else { format!(": {}", shown(&few(&labels))) };
+        let title = if labels.is_empty() {
+            String::new()
+        } else {
+            format!(": {}", shown(&join_abbreviated(&labels)))
+        };
         writeln!(
             out,
             "{HEAD}<title>Changes{title}</title>\n<style>{STYLE}{OWN}</style>\n</head>\n<body>"
@@ -226,7 +229,7 @@ fn edit(edit: &EditLine) -> String {
 }
 
 fn shown(value: &str) -> String {
-    text(&escaped(value))
+    text(&escape_control_chars(value))
 }
 
 /// Like [`shown`], for a sentence with code spans.

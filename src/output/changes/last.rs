@@ -5,7 +5,7 @@ use std::io;
 
 use indexmap::IndexMap;
 use serde::Serialize;
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 use termcolor::WriteColor;
 
 use crate::analysis::outcome::DeployStatus;
@@ -13,7 +13,7 @@ use crate::analysis::verdict::Verdict;
 use crate::masking::escape::write_json;
 use crate::output::changes::report::{ComparedChange, DiffReport, Problem, ReportOptions};
 use crate::output::doubts::sentence;
-use crate::output::escaped;
+use crate::output::escape_control_chars;
 use crate::output::finding_json::StatusFindingJson;
 use crate::output::reported_finding::verdict_word;
 #[cfg(test)]
@@ -169,7 +169,7 @@ impl LastCommits {
     /// Writes two lines for each commit, and then how many would have failed.
     pub(crate) fn write_text(&self, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
         let wrap = |text: &str, column, indent| {
-            wrap_to(&escaped(text), column, indent, prose_width(width))
+            wrap_to(&escape_control_chars(text), column, indent, prose_width(width))
         };
         for commit in &self.commits {
             commit.status.map_or(StatusSymbol::Unknown, StatusSymbol::from).write(out)?;
@@ -191,11 +191,11 @@ impl LastCommits {
         let named = self.older_errors.iter().take(MAX_OLDER_ERRORS);
         let mut remarks: Vec<_> = named.map(|it| format!("An older error: {it}.")).collect();
         if self.older_errors.len() > MAX_OLDER_ERRORS {
-            let rest = count(self.older_errors.len() - MAX_OLDER_ERRORS, "more older error");
+            let rest = format_count(self.older_errors.len() - MAX_OLDER_ERRORS, "more older error");
             remarks.push(format!("Add `--format json` to see {rest}."));
         }
         if self.unchecked > 0 {
-            let commits = count(
+            let commits = format_count(
                 self.unchecked,
                 if self.commits.is_empty() { "commit" } else { "other commit" },
             );

@@ -4,7 +4,7 @@ use swarm_plan_core::plan::diff::{Diff, KeptVolume, Left, Object};
 use swarm_plan_core::plural::plural;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
-use crate::output::text::few;
+use crate::output::text::join_abbreviated;
 
 /// Objects of a kind that are used by the same services.
 #[derive(PartialEq, Eq, Hash)]
@@ -73,7 +73,7 @@ pub(super) fn groups(diff: &Diff, swarm: &SwarmSelection) -> Vec<OrphanGroup> {
 /// Describes a group in one sentence. The list of names is shortened unless `all` is set.
 pub(super) fn sentence(group: &OrphanGroup, all: bool) -> String {
     let noun = plural(group.names.len(), group.object.map_or("volume", Object::word));
-    let names = if all { group.names.join(", ") } else { few(&group.names) };
+    let names = if all { group.names.join(", ") } else { join_abbreviated(&group.names) };
     let Some(object) = group.object else {
         return format!("{noun} {names} (the data will stay on the nodes)");
     };
@@ -114,10 +114,10 @@ fn fate(
     let it = if names.len() == 1 { "it" } else { "them" };
     match users {
         None | Some([]) if !former_users.is_empty() => {
-            format!("needed to roll back {}", few(former_users))
+            format!("needed to roll back {}", join_abbreviated(former_users))
         }
         None | Some([]) => format!("`{unused}` shows whether anything still needs {it}"),
-        Some(users) => format!("still used by {}", few(users)),
+        Some(users) => format!("still used by {}", join_abbreviated(users)),
     }
 }
 

@@ -8,7 +8,7 @@ use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::diff::{
     Change, Diff, Field, Object, Outcome, Reach, Remark, ServiceNote, Stage,
 };
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 
 use crate::masking::mask::Mask;
 use crate::output::changes::report::Problem;
@@ -17,13 +17,13 @@ use crate::output::changes::words::top_key;
 use crate::output::changes::{Comparison, ReviewedComparison, words};
 use crate::output::forecast::rounded_duration;
 use crate::output::plan::nowhere;
-use crate::output::text::few;
+use crate::output::text::join_abbreviated;
 
 /// Returns the summary of each service, keyed by its name in the stack file.
 pub fn service_lines(comparison: &Comparison) -> BTreeMap<String, String> {
     // Finding the secrets is slow, so do it only when a message could contain one.
     let mask = OnceCell::new();
-    let shown = |text: &str| mask.get_or_init(|| Mask::of(comparison.hidden)).text(text);
+    let shown = |text: &str| mask.get_or_init(|| Mask::of(comparison.hidden)).redact(text);
     let docker = |message: &str| {
         format!("Docker will reject the deploy: {}", first_line(&shown(&words::docker(message))))
     };
@@ -57,7 +57,7 @@ impl ReviewedComparison<'_> {
         is_told: &dyn Fn(&str) -> bool,
     ) -> BTreeMap<String, String> {
         let mask = OnceCell::new();
-        let shown = |text: &str| mask.get_or_init(|| Mask::of(self.hidden)).text(text);
+        let shown = |text: &str| mask.get_or_init(|| Mask::of(self.hidden)).redact(text);
 
         let entry = |change: &Change| {
             let key = change.key.as_ref()?;
@@ -186,7 +186,7 @@ fn pending(plan: &Plan, change: &Change) -> Option<String> {
     if waiting as u64 == all {
         return Some(format!("will stay pending: {why}"));
     }
-    Some(format!("{waiting} of {} will stay pending: {why}", count(all, "task")))
+    Some(format!("{waiting} of {} will stay pending: {why}", format_count(all, "task")))
 }
 
 /// Returns the service's index in the plan.
@@ -195,7 +195,7 @@ fn place(plan: &Plan, change: &Change) -> Option<usize> {
 }
 
 fn what(change: &Change) -> String {
-    let tasks = change.tasks.map(|it| count(it, "task"));
+    let tasks = change.tasks.map(|it| format_count(it, "task"));
     match change.outcome {
         Outcome::None => "no changes".to_owned(),
         Outcome::Scale => scaled(change).unwrap_or_else(|| "no restart".to_owned()),
@@ -209,7 +209,7 @@ fn what(change: &Change) -> String {
             "will run again".to_owned()
         }
         Outcome::Restart => match change.replaced() {
-            Some(some) => format!("will restart {}", count(some, "task")),
+            Some(some) => format!("will restart {}", format_count(some, "task")),
             None => "will restart all tasks".to_owned(),
         },
         Outcome::Delete => "will be removed".to_owned(),
@@ -224,9 +224,9 @@ fn scaled(change: &Change) -> Option<String> {
     let old = number(&field.old)?;
     let new = number(&field.new)?;
     Some(if new > old {
-        format!("will start {}, no restart", count(new - old, "more task"))
+        format!("will start {}, no restart", format_count(new - old, "more task"))
     } else {
-        format!("will stop {}, no restart", count(old - new, "task"))
+        format!("will stop {}, no restart", format_count(old - new, "task"))
     })
 }
 
@@ -262,5 +262,5 @@ fn why(change: &Change) -> Option<String> {
 
     let mut short: Vec<&str> = names.iter().map(|it| top_key(it)).collect();
     short.dedup();
-    (!short.is_empty()).then(|| format!("{} changed", few(&short)))
+    (!short.is_empty()).then(|| format!("{} changed", join_abbreviated(&short)))
 }

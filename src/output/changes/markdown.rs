@@ -2,18 +2,20 @@
 
 use crate::output::changes::report::{ComparedStack, DiffReport, Mark, Section, ShownRow};
 use crate::output::links::WebLinks;
-use crate::output::markdown::{MarkdownComment, block, block_of, folded, plain, with_code};
+use crate::output::markdown::{
+    MarkdownComment, block_of, escape_markdown, fenced_code_block, folded, message_to_markdown,
+};
 use crate::output::plan::markdown_table;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::text::{MAX_PROSE_WIDTH, wrap_to};
-use crate::output::{escaped, not_checked};
+use crate::output::{escape_control_chars, not_checked};
 
 impl DiffReport<'_> {
     /// Returns the comment. Its locations lead to the `links`.
     pub(super) fn markdown(&self, links: WebLinks) -> MarkdownComment {
         let mut comment = MarkdownComment::default();
         let status = StatusSymbol::from(self.verdict.status()).emoji();
-        comment.close(&format!("### {status} {}\n", with_code(&self.verdict_text)));
+        comment.close(&format!("### {status} {}\n", message_to_markdown(&self.verdict_text)));
         comment.end_with(paragraphs(&self.closing) + &not_checked::markdown_list(&self.all_gaps));
         comment.add(&paragraphs(self.counts.as_slice()));
         comment.add(&paragraphs(&self.base_notes));
@@ -38,13 +40,13 @@ impl DiffReport<'_> {
 fn paragraphs(sentences: &[impl AsRef<str>]) -> String {
     sentences
         .iter()
-        .flat_map(|it| ["\n".to_owned(), with_code(it.as_ref()), "\n".to_owned()])
+        .flat_map(|it| ["\n".to_owned(), message_to_markdown(it.as_ref()), "\n".to_owned()])
         .collect()
 }
 
 /// Adds as many lines of a section as fit, and returns whether all did.
 fn add_section(section: &Section, comment: &mut MarkdownComment) -> bool {
-    let heading = format!("**{}**", plain(&section.heading));
+    let heading = format!("**{}**", escape_markdown(&section.heading));
     let mut lines: Vec<_> = section.rows.iter().flat_map(row_lines).collect();
     lines.extend(section.omitted.iter().map(|it| format!("  {it}")));
 
@@ -64,7 +66,7 @@ fn add_section(section: &Section, comment: &mut MarkdownComment) -> bool {
 /// Returns the lines of a row. The first character of a line decides its color, and `!` stands for a changed line.
 fn row_lines(row: &ShownRow) -> Vec<String> {
     let wrapped = |mark: char, indent: usize, text: &str| {
-        let text = wrap_to(&escaped(text), indent, 0, MAX_PROSE_WIDTH - indent);
+        let text = wrap_to(&escape_control_chars(text), indent, 0, MAX_PROSE_WIDTH - indent);
         let lines = text.lines().enumerate().map(|(index, line)| {
             let indent = if index == 0 { indent } else { indent + 2 };
             format!("{mark}{:indent$}{line}", "")
@@ -72,7 +74,7 @@ fn row_lines(row: &ShownRow) -> Vec<String> {
         lines.collect::<Vec<_>>()
     };
 
-    let heading = escaped(&format!("{} {}", row.subject, row.predicate)).into_owned();
+    let heading = escape_control_chars(&format!("{} {}", row.subject, row.predicate)).into_owned();
     let symbol = if row.symbol == StatusSymbol::Risk { "#" } else { row.symbol.sign() };
     let mut lines = vec![format!("{symbol} {}", wrap_to(&heading, 2, 2, MAX_PROSE_WIDTH))];
     for edit in &row.edits {
@@ -91,13 +93,13 @@ fn add_details(stack: &ComparedStack, is_one_of_several: bool, comment: &mut Mar
     }
 
     for listing in &details.listings {
-        let lines: Vec<_> = listing.lines.iter().map(|it| escaped(it)).collect();
+        let lines: Vec<_> = listing.lines.iter().map(|it| escape_control_chars(it)).collect();
         let lines = if lines.is_empty() {
             String::new()
         } else {
-            format!("\n{}", block(&lines.join("\n")))
+            format!("\n{}", fenced_code_block(&lines.join("\n")))
         };
-        comment.add(&format!("\n{}\n{lines}", with_code(&listing.text)));
+        comment.add(&format!("\n{}\n{lines}", message_to_markdown(&listing.text)));
     }
 
     if let Some(table) = &details.placement {
@@ -109,7 +111,7 @@ fn add_details(stack: &ComparedStack, is_one_of_several: bool, comment: &mut Mar
             && comment.add(&folded(&title, &String::from_utf8_lossy(&text)));
         // A comment has a size limit, and `add` refuses what would exceed it.
         if !is_added {
-            comment.add(&format!("\n{}: too long for a comment.\n", plain(&title)));
+            comment.add(&format!("\n{}: too long for a comment.\n", escape_markdown(&title)));
         }
     }
 }

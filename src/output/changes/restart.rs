@@ -2,7 +2,7 @@
 
 use swarm_plan_core::plan::diff::{self, Object, Outcome, Reach, Stage};
 use swarm_plan_core::plan::{OneShot, Plan, Service, Update};
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 use swarm_plan_core::scheduler::TaskDisposition;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
@@ -42,7 +42,7 @@ impl ReviewedComparison<'_> {
     /// Says how many tasks restart, and how long that takes if it was simulated.
     pub(super) fn pace(&self, change: &diff::Change) -> String {
         let tasks =
-            change.replaced().map_or_else(|| "all tasks".to_owned(), |it| count(it, "task"));
+            change.replaced().map_or_else(|| "all tasks".to_owned(), |it| format_count(it, "task"));
         match self.restart(change) {
             RestartImpact::Proceeds(forecast) => format!("{tasks}, {}", forecast.method()),
             _ => tasks,

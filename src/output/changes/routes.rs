@@ -8,13 +8,13 @@ use crate::models::traefik::route_change::RouteChange;
 /// Returns the changes with their secrets masked. A mask needs the whole secret, so a rule that has one is shown in
 /// place of the address that was cut from it.
 pub(super) fn masked(changes: &[RouteChange], mask: &Mask) -> Vec<RouteChange> {
-    let names = |all: &BTreeSet<String>| all.iter().map(|it| mask.text(it)).collect();
+    let names = |all: &BTreeSet<String>| all.iter().map(|it| mask.redact(it)).collect();
     let masked = |change: &RouteChange| {
         let rule = mask.values(&change.route.rule);
-        let address = if rule == change.route.rule { mask.text(&change.address) } else { rule };
+        let address = if rule == change.route.rule { mask.redact(&change.address) } else { rule };
         RouteChange {
             address,
-            name: mask.text(&change.name),
+            name: mask.redact(&change.name),
             old_services: names(&change.old_services),
             new_services: names(&change.new_services),
             ..change.clone()

@@ -12,7 +12,7 @@ use crate::output::plan::TerminalPage;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::style::Style;
 use crate::output::text::wrap_to;
-use crate::output::{escaped, not_checked};
+use crate::output::{escape_control_chars, not_checked};
 
 /// The indentation of a row, of its further lines, of its edits, and of their further lines.
 const ROW: usize = 2;
@@ -119,7 +119,7 @@ impl<'a> Printer<'a> {
         if remark.is_empty() {
             writeln!(self.out)
         } else if column + 2 + remark.chars().count() <= self.width {
-            Style::Dim.write_line(&format!("  {}", escaped(&remark)), self.out)
+            Style::Dim.write_line(&format!("  {}", escape_control_chars(&remark)), self.out)
         } else {
             writeln!(self.out)?;
             self.indented(&remark, EDIT_TEXT, Style::Dim)
@@ -134,7 +134,8 @@ impl<'a> Printer<'a> {
         // Wrapping only changes whitespace, so the other characters show where each piece ends.
         let mut rest = wrapped;
         for (mark, piece) in pieces {
-            let length = escaped(&piece).chars().filter(|it| !it.is_whitespace()).count();
+            let length =
+                escape_control_chars(&piece).chars().filter(|it| !it.is_whitespace()).count();
             let visible = rest.char_indices().filter(|(_, it)| !it.is_whitespace());
             let end = visible.take(length).last().map_or(0, |(at, it)| at + it.len_utf8());
             let text = rest[..end].trim_start();
@@ -159,7 +160,10 @@ impl<'a> Printer<'a> {
 
         for listing in &details.listings {
             self.sentences(&[&listing.text])?;
-            listing.lines.iter().try_for_each(|it| writeln!(self.out, "  {}", escaped(it)))?;
+            listing
+                .lines
+                .iter()
+                .try_for_each(|it| writeln!(self.out, "  {}", escape_control_chars(it)))?;
         }
         if let Some(table) = &details.placement {
             let of = if is_one_of_several { format!(" of {}", stack.label) } else { String::new() };
@@ -176,7 +180,7 @@ impl<'a> Printer<'a> {
 
     /// Escapes text, and wraps it between words. The first line begins at `column`, and the others after `indent` spaces.
     fn wrap(&self, text: &str, column: usize, indent: usize) -> String {
-        wrap_to(&escaped(text), column, indent, self.width)
+        wrap_to(&escape_control_chars(text), column, indent, self.width)
     }
 }
 

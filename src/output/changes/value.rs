@@ -71,7 +71,7 @@ pub(super) fn written(value: &Value, unit: Unit) -> String {
     match (unit, number) {
         (Unit::Duration, Some(it)) => amount::time_written(it),
         (Unit::Bytes, Some(it)) => amount::memory_written(it),
-        (Unit::Cpus, Some(it)) => amount::cpus(it),
+        (Unit::Cpus, Some(it)) => amount::format_cpus(it),
         (Unit::Mode, Some(it)) => format!("0{it:o}"),
         _ => plain(value, 0),
     }

@@ -5,10 +5,10 @@ use swarm_plan_core::plan::diff::{
 };
 
 use crate::change::history::Origin;
-use crate::deploy::relative;
+use crate::deploy::relativize_path;
 use crate::output::plan::resumes;
 use crate::output::service_note;
-use crate::output::text::few;
+use crate::output::text::join_abbreviated;
 use crate::output::watch_release::SHORT_DIGEST;
 
 /// Shortens a field name to its key in the service, or to its key under `deploy`.
@@ -47,7 +47,8 @@ pub(super) fn dependency(change: &Change) -> Option<String> {
     let names: Vec<_> = deciding_variables(change);
     let effect =
         if may_restart(change) { "might restart" } else { "might change without a restart" };
-    (!names.is_empty()).then(|| format!("{effect}, depending on the value of {}", few(&names)))
+    (!names.is_empty())
+        .then(|| format!("{effect}, depending on the value of {}", join_abbreviated(&names)))
 }
 
 /// Returns the note on a changed field, if it has one or if its effect differs from that of the
@@ -137,7 +138,7 @@ pub(super) fn note(note: &Remark) -> Option<String> {
             "{name} has the same content. If a tool gives it this name during the deploy, set \
              `object-names` in swarm-plan.toml."
         ),
-        Remark::UsedBy { services } => format!("used by {}", few(services)),
+        Remark::UsedBy { services } => format!("used by {}", join_abbreviated(services)),
     };
     Some(text)
 }
@@ -146,7 +147,7 @@ pub(super) fn note(note: &Remark) -> Option<String> {
 /// path of a file in the repository.
 pub(super) fn docker(message: &str) -> String {
     if let Some((path, why)) = message.strip_prefix("open ").and_then(|it| it.rsplit_once(": ")) {
-        return format!("open {}: {why}", relative(path.into()).display());
+        return format!("open {}: {why}", relativize_path(path.into()).display());
     }
     let starts = ["desc = ", "Error response from daemon: "];
     let reason = starts.iter().find_map(|it| message.split_once(it)).map(|(_, reason)| reason);
@@ -178,14 +179,14 @@ pub(super) fn changed_before(diff: &Diff, halt: Halt) -> Vec<String> {
     {
         let names = names_with(diff, &[outcome], |stage| stage < halt.stage);
         if !names.is_empty() {
-            lines.push(format!("{} will already be {what}.", few(&names)));
+            lines.push(format!("{} will already be {what}.", join_abbreviated(&names)));
         }
     }
 
     let updates = [Outcome::Create, Outcome::InPlace, Outcome::Scale, Outcome::Restart];
     let in_same_step = names_with(diff, &updates, |stage| stage == halt.stage && !halt.before);
     if !in_same_step.is_empty() {
-        let names = few(&in_same_step);
+        let names = join_abbreviated(&in_same_step);
         let step = halt.stage.word();
         lines.push(format!(
             "Docker deploys the {step} in random order, so {names} might already be updated."

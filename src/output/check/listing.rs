@@ -13,7 +13,7 @@ use termcolor::WriteColor;
 use crate::output::check::{CheckReport, CheckScope, ListedFinding};
 use crate::output::finding::{FindingBlock, OwnNames, Remedy, Snippet, drop_repeated_notes, group};
 use crate::output::summary::finding_counts;
-use crate::output::text::few;
+use crate::output::text::join_abbreviated;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Severity};
 use crate::rules::framework::rule::FailureScope;
@@ -70,8 +70,12 @@ impl<'a> Listing<'a> {
     pub(super) fn omissions(&self) -> Option<String> {
         let rules: IndexSet<_> = self.omitted.iter().map(|it| it.rule).collect();
         let counts = finding_counts(self.omitted.iter().map(|it| it.severity));
-        (!rules.is_empty())
-            .then(|| format!("Not shown: {counts} from {} (use -v).", few(&Vec::from_iter(rules))))
+        (!rules.is_empty()).then(|| {
+            format!(
+                "Not shown: {counts} from {} (use -v).",
+                join_abbreviated(&Vec::from_iter(rules))
+            )
+        })
     }
 
     /// Writes each block with its excerpt, followed by an empty line.

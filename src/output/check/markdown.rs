@@ -2,7 +2,7 @@
 
 use std::io;
 
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 use termcolor::{NoColor, WriteColor};
 
 use crate::output::WIDTH;
@@ -10,7 +10,7 @@ use crate::output::check::listing::Listing;
 use crate::output::check::{CheckReport, ListedFinding};
 use crate::output::finding::FindingBlock;
 use crate::output::links::WebLinks;
-use crate::output::markdown::{MarkdownComment, block, folded, with_code};
+use crate::output::markdown::{MarkdownComment, fenced_code_block, folded, message_to_markdown};
 use crate::output::summary::{CheckSummary, finding_counts};
 
 /// Writes the comment. The excerpts and the milder findings are collapsed.
@@ -18,11 +18,12 @@ pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Resul
     let CheckSummary { status, verdict, sentences } = CheckSummary::of(report);
     let listing = Listing::of(report);
     let mut comment = MarkdownComment::default();
-    comment.close(&format!("### {} {}\n", status.emoji(), with_code(&verdict)));
+    comment.close(&format!("### {} {}\n", status.emoji(), message_to_markdown(&verdict)));
 
     let closing = listing.omissions().into_iter().chain(sentences);
-    comment
-        .end_with(closing.map(|it| format!("\n{}\n", with_code(&it))).collect::<Vec<_>>().concat());
+    comment.end_with(
+        closing.map(|it| format!("\n{}\n", message_to_markdown(&it))).collect::<Vec<_>>().concat(),
+    );
 
     if !listing.blocks.is_empty() {
         add_list(&items(&listing, report, None), &mut comment);
@@ -81,7 +82,7 @@ fn add_folded(title: &str, items: &[String], comment: &mut MarkdownComment) {
 }
 
 fn more(omitted: usize) -> String {
-    format!("- and {}\n", count(omitted, "more finding"))
+    format!("- and {}\n", format_count(omitted, "more finding"))
 }
 
 /// Adds the findings as a terminal shows them, collapsed.
@@ -93,7 +94,9 @@ fn add_excerpts(
     let mut page = NoColor::new(Vec::new());
     listing.write(report, WIDTH, &mut page)?;
 
-    if !comment.add(&folded("Details", &block(&String::from_utf8_lossy(page.get_ref())))) {
+    if !comment
+        .add(&folded("Details", &fenced_code_block(&String::from_utf8_lossy(page.get_ref()))))
+    {
         comment.close("\nThe details are too long for a comment.\n");
     }
     Ok(())

@@ -8,7 +8,7 @@ use std::sync::OnceLock;
 use serde::Serialize;
 use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::parallel::in_parallel;
-use swarm_plan_core::source::{SourceId, Span, clean};
+use swarm_plan_core::source::{SourceId, Span, normalize_path};
 
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::verdict::{Entry, Policy, ProblemAssessment, Verdict};
@@ -77,7 +77,7 @@ pub(crate) struct ReportedStack<'a> {
     /// `None` if the findings do not come from the analysis of a deploy.
     pub deploy: Option<ReportedDeploy<'a>>,
     /// The facts about each finding, in their order.
-    pub marks: Cow<'a, [FindingMetadata]>,
+    pub finding_metadata: Cow<'a, [FindingMetadata]>,
     unmasked: StackDiagnostics<'a>,
     secrets: &'a dyn Secrets,
     masked: OnceLock<Option<MaskedFindings>>,
@@ -229,7 +229,7 @@ impl CheckOptions<'_> {
         if self.below.is_empty() || path.starts_with('/') {
             return path;
         }
-        let joined = clean(Path::new(&format!("{}{path}", self.below)));
+        let joined = normalize_path(Path::new(&format!("{}{path}", self.below)));
         Cow::Owned(joined.to_string_lossy().replace('\\', "/"))
     }
 }
@@ -246,7 +246,7 @@ impl<'a> ReportedStack<'a> {
         Self {
             about: Some(about),
             deploy: Some(deploy),
-            marks: marks.into(),
+            finding_metadata: marks.into(),
             unmasked,
             secrets,
             masked: OnceLock::new(),
@@ -261,7 +261,11 @@ impl<'a> ReportedStack<'a> {
         Self {
             about,
             deploy: None,
-            marks: stack.diagnostics.iter().map(FindingMetadata::of_diagnostic).collect(),
+            finding_metadata: stack
+                .diagnostics
+                .iter()
+                .map(FindingMetadata::of_diagnostic)
+                .collect(),
             unmasked: stack,
             secrets: stack.hidden,
             masked: OnceLock::new(),
@@ -280,7 +284,8 @@ impl<'a> ReportedStack<'a> {
     }
 
     pub(in crate::output) fn findings(&self) -> impl Iterator<Item = ListedFinding<'_>> + Clone {
-        let findings = self.unmasked.diagnostics.iter().zip(self.marks.iter()).enumerate();
+        let findings =
+            self.unmasked.diagnostics.iter().zip(self.finding_metadata.iter()).enumerate();
         findings.map(move |(index, (it, mark))| ListedFinding {
             stack: self,
             rule: it.rule,

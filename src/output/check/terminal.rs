@@ -9,7 +9,7 @@ use crate::output::check::listing::Listing;
 use crate::output::style::Style;
 use crate::output::summary::{CheckSummary, finding_counts, suggested_commands};
 use crate::output::text::{prose_width, wrap_to};
-use crate::output::{escaped, not_checked};
+use crate::output::{escape_control_chars, not_checked};
 
 /// Writes the whole report.
 pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {
@@ -28,7 +28,9 @@ pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Resul
     }
 
     let CheckSummary { status, verdict, sentences } = CheckSummary::of(report);
-    let wrap = |text: &str, column| wrap_to(&escaped(text), column, 2, prose_width(options.width));
+    let wrap = |text: &str, column| {
+        wrap_to(&escape_control_chars(text), column, 2, prose_width(options.width))
+    };
     let closing = listing.omissions().into_iter().chain(sentences);
     for sentence in closing.chain(report.corrections.sentences()).chain(suggested_commands(report))
     {
@@ -44,7 +46,7 @@ pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Resul
 fn write_counts_by_stack(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {
     for stack in &report.stacks {
         let counts = finding_counts(stack.findings().map(|it| it.severity));
-        Style::Strong.write(&escaped(&stack.label()), out)?;
+        Style::Strong.write(&escape_control_chars(&stack.label()), out)?;
         writeln!(out, ": {}", if counts.is_empty() { "no findings" } else { &counts })?;
     }
     writeln!(out)

@@ -141,7 +141,7 @@ impl Connections {
         let calls = self.calls.iter_mut().flat_map(|it| [&mut it.host, &mut it.setting]);
         let routes = self.routes.iter_mut().flat_map(|it| it.path.iter_mut().chain([&mut it.host]));
         for text in calls.chain(routes) {
-            *text = mask.text(text);
+            *text = mask.redact(text);
         }
         self
     }

@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 
 use regex::Regex;
 use serde::Deserialize;
-use swarm_plan_core::image::version;
+use swarm_plan_core::image::parse_tag_version;
 use swarm_plan_core::stack::keys;
 
 use crate::output::explain::pattern::Captures;
@@ -99,7 +99,9 @@ impl Context {
             || (self.begins && PREFIX.as_ref().is_some_and(|it| it.is_match(before)))
             || self.with.iter().any(|it| input.text[lines.clone()].contains(it));
         let is_version_below = |limit: &Vec<u32>| {
-            words.iter().any(|(name, value)| *name == "version" && version(value) < *limit)
+            words
+                .iter()
+                .any(|(name, value)| *name == "version" && parse_tag_version(value) < *limit)
         };
 
         // A status such as 404 can be a piece of a port, a time or an ID.

@@ -3,7 +3,7 @@
 use crate::output::StatusSymbol;
 use crate::output::finding::{ALSO, FindingBlock, RemarkLine};
 use crate::output::links::WebLinks;
-use crate::output::markdown::{code, plain, with_code};
+use crate::output::markdown::{code, escape_markdown, message_to_markdown};
 use crate::rules::framework::diagnostic::Severity;
 
 impl FindingBlock {
@@ -14,7 +14,7 @@ impl FindingBlock {
             Severity::Warning => StatusSymbol::Risk.emoji().to_owned(),
             mild => format!("{mild}:"),
         };
-        let mut parts = vec![format!("- {lead} **{}**", with_code(&self.message))];
+        let mut parts = vec![format!("- {lead} **{}**", message_to_markdown(&self.message))];
         parts.extend(self.markdown_details(links));
         parts.join("<br>") + "\n"
     }
@@ -24,7 +24,7 @@ impl FindingBlock {
         let locations =
             self.list_locations(|it| links.to(&it.path, it.line, code(&it.to_string())));
         let rule = self.rule.map(code).unwrap_or_default();
-        let origin = format!("{locations}{} {rule}", plain(&self.context()));
+        let origin = format!("{locations}{} {rule}", escape_markdown(&self.context()));
 
         let mut parts = vec![origin.trim().to_owned()];
         parts.retain(|it| !it.is_empty());
@@ -38,9 +38,9 @@ impl RemarkLine {
     pub(in crate::output) fn markdown(&self) -> String {
         let (initial, rest) = self.label.split_at(1);
         let mut parts =
-            vec![format!("{}{rest}: {}", initial.to_uppercase(), with_code(&self.text))];
+            vec![format!("{}{rest}: {}", initial.to_uppercase(), message_to_markdown(&self.text))];
         if self.label == ALSO {
-            parts.extend(self.commands.iter().map(|it| with_code(it)));
+            parts.extend(self.commands.iter().map(|it| message_to_markdown(it)));
             return parts.join(", ");
         }
         parts.extend(self.commands.iter().map(|it| code(it)));

@@ -21,7 +21,7 @@ use swarm_plan_core::plural::plural;
 use swarm_plan_core::source::{Sources, Span};
 
 use crate::output::place;
-use crate::output::text::shortened;
+use crate::output::text::join_at_most;
 use crate::rules::framework::acceptance;
 use crate::rules::framework::diagnostic::{Severity, help_lines};
 
@@ -196,7 +196,7 @@ impl FindingBlock {
     /// Returns what follows the locations in the compact form, such as ` (service db) (not new)`.
     pub(crate) fn context(&self) -> String {
         let list = |noun, names: &[String]| {
-            format!(" ({} {})", plural(names.len(), noun), shortened(names, MAX_NAMES, "and"))
+            format!(" ({} {})", plural(names.len(), noun), join_at_most(names, MAX_NAMES, "and"))
         };
 
         let mut context = String::new();

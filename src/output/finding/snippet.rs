@@ -8,7 +8,7 @@ use std::path::Path;
 use codespan_reporting::diagnostic::{self as codespan, LabelStyle};
 use codespan_reporting::files;
 use codespan_reporting::term::{Chars, Config, Renderer, Styles, StylesWriter};
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 use swarm_plan_core::source::{SourceId, Span};
 use termcolor::{Buffer, WriteColor};
 use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
@@ -17,7 +17,7 @@ use crate::output::excerpt::{self, ExcerptLine};
 use crate::output::finding::FindingLocation;
 use crate::output::finding::terminal::{FindingFrame, MIN_MARGIN, border_color, severity_color};
 use crate::output::text::{prose_width, wrapped};
-use crate::output::{StackDiagnostics, escaped};
+use crate::output::{StackDiagnostics, escape_control_chars};
 use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic, Label};
 
 /// The maximum number of related spans that are underlined.
@@ -51,7 +51,7 @@ impl<'a> Snippet<'a> {
         let mut related = finding.related.iter().filter(|it| it.text() != ALSO_HERE);
         let labels: Vec<&Label> = related.by_ref().take(MAX_RELATED).collect();
         let rest = related.count();
-        let omitted = (rest > 0).then(|| format!("and {}", count(rest, "more location")));
+        let omitted = (rest > 0).then(|| format!("and {}", format_count(rest, "more location")));
 
         let spans: Vec<Span> =
             std::iter::once(finding.span).chain(labels.iter().map(|it| it.span)).collect();
@@ -136,7 +136,9 @@ impl<'a> Snippet<'a> {
             // Span 0 is the finding itself. The others belong to its labels.
             let (style, label) = match index.checked_sub(1) {
                 None => (LabelStyle::Primary, String::new()),
-                Some(index) => (LabelStyle::Secondary, escaped(self.labels[index].text()).into()),
+                Some(index) => {
+                    (LabelStyle::Secondary, escape_control_chars(self.labels[index].text()).into())
+                }
             };
 
             let end_column = gutter + line.text[..range.end].width();

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use termcolor::{Color, ColorSpec, WriteColor};
 
-use crate::output::escaped;
+use crate::output::escape_control_chars;
 use crate::output::finding::{ALSO, FindingBlock, FindingLocation, RemarkLine, Snippet};
 use crate::output::style::Style;
 use crate::output::text::{MAX_PROSE_WIDTH, prose_width, wrap_to};
@@ -55,7 +55,8 @@ impl FindingBlock {
 
     fn write_title(&self, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
         let indent = self.severity.word().len() + ": ".len();
-        let message = wrap_to(&escaped(&self.message), indent, indent, prose_width(width));
+        let message =
+            wrap_to(&escape_control_chars(&self.message), indent, indent, prose_width(width));
 
         out.set_color(&severity_color(self.severity))?;
         write!(out, "{}", self.severity)?;
@@ -87,13 +88,13 @@ impl FindingFrame {
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
         let indent = self.location_indent();
-        let wrap = |text: &str| wrap_to(&escaped(text), indent, indent, self.width);
+        let wrap = |text: &str| wrap_to(&escape_control_chars(text), indent, indent, self.width);
         let mut text = wrap(list);
 
         // Move `(service web)` to the next line as a whole.
         let end = indent + last_line(&text).chars().count() + context.chars().count();
         if context.is_empty() || end <= self.width {
-            text += &escaped(context);
+            text += &escape_control_chars(context);
         } else {
             text = format!("{text}\n{:indent$}{}", "", wrap(context.trim_start()));
         }
@@ -112,7 +113,7 @@ impl FindingFrame {
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
         let FindingLocation { path, line, column } = location;
-        let mut name = escaped(path).into_owned();
+        let mut name = escape_control_chars(path).into_owned();
         if out.supports_hyperlinks()
             && let Some(absolute) = folder.join(path).to_str()
         {
@@ -121,7 +122,7 @@ impl FindingFrame {
 
         self.border(if rule.is_some() { "-->" } else { ":::" }, out)?;
         Style::Dim.write(&format!("{name}:{line}:{column}"), out)?;
-        self.end_location(&escaped(&location.to_string()), rule, out)
+        self.end_location(&escape_control_chars(&location.to_string()), rule, out)
     }
 
     /// Ends the line with the rule ID. It moves to the next line if it does not fit after the `location`.
@@ -138,7 +139,10 @@ impl FindingFrame {
         let gap = if fits { "  ".to_owned() } else { format!("\n{:indent$}", "") };
 
         let entry = if out.supports_hyperlinks() { rules::lookup(id) } else { None };
-        let id = entry.map_or_else(|| escaped(id).into_owned(), |it| hyperlink(&it.address(), id));
+        let id = entry.map_or_else(
+            || escape_control_chars(id).into_owned(),
+            |it| hyperlink(&it.address(), id),
+        );
         Style::Dim.write_line(&(gap + label + &id), out)
     }
 
@@ -150,7 +154,12 @@ impl FindingFrame {
         // A command must stay on one line, so that it can be copied.
         let width = if remark.label == ALSO { prose_width(self.width) } else { usize::MAX };
         remark.commands.iter().try_for_each(|it| {
-            writeln!(out, "{:indent$}{}", "", wrap_to(&escaped(it), indent, indent, width))
+            writeln!(
+                out,
+                "{:indent$}{}",
+                "",
+                wrap_to(&escape_control_chars(it), indent, indent, width)
+            )
         })
     }
 
@@ -166,7 +175,7 @@ impl FindingFrame {
         writeln!(
             out,
             "{prefix}{}",
-            wrap_to(&escaped(text), indent, indent, prose_width(self.width))
+            wrap_to(&escape_control_chars(text), indent, indent, prose_width(self.width))
         )
     }
 

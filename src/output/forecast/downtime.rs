@@ -2,14 +2,14 @@
 
 use std::fmt;
 
-use swarm_plan_core::amount::time;
+use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::plan::{Plan, Update};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::analysis::requests::{
     Entrance, InboundRoutes, Outage, OutageEdit, OutageRemedy, RequestPath,
 };
-use crate::output::text::few;
+use crate::output::text::join_abbreviated;
 
 /// The requests that an update loses. A length is `None` if the update was not simulated.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -68,19 +68,27 @@ impl fmt::Display for Downtime {
             Self::StaleRoutes { length: Some(length), .. } => write!(
                 f,
                 "requests can fail for up to {} while Traefik switches tasks",
-                time(*length)
+                format_duration(*length)
             ),
             Self::StaleRoutes { length: None, .. } => {
                 f.write_str("requests can fail while Traefik switches tasks")
             }
-            Self::Partial(length) => write!(f, "requests can fail for {}", time(*length)),
-            Self::OnEachNode(Some(length)) => write!(f, "down for {} on each node", time(*length)),
+            Self::Partial(length) => {
+                write!(f, "requests can fail for {}", format_duration(*length))
+            }
+            Self::OnEachNode(Some(length)) => {
+                write!(f, "down for {} on each node", format_duration(*length))
+            }
             Self::OnEachNode(None) => f.write_str("down on each node in turn"),
             Self::PortMoves => f.write_str("its port moves to another node"),
-            Self::Whole(Some(length)) => write!(f, "down for {}", time(*length)),
+            Self::Whole(Some(length)) => write!(f, "down for {}", format_duration(*length)),
             Self::Whole(None) => f.write_str("down while it restarts"),
             Self::UntilRefresh(length) => {
-                write!(f, "down for up to {} while Traefik switches tasks", time(*length))
+                write!(
+                    f,
+                    "down for up to {} while Traefik switches tasks",
+                    format_duration(*length)
+                )
             }
             Self::UntilRestartOf(proxy) => write!(f, "down until {proxy} restarts"),
         }
@@ -139,7 +147,8 @@ impl InboundRoutes {
         let mut clauses = Vec::new();
         for (edit, names) in &edits {
             let is_repeated = previous.replace(names) == Some(names) && names.len() > 1;
-            let services = if is_repeated { "these services".to_owned() } else { few(names) };
+            let services =
+                if is_repeated { "these services".to_owned() } else { join_abbreviated(names) };
             clauses.push(match edit {
                 OutageEdit::Refresh { proxy, option } => {
                     previous = None;

@@ -6,7 +6,7 @@ mod downtime;
 
 pub(crate) use downtime::Downtime;
 
-use swarm_plan_core::amount::time;
+use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::plan::{OneShot, Plan, Update};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
@@ -166,10 +166,10 @@ impl UpdateForecast {
                 "Traefik drops some requests"
             }
             UpdateEffect::Loses(Downtime::StaleRoutes { length: Some(length), .. }) => {
-                return format!("requests can fail for up to {}", time(*length));
+                return format!("requests can fail for up to {}", format_duration(*length));
             }
             UpdateEffect::Loses(Downtime::UntilRefresh(length)) => {
-                return format!("down for up to {}", time(*length));
+                return format!("down for up to {}", format_duration(*length));
             }
             UpdateEffect::Loses(downtime) => return downtime.to_string(),
         };
@@ -207,10 +207,10 @@ impl UpdateForecast {
                 format!("{batch}, {order}, {}", rounded_duration(length))
             }
             UpdateLength::AtLeast(length) if self.is_slow() => {
-                format!("{batch}, {order}, takes over {}", time(length))
+                format!("{batch}, {order}, takes over {}", format_duration(length))
             }
             UpdateLength::PerBatch(delay) if self.is_slow() => {
-                format!("{batch}, {order}, {} apart", time(delay))
+                format!("{batch}, {order}, {} apart", format_duration(delay))
             }
             _ => format!("{batch}, {order}"),
         }
@@ -223,6 +223,6 @@ pub(crate) fn rounded_duration(length: u64) -> String {
     match (seconds + 30) / 60 {
         _ if seconds < 100 => format!("{seconds}s"),
         minutes @ ..100 => format!("{minutes} min"),
-        minutes => time(minutes.saturating_mul(60_000)),
+        minutes => format_duration(minutes.saturating_mul(60_000)),
     }
 }

@@ -13,7 +13,7 @@ use swarm_plan_core::plural::NAMED;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::output::markdown::{plain, with_code};
+use crate::output::markdown::{escape_markdown, message_to_markdown};
 use crate::output::not_checked::topic::{Coverage, UncheckedTopic, topics};
 use crate::output::plan::escaped_html;
 use crate::output::style::Style;
@@ -117,15 +117,19 @@ fn write_table(
 
 /// Returns the sentences of the closing paragraph as Markdown, each after an empty line.
 pub(super) fn markdown(not_checked: &NotChecked, main_limit: Option<&str>) -> String {
-    let paragraphs =
-        closing_sentences(not_checked, main_limit).map(|it| format!("\n{}\n", with_code(&it)));
+    let paragraphs = closing_sentences(not_checked, main_limit)
+        .map(|it| format!("\n{}\n", message_to_markdown(&it)));
     paragraphs.collect::<Vec<_>>().concat()
 }
 
 /// Returns all topics as a Markdown list, after an empty line.
 pub(super) fn markdown_list(not_checked: &NotChecked) -> String {
     let describe = |topic: &UncheckedTopic| {
-        format!("{} ({})", plain(&topic.subject(NAMED)), with_code(&topic.explanation()))
+        format!(
+            "{} ({})",
+            escape_markdown(&topic.subject(NAMED)),
+            message_to_markdown(&topic.explanation())
+        )
     };
     let items: Vec<_> = topics(not_checked, Coverage::Usual).iter().map(describe).collect();
 

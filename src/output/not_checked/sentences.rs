@@ -1,10 +1,10 @@
 //! The two sentences of a closing paragraph: what could not be read, and the limits of running offline.
 
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::output::not_checked::topic::{Coverage, UncheckedTopic, topics};
-use crate::output::text::listed;
+use crate::output::text::join_with_and;
 
 /// The most reasons that "Could not read" gives.
 const MAX_REASONS: usize = 2;
@@ -76,7 +76,7 @@ pub(in crate::output) fn unread_inputs(gaps: &NotChecked) -> Option<String> {
     let mut phrases: Vec<_> = phrases.collect();
     let omitted: usize = topics.iter().skip(MAX_REASONS).map(UncheckedTopic::len).sum();
     if omitted > 0 {
-        phrases.push(format!("and {} (use -v)", count(omitted, "more input")));
+        phrases.push(format!("and {} (use -v)", format_count(omitted, "more input")));
     }
     (!phrases.is_empty()).then(|| format!("Could not read: {}.", phrases.join("; ")))
 }
@@ -96,7 +96,9 @@ pub(in crate::output) fn offline_limits(
             GapKind::Variables if topic.len() == 1 => {
                 with_options.push((format!("the {}", topic.subject(1)), "--env-file"));
             }
-            GapKind::Variables => with_options.push((count(topic.len(), "variable"), "--env-file")),
+            GapKind::Variables => {
+                with_options.push((format_count(topic.len(), "variable"), "--env-file"))
+            }
             _ => others.push(topic.with_explanation()),
         }
     }
@@ -106,7 +108,7 @@ pub(in crate::output) fn offline_limits(
         format!("{subject} ({}{option})", if index == 0 { "use " } else { "" })
     });
     let phrases: Vec<_> = phrases.chain(others).collect();
-    let rest = (!phrases.is_empty()).then(|| listed(&phrases));
+    let rest = (!phrases.is_empty()).then(|| join_with_and(&phrases));
     let parts: Vec<_> = main_limit.into_iter().chain(rest.as_deref()).collect();
     (!parts.is_empty()).then(|| format!("Not checked: {}.", parts.join("; ")))
 }
@@ -123,6 +125,6 @@ fn swarm_subject(topics: &[UncheckedTopic]) -> Option<String> {
     match nouns.collect::<Option<Vec<_>>>() {
         None => Some("your swarm".to_owned()),
         Some(nouns) if nouns.is_empty() => None,
-        Some(nouns) => Some(format!("your swarm's external {}", listed(&nouns))),
+        Some(nouns) => Some(format!("your swarm's external {}", join_with_and(&nouns))),
     }
 }

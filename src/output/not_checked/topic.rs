@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use swarm_plan_core::plural::{NAMED, count, plural};
+use swarm_plan_core::plural::{NAMED, format_count, plural};
 
 use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
-use crate::output::escaped;
-use crate::output::text::shortened;
+use crate::output::escape_control_chars;
+use crate::output::text::join_at_most;
 use crate::rules::shared::engines;
 
 /// How much the section lists.
@@ -92,8 +92,8 @@ impl UncheckedTopic<'_> {
     /// Says what was not checked. Names at most `most` inputs, unless all names were asked for.
     pub(super) fn subject(&self, most: usize) -> String {
         let most = if self.coverage == Coverage::AllNames { self.gaps.len() } else { most };
-        let names: Vec<_> = self.gaps.iter().map(|it| escaped(&it.name)).collect();
-        self.subject_of(&shortened(&names, most, "and"))
+        let names: Vec<_> = self.gaps.iter().map(|it| escape_control_chars(&it.name)).collect();
+        self.subject_of(&join_at_most(&names, most, "and"))
     }
 
     /// Returns the subject with as many names as fit in `room` columns, or `None` if none does.
@@ -108,7 +108,8 @@ impl UncheckedTopic<'_> {
 
         let whole = self.subject(1);
         let excess = whole.chars().count().saturating_sub(room);
-        let mut names: Vec<String> = self.gaps.iter().map(|it| escaped(&it.name).into()).collect();
+        let mut names: Vec<String> =
+            self.gaps.iter().map(|it| escape_control_chars(&it.name).into()).collect();
         let end: String = names[0].chars().skip(excess + ELLIPSIS.len()).collect();
         if excess == 0 || end.is_empty() || end.contains(' ') || self.coverage == Coverage::AllNames
         {
@@ -116,7 +117,7 @@ impl UncheckedTopic<'_> {
         }
 
         names[0] = format!("{ELLIPSIS}{end}");
-        self.subject_of(&shortened(&names, 1, "and"))
+        self.subject_of(&join_at_most(&names, 1, "and"))
     }
 
     /// Returns a phrase such as `images (use --images)`.
@@ -126,9 +127,9 @@ impl UncheckedTopic<'_> {
 
     /// Returns a phrase such as `stack.yml.j2 (written as a template)`, which follows "Could not read".
     pub(super) fn with_cause(&self) -> String {
-        let names: Vec<_> = self.gaps.iter().map(|it| escaped(&it.name)).collect();
-        let names = shortened(&names, 1, "and");
-        let reason = escaped(self.reason.as_deref().unwrap_or(self.kind.remedy()));
+        let names: Vec<_> = self.gaps.iter().map(|it| escape_control_chars(&it.name)).collect();
+        let names = join_at_most(&names, 1, "and");
+        let reason = escape_control_chars(self.reason.as_deref().unwrap_or(self.kind.remedy()));
         match self.kind {
             GapKind::SkippedFiles => format!("the {} ({reason})", self.subject(1)),
             GapKind::PartialStack => {
@@ -157,7 +158,7 @@ impl UncheckedTopic<'_> {
                 1 => "; to check it, pass it as an argument",
                 _ => "; to check them, pass them as arguments",
             };
-            return format!("{}{advice}", escaped(reason));
+            return format!("{}{advice}", escape_control_chars(reason));
         }
 
         let remedy = self.kind.remedy();
@@ -169,7 +170,9 @@ impl UncheckedTopic<'_> {
             (GapKind::AssumedNodes, Some(nodes)) if first.is_minor => {
                 format!("this check assumed {nodes}; {remedy}")
             }
-            (GapKind::AssumedNodes, Some(risk)) => format!("this check assumed {}", escaped(risk)),
+            (GapKind::AssumedNodes, Some(risk)) => {
+                format!("this check assumed {}", escape_control_chars(risk))
+            }
             (GapKind::ExternalNetworks, _) if self.gaps.len() > 1 => list_names_under("networks"),
             (GapKind::ExternalSecrets, _) if self.gaps.len() > 1 => list_names_under("secrets"),
             (GapKind::ExternalConfigs, _) if self.gaps.len() > 1 => list_names_under("configs"),
@@ -187,7 +190,9 @@ impl UncheckedTopic<'_> {
             GapKind::ExternalNetworks => noun("external network"),
             GapKind::ExternalSecrets => noun("external secret"),
             GapKind::ExternalConfigs => noun("external config"),
-            GapKind::Placement => format!("placement of {}", count(self.gaps.len(), "service")),
+            GapKind::Placement => {
+                format!("placement of {}", format_count(self.gaps.len(), "service"))
+            }
             GapKind::RunningState => format!("what is currently deployed in {names}"),
             GapKind::PruneSwitch => format!("whether Portainer prunes, which removes {names}"),
             GapKind::PullSwitch => {

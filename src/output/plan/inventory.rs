@@ -2,10 +2,10 @@
 
 use std::io;
 
-use swarm_plan_core::amount::{cpus, memory};
+use swarm_plan_core::amount::{format_cpus, format_memory};
 use swarm_plan_core::cluster::{Cluster, Node, NodeStatus};
 use swarm_plan_core::plan::Quorum;
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 use swarm_plan_core::secret::{self, Context, Text};
 use swarm_plan_core::value::constraint::Role;
 use termcolor::WriteColor;
@@ -15,7 +15,7 @@ use crate::output::plan::page::TerminalPage;
 use crate::output::plan::words;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::{ColumnTable, TableCell};
-use crate::output::text::shortened;
+use crate::output::text::join_at_most;
 
 /// The most nodes that have a row.
 const MOST: usize = 100;
@@ -43,7 +43,7 @@ pub fn write_nodes(
     page.table(&table(cluster))?;
     let more = cluster.nodes.len().saturating_sub(MOST);
     if more > 0 {
-        page.line(0, &format!("and {}", count(more, "more node")))?;
+        page.line(0, &format!("and {}", format_count(more, "more node")))?;
     }
 
     let mut remarks = Vec::from_iter(words::quorum(&Quorum::of(cluster)));
@@ -69,10 +69,11 @@ fn table(cluster: &Cluster) -> ColumnTable {
         let mut cells = vec![node.name.value.clone(), role.to_owned(), availability(node)];
         let zone = node.zone.as_ref().map(|it| it.value.clone()).unwrap_or_default();
         cells.extend(has_zones.then_some(zone));
-        cells.push(node.nano_cpus.as_ref().map(|it| cpus(it.value)).unwrap_or_default());
-        cells.push(node.memory_bytes.as_ref().map(|it| memory(it.value)).unwrap_or_default());
+        cells.push(node.nano_cpus.as_ref().map(|it| format_cpus(it.value)).unwrap_or_default());
+        cells
+            .push(node.memory_bytes.as_ref().map(|it| format_memory(it.value)).unwrap_or_default());
         let labels = node.labels.iter().map(|(name, value)| label(name, value));
-        cells.push(shortened(&labels.collect::<Vec<_>>(), LABELS, "and"));
+        cells.push(join_at_most(&labels.collect::<Vec<_>>(), LABELS, "and"));
         table.rows.push(cells.into_iter().map(TableCell::from).collect());
     }
     table

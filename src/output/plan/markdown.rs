@@ -5,7 +5,7 @@ use std::io::{self, Write};
 
 use swarm_plan_core::plan::Failure;
 
-use crate::output::markdown::plain;
+use crate::output::markdown::escape_markdown;
 use crate::output::plan::report::{PlanSummary, SwarmSummary, table_after};
 use crate::output::plan::{ShownSections, SwarmPlan, human, mermaid, words};
 use crate::output::status_symbols::StatusSymbol;
@@ -53,15 +53,15 @@ fn write_swarm(swarm: &SwarmSummary, is_whole: bool, out: &mut dyn Write) -> io:
 /// Writes the effect of `--down` and `--drain` on each service.
 fn what_if(planned: &SwarmPlan, failure: &Failure, out: &mut dyn Write) -> io::Result<()> {
     let plan = planned.plan;
-    writeln!(out, "\nIf {}:\n", plain(&words::lost(plan, &failure.lost)))?;
+    writeln!(out, "\nIf {}:\n", escape_markdown(&words::lost(plan, &failure.lost)))?;
     let dependents = planned.connections.dependents();
     for hit in &failure.hits {
         let name = plan.services[hit.service].name;
         let text = words::hit(plan, failure, hit);
-        writeln!(out, "- {}: {}", plain(name), rich(&text))?;
+        writeln!(out, "- {}: {}", escape_markdown(name), rich(&text))?;
         let address = words::dead_address(plan, failure.moves_of(hit.service));
         for text in address.into_iter().chain(words::affected(plan, hit, &dependents)) {
-            writeln!(out, "  - {}", plain(&text))?;
+            writeln!(out, "  - {}", escape_markdown(&text))?;
         }
     }
 
@@ -69,7 +69,7 @@ fn what_if(planned: &SwarmPlan, failure: &Failure, out: &mut dyn Write) -> io::R
         writeln!(out, "\n{}", rich(words::KEEP_ADDRESS))?;
     }
     if let Some(text) = words::chance(plan) {
-        writeln!(out, "\n{}", plain(&text))?;
+        writeln!(out, "\n{}", escape_markdown(&text))?;
     }
     Ok(())
 }
@@ -100,7 +100,7 @@ fn node_sections(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
 fn updates(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
     let plan = planned.plan;
     for update in &plan.updates {
-        let name = plain(plan.services[update.service].name);
+        let name = escape_markdown(plan.services[update.service].name);
         writeln!(out, "- {name}: {}", rich(&words::crash(plan, update, planned.entrances)))?;
         for (_, text) in words::dead_ends(plan, update).into_iter().filter(|(blocks, _)| !blocks) {
             writeln!(out, "  - {} {}", StatusSymbol::Risk.emoji(), rich(&text))?;
@@ -111,17 +111,22 @@ fn updates(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
 
 /// Writes a table with its headings in lower case.
 pub(in crate::output) fn table(table: &ColumnTable, out: &mut dyn Write) -> io::Result<()> {
-    let heads: Vec<String> = table.heads.iter().map(|it| plain(&it.to_lowercase())).collect();
+    let heads: Vec<String> =
+        table.heads.iter().map(|it| escape_markdown(&it.to_lowercase())).collect();
     writeln!(out, "| {} |\n|{}", heads.join(" | "), "---|".repeat(heads.len()))?;
     for (index, row) in table.rows.iter().enumerate() {
         if let Some(title) = table.groups.get(&index).filter(|it| !it.is_empty()) {
-            writeln!(out, "| **{}** |{}", plain(title), " |".repeat(heads.len() - 1))?;
+            writeln!(out, "| **{}** |{}", escape_markdown(title), " |".repeat(heads.len() - 1))?;
         }
         let cells = row.iter().map(|cell| {
             let lines = [cell.text_with_detail()]
                 .into_iter()
                 .chain(cell.mark.clone().map(|(_, text)| text));
-            lines.filter(|it| !it.is_empty()).map(|it| plain(&it)).collect::<Vec<_>>().join("<br>")
+            lines
+                .filter(|it| !it.is_empty())
+                .map(|it| escape_markdown(&it))
+                .collect::<Vec<_>>()
+                .join("<br>")
         });
         let cells: Vec<_> = cells.collect();
         writeln!(out, "| {} |", cells.join(" | "))?;
@@ -141,7 +146,7 @@ fn details(
 
 /// Escapes a message, and renders its parts between backticks as code.
 fn rich(text: &str) -> String {
-    let plain = plain(text);
+    let plain = escape_markdown(text);
     let parts: Vec<&str> = plain.split("\\`").collect();
     // The backticks are unbalanced if a name contains one.
     if parts.len().is_multiple_of(2) {

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 
-use swarm_plan_core::amount::{cpus, memory_next_to};
+use swarm_plan_core::amount::{format_cpus, memory_next_to};
 use swarm_plan_core::plan::{Load, Plan, Share, Track, Update, is_running};
 
-use crate::output::escaped;
+use crate::output::escape_control_chars;
 use crate::output::plan::chart::{in_order_of_update, ordinal};
 
 /// The maximum number of nodes or tasks in a diagram. More would be unreadable.
@@ -65,7 +65,7 @@ fn is_full(share: Share) -> bool {
 fn node_label(name: &str, load: &Load) -> String {
     let mut label = text(name);
     if let Some(total) = load.cpus.total {
-        let share = [cpus(load.cpus.reserved), cpus(total)].join(" of ");
+        let share = [format_cpus(load.cpus.reserved), format_cpus(total)].join(" of ");
         label.extend(["<br/>", &share, " CPUs"]);
     }
     if let Some(total) = load.memory.total {
@@ -157,7 +157,7 @@ fn clock(at: u64) -> String {
 /// Escapes text for a quoted Mermaid string.
 fn text(text: &str) -> String {
     let mut safe = String::with_capacity(text.len());
-    for c in escaped(text).chars() {
+    for c in escape_control_chars(text).chars() {
         match c {
             '"' | '<' | '>' | '&' | '#' | ';' | '`' | '\\' => {
                 safe.extend(["#", &u32::from(c).to_string(), ";"]);

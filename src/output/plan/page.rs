@@ -4,7 +4,7 @@ use std::io;
 
 use termcolor::WriteColor;
 
-use crate::output::escaped;
+use crate::output::escape_control_chars;
 use crate::output::finding::FindingBlock;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::style::Style;
@@ -33,30 +33,30 @@ impl TerminalPage<'_> {
 
     /// Writes a paragraph with every line indented by `indent` spaces.
     pub(in crate::output) fn line(&mut self, indent: usize, text: &str) -> io::Result<()> {
-        let text = wrap_to(&escaped(text), indent, indent, self.prose());
+        let text = wrap_to(&escape_control_chars(text), indent, indent, self.prose());
         Style::Prose.write_line(&(" ".repeat(indent) + &text), self.out)
     }
 
     /// Like `line`, but indents the continuation lines by two more spaces.
-    pub(in crate::output) fn entry(&mut self, indent: usize, text: &str) -> io::Result<()> {
-        let text = wrap_to(&escaped(text), indent, indent + 2, self.prose());
+    pub(in crate::output) fn hanging_line(&mut self, indent: usize, text: &str) -> io::Result<()> {
+        let text = wrap_to(&escape_control_chars(text), indent, indent + 2, self.prose());
         Style::Prose.write_line(&(" ".repeat(indent) + &text), self.out)
     }
 
     /// Writes a heading in bold.
     pub(in crate::output) fn title(&mut self, text: &str) -> io::Result<()> {
-        let text = wrap_to(&escaped(text), 0, 2, self.prose());
+        let text = wrap_to(&escape_control_chars(text), 0, 2, self.prose());
         self.bold(&text)?;
         writeln!(self.out)
     }
 
     /// Writes a command without wrapping it, so that it can be copied.
     pub(in crate::output) fn command(&mut self, indent: usize, text: &str) -> io::Result<()> {
-        writeln!(self.out, "{}{}", " ".repeat(indent), escaped(text))
+        writeln!(self.out, "{}{}", " ".repeat(indent), escape_control_chars(text))
     }
 
     /// Writes a status and a paragraph. Continuation lines are aligned with the text.
-    pub(in crate::output) fn marked(
+    pub(in crate::output) fn status_line(
         &mut self,
         indent: usize,
         status: StatusSymbol,
@@ -65,8 +65,10 @@ impl TerminalPage<'_> {
         write!(self.out, "{}", " ".repeat(indent))?;
         status.write(self.out)?;
         write!(self.out, " ")?;
-        Style::Prose
-            .write_line(&wrap_to(&escaped(text), indent + 2, indent + 2, self.prose()), self.out)
+        Style::Prose.write_line(
+            &wrap_to(&escape_control_chars(text), indent + 2, indent + 2, self.prose()),
+            self.out,
+        )
     }
 
     /// Writes the headline of a report.
@@ -77,7 +79,7 @@ impl TerminalPage<'_> {
     ) -> io::Result<()> {
         status.write(self.out)?;
         write!(self.out, " ")?;
-        let text = wrap_to(&escaped(text), 2, 2, self.prose());
+        let text = wrap_to(&escape_control_chars(text), 2, 2, self.prose());
         self.bold(&text)?;
         writeln!(self.out)
     }
@@ -99,13 +101,13 @@ impl TerminalPage<'_> {
         items: &[(String, String)],
         most: usize,
     ) -> io::Result<()> {
-        let widths = items.iter().map(|(name, _)| escaped(name).chars().count());
+        let widths = items.iter().map(|(name, _)| escape_control_chars(name).chars().count());
         let width = widths.filter(|it| *it <= most).max().unwrap_or(0);
         for (name, text) in items {
-            let name = padded(&escaped(name), width);
+            let name = padded(&escape_control_chars(name), width);
             let column = indent + name.chars().count() + 2;
             let below = indent + width + 2;
-            let text = wrap_to(&escaped(text), column, below, self.prose());
+            let text = wrap_to(&escape_control_chars(text), column, below, self.prose());
             self.bold(&(" ".repeat(indent) + &name))?;
             writeln!(self.out, "  {text}")?;
         }

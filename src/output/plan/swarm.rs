@@ -175,7 +175,7 @@ impl<'a> SwarmPlan<'a> {
     pub(super) fn other_findings(&self) -> Vec<&'a ReportedFinding> {
         let others = self.status_findings.iter().filter(|it| !it.is_in_plan(self.plan));
         let mut others: Vec<_> = others.collect();
-        others.sort_by_key(|it| !it.breaks);
+        others.sort_by_key(|it| !it.fails_deploy);
         others
     }
 }

@@ -6,7 +6,7 @@ use std::io::{self, Write};
 use swarm_plan_core::cluster::firewall::Ports;
 use swarm_plan_core::ports::{Matrix, Purpose, Row};
 
-use crate::output::escaped;
+use crate::output::escape_control_chars;
 use crate::output::ports::hcl::{arguments, list, text};
 use crate::output::ports::peers::Clients;
 use crate::output::ports::words;
@@ -51,7 +51,7 @@ pub(super) fn write(matrix: &Matrix, clients: &Clients, out: &mut dyn Write) -> 
             Purpose::Ingress(_) => outer(row, "swarm_node", out)?,
             Purpose::Host(_) => {
                 let name = format!("swarm_{}", label(row));
-                let nodes = escaped(&words::to(matrix, row)).into_owned();
+                let nodes = escape_control_chars(&words::to(matrix, row)).into_owned();
                 writeln!(out, "\n# For the port in host mode. Its tasks now run on: {nodes}")?;
                 group_only(out, &name, &format!("host mode {}", words::plain(&row.purpose)))?;
                 outer(row, &name, out)?;

@@ -5,7 +5,7 @@ use std::io::{self, Write};
 
 use swarm_plan_core::ports::{Matrix, Row};
 
-use crate::output::escaped;
+use crate::output::escape_control_chars;
 use crate::output::ports::peers::Clients;
 use crate::output::ports::words;
 
@@ -46,7 +46,7 @@ pub(super) fn write(
         for row in &rows {
             let to = words::to(matrix, row);
             let name = words::plain(&row.purpose);
-            writeln!(out, "# {}: {name}, on {}", row.ports, escaped(&to))?;
+            writeln!(out, "# {}: {name}, on {}", row.ports, escape_control_chars(&to))?;
             if !clients.is_everybody() {
                 rules(row, networks, out)?;
             }

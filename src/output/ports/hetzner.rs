@@ -5,7 +5,7 @@ use std::io::{self, Write};
 
 use swarm_plan_core::ports::{Matrix, Purpose, Row};
 
-use crate::output::escaped;
+use crate::output::escape_control_chars;
 use crate::output::ports::hcl::{arguments, list, text};
 use crate::output::ports::peers::{Clients, Peers};
 use crate::output::ports::words;
@@ -47,7 +47,7 @@ pub(super) fn write(
     firewall(out, "swarm_node", rows_for(|it| !matches!(it, Purpose::Control | Purpose::Host(_))))?;
 
     for row in rows_for(|it| matches!(it, Purpose::Host(_))) {
-        let to = escaped(&words::to(matrix, row)).into_owned();
+        let to = escape_control_chars(&words::to(matrix, row)).into_owned();
         let transport = words::transport(&row.ports).unwrap_or_default();
         writeln!(out, "\n# For the port in host mode. Its tasks now run on: {to}")?;
         let name = format!("swarm_{transport}_{}", words::numbers(&row.ports, "_"));

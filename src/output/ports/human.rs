@@ -18,7 +18,7 @@ pub(super) fn write(report: &PortsReport, out: &mut dyn WriteColor) -> io::Resul
 
         if report.shows_notes {
             page.blank()?;
-            words::notes(&ports.matrix).iter().try_for_each(|it| page.entry(0, it))?;
+            words::notes(&ports.matrix).iter().try_for_each(|it| page.hanging_line(0, it))?;
         }
         Ok(())
     })

@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use crate::output::markdown::with_code;
+use crate::output::markdown::message_to_markdown;
 use crate::output::plan::markdown_table;
 use crate::output::ports::{PortsReport, words};
 
@@ -17,6 +17,8 @@ pub(super) fn write(report: &PortsReport, out: &mut dyn Write) -> io::Result<()>
         }
 
         writeln!(out)?;
-        words::notes(&ports.matrix).iter().try_for_each(|it| writeln!(out, "- {}", with_code(it)))
+        words::notes(&ports.matrix)
+            .iter()
+            .try_for_each(|it| writeln!(out, "- {}", message_to_markdown(it)))
     })
 }

@@ -26,7 +26,7 @@ use std::io;
 use swarm_plan_core::ports::{Matrix, Row};
 use termcolor::WriteColor;
 
-use crate::output::escaped;
+use crate::output::escape_control_chars;
 
 pub(crate) use objection::PortFindings;
 pub use peers::{Clients, Peers};
@@ -90,7 +90,7 @@ impl Firewall {
 
         self.remarks(matrix, objections)
             .iter()
-            .try_for_each(|it| writeln!(out, "\n# {}", escaped(it)))
+            .try_for_each(|it| writeln!(out, "\n# {}", escape_control_chars(it)))
     }
 
     /// Says what the rules do with each port that `check` objects to.

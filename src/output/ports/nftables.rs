@@ -6,7 +6,7 @@ use std::io::{self, Write};
 use swarm_plan_core::cluster::firewall::Ports;
 use swarm_plan_core::ports::{Matrix, Row};
 
-use crate::output::escaped;
+use crate::output::escape_control_chars;
 use crate::output::ports::peers::{Clients, Peers};
 use crate::output::ports::words;
 
@@ -132,7 +132,12 @@ fn write_forward_chain(
         let Some(transport) = words::transport(&row.ports) else { continue };
         let ports = words::numbers(&row.ports, "-");
         let name = words::plain(&row.purpose);
-        writeln!(out, "\t\t# {}: {name}, on {}", row.ports, escaped(&words::to(matrix, row)))?;
+        writeln!(
+            out,
+            "\t\t# {}: {name}, on {}",
+            row.ports,
+            escape_control_chars(&words::to(matrix, row))
+        )?;
         for (family, name) in [("ip", "clients4"), ("ip6", "clients6")] {
             writeln!(
                 out,

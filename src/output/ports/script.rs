@@ -6,7 +6,7 @@ use indexmap::IndexMap;
 use swarm_plan_core::ports::{Matrix, Row};
 use swarm_plan_core::value::shell;
 
-use crate::output::escaped;
+use crate::output::escape_control_chars;
 use crate::output::ports::words;
 
 /// Writes the shebang and the introductory comment.
@@ -34,7 +34,7 @@ pub(super) fn published(matrix: &Matrix, tool: &str, out: &mut dyn Write) -> io:
     for row in outer {
         let to = words::to(matrix, row);
         let name = words::plain(&row.purpose);
-        writeln!(out, "#   {}  {}  {name}", row.ports, escaped(&to))?;
+        writeln!(out, "#   {}  {}  {name}", row.ports, escape_control_chars(&to))?;
     }
     Ok(())
 }
@@ -82,7 +82,7 @@ pub(super) fn each_role(matrix: &Matrix, out: &mut dyn Write, part: &Part) -> io
 
 /// Quotes a string for the shell.
 fn quoted(text: &str) -> String {
-    shell::word(&escaped(text))
+    shell::word(&escape_control_chars(text))
 }
 
 #[cfg(test)]

@@ -6,7 +6,7 @@ use swarm_plan_core::ports::Row;
 use crate::analysis::verdict::PortsOutcome;
 use crate::output::ports::{PortsNodes, SwarmPorts};
 use crate::output::swarm_report::{SwarmResult, Swarms};
-use crate::output::text::few;
+use crate::output::text::join_abbreviated;
 use crate::rules;
 use crate::rules::inventory::swarm_port_open_to_all::first_open_port;
 
@@ -19,7 +19,7 @@ pub(super) fn result(swarms: &Swarms<SwarmPorts>) -> Option<SwarmResult> {
     let subject = if !swarms.are_several() {
         worst[0].title().map(str::to_owned)
     } else if worst.len() < swarms.contents().count() && outcome != PortsOutcome::Unconfirmed {
-        Some(few(&names))
+        Some(join_abbreviated(&names))
     } else {
         None
     };
@@ -53,7 +53,7 @@ fn text(outcome: PortsOutcome, swarms: &[&SwarmPorts]) -> String {
                 PortsNodes::Assumed => None,
             });
             let sources = Vec::from_iter(sources.collect::<IndexSet<_>>());
-            format!("no firewall in {} blocks a required port", few(&sources))
+            format!("no firewall in {} blocks a required port", join_abbreviated(&sources))
         }
         PortsOutcome::Unconfirmed => {
             let rows = || swarms.iter().flat_map(|it| &it.matrix.rows);
@@ -69,7 +69,7 @@ fn text(outcome: PortsOutcome, swarms: &[&SwarmPorts]) -> String {
 
 fn listed_ports<'r>(rows: impl Iterator<Item = &'r Row<'r>>) -> String {
     let ports: IndexSet<_> = rows.map(|it| it.ports.to_string()).collect();
-    few(&Vec::from_iter(ports))
+    join_abbreviated(&Vec::from_iter(ports))
 }
 
 /// Describes the ports that are open to too many, or closed on some nodes.

@@ -11,7 +11,7 @@ use crate::models::constraints::with_spaces;
 use crate::output::finding::{FindingBlock, HelpLine};
 use crate::output::ports::{PortsNodes, SwarmPorts};
 use crate::output::table::{ColumnTable, TableCell};
-use crate::output::text::{few, in_column, listed};
+use crate::output::text::{comma_list_at_most, join_abbreviated, join_with_and};
 use crate::rules::framework::diagnostic::Severity;
 
 /// The most nodes that a comment names.
@@ -106,11 +106,16 @@ pub(super) fn table(ports: &SwarmPorts) -> ColumnTable {
 
     if !matrix.unforeseen.is_empty() {
         let names: Vec<&str> = matrix.unforeseen.iter().copied().collect();
-        add(["anyone", "its node", "random", &format!("{}, in host mode", few(&names))]);
+        add([
+            "anyone",
+            "its node",
+            "random",
+            &format!("{}, in host mode", join_abbreviated(&names)),
+        ]);
     }
     let on_host_network = ports.on_host_network();
     if !on_host_network.is_empty() {
-        let services = few(&on_host_network);
+        let services = join_abbreviated(&on_host_network);
         add(["anyone", "its node", "unknown", &format!("{services}, on the host network")]);
     }
     table
@@ -173,7 +178,7 @@ fn place(ports: &SwarmPorts, group: &Group) -> String {
         (Purpose::Host(names), _) if ports.has_assumed_nodes() => {
             let services = ports.services.iter().filter(|it| names.contains(it.name.as_str()));
             let places: BTreeSet<_> = services.map(|it| suitable_nodes(it)).collect();
-            listed(&Vec::from_iter(places))
+            join_with_and(&Vec::from_iter(places))
         }
         (_, 0) => "no node".to_owned(),
         (Purpose::Control, _) => "managers".to_owned(),
@@ -201,7 +206,7 @@ fn suitable_nodes(spec: &ServiceSpec) -> String {
     if conditions.is_empty() {
         nodes.to_owned()
     } else {
-        format!("the {nodes} with {}", listed(&conditions))
+        format!("the {nodes} with {}", join_with_and(&conditions))
     }
 }
 
@@ -217,12 +222,12 @@ pub(super) fn to(matrix: &Matrix, row: &Row) -> String {
     if row.purpose == Purpose::Control && row.to.len() > NAMED {
         return "every manager".to_owned();
     }
-    in_column(&row.to.iter().map(|it| matrix.node(*it)).collect::<Vec<_>>(), NAMED)
+    comma_list_at_most(&row.to.iter().map(|it| matrix.node(*it)).collect::<Vec<_>>(), NAMED)
 }
 
 /// Returns a shortened list of node names.
 fn named(matrix: &Matrix, nodes: &[u32]) -> String {
-    few(&nodes.iter().map(|it| matrix.node(*it)).collect::<Vec<_>>())
+    join_abbreviated(&nodes.iter().map(|it| matrix.node(*it)).collect::<Vec<_>>())
 }
 
 /// Ports of one purpose that firewalls of the inventory block.
@@ -271,7 +276,7 @@ pub(super) fn cluster_ports(ports: &SwarmPorts) -> Option<String> {
     }
     let groups = groups(&ports.matrix);
     let inner = groups.iter().filter(|it| it.purpose.is_inner());
-    let inner = listed(&inner.map(|it| &it.ports).collect::<Vec<_>>());
+    let inner = join_with_and(&inner.map(|it| &it.ports).collect::<Vec<_>>());
     Some(if ports.has_assumed_nodes() {
         format!("If your swarm has several nodes, allow {inner} only between them.")
     } else {
@@ -351,7 +356,7 @@ fn how_to_open(matrix: &Matrix, group: &Group, blockers: &[Blockers]) -> String 
         format!("allow {ports}{allowed} on {}", named(matrix, &Vec::from_iter(at)))
     };
     let fixes: Vec<String> = closed.into_iter().map(fix).collect();
-    listed(&fixes)
+    join_with_and(&fixes)
 }
 
 /// Returns the text of `--show notes`.

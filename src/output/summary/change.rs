@@ -1,13 +1,13 @@
 //! The verdict of `check --new`: what a change adds, what already existed, and what it fixes.
 
 use indexmap::IndexSet;
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::output::doubts::Doubts;
 use crate::output::needs::{self, required_variables};
 use crate::output::summary::{existing_findings, finding_counts, printed, threshold};
-use crate::output::text::few;
+use crate::output::text::join_abbreviated;
 use crate::output::{CheckReport, ReportedStack, not_checked};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::is_doubt;
@@ -59,7 +59,7 @@ impl ChangeOmissions {
             "this change affects no stack that can be checked".to_owned()
         };
         let repairs = (self.repaired > 0)
-            .then(|| format!("this change fixes {}", count(self.repaired, "problem")));
+            .then(|| format!("this change fixes {}", format_count(self.repaired, "problem")));
         let parts: Vec<_> = [verdict].into_iter().chain(doubts.count()).chain(repairs).collect();
 
         let mut sentences = Vec::from_iter(failure.map(|it| format!("Also, {it}.")));
@@ -81,7 +81,7 @@ impl ChangeOmissions {
     fn failure(&self) -> Option<String> {
         let worst = self.failures.iter().min_by_key(|it| (!it.is_refusal, it.finding.is_none()))?;
         let alike = self.failures.iter().filter(|it| it.is_refusal == worst.is_refusal);
-        let stacks = few(&alike.map(|it| &it.stack).collect::<Vec<_>>());
+        let stacks = join_abbreviated(&alike.map(|it| &it.stack).collect::<Vec<_>>());
         Some(match &worst.finding {
             Some(finding) if worst.is_refusal => {
                 format!("Docker still rejects {stacks} because of the error at {finding}")
@@ -97,7 +97,7 @@ impl ChangeOmissions {
     fn existing_errors(&self) -> String {
         match self.kept.iter().filter(|it| **it == Severity::Error).count() {
             0 => String::new(),
-            errors => format!(" ({}: swarm-plan check)", count(errors, "existing error")),
+            errors => format!(" ({}: swarm-plan check)", format_count(errors, "existing error")),
         }
     }
 }
@@ -110,7 +110,7 @@ fn stack_names(report: &CheckReport) -> Option<String> {
     };
     let names: IndexSet<_> =
         report.stacks.iter().filter(is_stack).map(ReportedStack::label).collect();
-    (!names.is_empty()).then(|| few(&Vec::from_iter(names)))
+    (!names.is_empty()).then(|| join_abbreviated(&Vec::from_iter(names)))
 }
 
 /// Returns the verdict of a change that adds findings.
@@ -118,8 +118,9 @@ fn added_findings(report: &CheckReport) -> Option<String> {
     let added = printed(report).filter(|it| !is_doubt(it.rule, it.severity));
     let stacks: IndexSet<_> = added.clone().map(|it| it.stack.label()).collect();
     let counts = finding_counts(added.map(|it| it.severity));
-    (!stacks.is_empty())
-        .then(|| format!("this change adds {counts} to {}", few(&Vec::from_iter(stacks))))
+    (!stacks.is_empty()).then(|| {
+        format!("this change adds {counts} to {}", join_abbreviated(&Vec::from_iter(stacks)))
+    })
 }
 
 /// Returns the external objects among the new `gaps`, and the variables that have no default.

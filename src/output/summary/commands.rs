@@ -37,7 +37,7 @@ pub(in crate::output) fn suggested_commands(report: &CheckReport) -> Vec<String>
         if safe_fixes > 0 {
             offer(
                 narrowed.with(&["--fix"]),
-                &format!("to fix {}", plural::count(safe_fixes, "problem")),
+                &format!("to fix {}", plural::format_count(safe_fixes, "problem")),
             );
         }
 
@@ -49,7 +49,7 @@ pub(in crate::output) fn suggested_commands(report: &CheckReport) -> Vec<String>
         if fixes_to_review > 0 {
             let purpose = format!(
                 "to fix {}, then review the changes",
-                plural::count(safe_fixes + fixes_to_review, "problem")
+                plural::format_count(safe_fixes + fixes_to_review, "problem")
             );
             offer(narrowed.with(&["--fix", "--unsafe-fixes"]), &purpose);
         }

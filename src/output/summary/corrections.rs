@@ -1,6 +1,6 @@
 //! The sentences about what the owner of a repository might know better than a report does.
 
-use crate::output::text::few;
+use crate::output::text::join_abbreviated;
 
 /// What the owner of a repository might have to correct.
 #[derive(Clone, Debug, Default)]
@@ -28,7 +28,7 @@ impl Corrections {
 
     fn inferred_names(&self) -> Option<String> {
         let names: Vec<_> = self.guessed.iter().map(|it| format!("`{it}`")).collect();
-        let list = few(&names);
+        let list = join_abbreviated(&names);
         match names.len() {
             0 => None,
             1 => Some(format!(

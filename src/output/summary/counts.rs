@@ -1,8 +1,8 @@
 //! Sentences that count findings.
 
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 
-use crate::output::text::listed;
+use crate::output::text::join_with_and;
 use crate::rules::framework::diagnostic::Severity;
 
 /// Counts findings, as in `2 errors and 5 warnings`. Returns an empty string if there are none.
@@ -20,7 +20,7 @@ fn counts_with(adjective: &str, severities: impl Iterator<Item = Severity>) -> S
     let counts = Severity::ALL.into_iter().rev().filter_map(|severity| {
         let number = severities.iter().filter(|it| **it == severity).count();
         let noun = if severity == Severity::Info { "info-level finding" } else { severity.word() };
-        (number > 0).then(|| count(number, &format!("{adjective}{noun}")))
+        (number > 0).then(|| format_count(number, &format!("{adjective}{noun}")))
     });
-    listed(&counts.collect::<Vec<_>>())
+    join_with_and(&counts.collect::<Vec<_>>())
 }

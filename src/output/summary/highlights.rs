@@ -1,7 +1,7 @@
 //! The line about the info-level findings without which "no errors or warnings" would mislead.
 
 use indexmap::IndexSet;
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 
 use crate::output::CheckReport;
 use crate::output::check::ListedFinding;
@@ -34,7 +34,9 @@ fn secrets(findings: &[ListedFinding]) -> Option<String> {
     let messages: IndexSet<_> = findings.iter().map(|it| &it.unmasked().message).collect();
     Some(match messages.len() - 1 {
         0 => format!("the secret {name} is passed through a variable"),
-        more => format!("{name} and {} are passed through variables", count(more, "more secret")),
+        more => {
+            format!("{name} and {} are passed through variables", format_count(more, "more secret"))
+        }
     })
 }
 
@@ -43,6 +45,6 @@ fn first_message(findings: &[ListedFinding]) -> Option<String> {
     let message = &first.masked().message;
     Some(match rest.len() {
         0 => message.clone(),
-        more => format!("{message}, with {}", count(more, "similar finding")),
+        more => format!("{message}, with {}", format_count(more, "similar finding")),
     })
 }

@@ -15,13 +15,13 @@ pub(crate) use corrections::Corrections;
 pub(super) use counts::{existing_findings, finding_counts};
 
 use indexmap::IndexSet;
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::verdict::{Effect, Objection, ProblemAssessment, Reason};
 use crate::output::check::ListedFinding;
 use crate::output::doubts::Doubts;
-use crate::output::text::{few, shortened};
+use crate::output::text::{join_abbreviated, join_at_most};
 use crate::output::{CheckReport, CheckScope, ReportedStack, StatusSymbol, masked, not_checked};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::is_doubt;
@@ -90,7 +90,7 @@ fn verdict_on_all(report: &CheckReport, doubts: &Doubts) -> String {
     };
     let mut verdict = format!("{problems} in {}{}", extent(report), threshold(report));
     if suggestions > 0 && !report.verdict.fails() {
-        verdict = format!("{verdict} ({}: --show info)", count(suggestions, "suggestion"));
+        verdict = format!("{verdict} ({}: --show info)", format_count(suggestions, "suggestion"));
     }
     [verdict]
         .into_iter()
@@ -123,7 +123,7 @@ fn stacks_with(report: &CheckReport, is_wanted: impl Fn(&ListedFinding) -> bool)
     match (labels.len(), report.stacks.len()) {
         (0, _) => None,
         (_, 1) => Some("the stack".to_owned()),
-        _ => Some(shortened(&Vec::from_iter(labels), MAX_REJECTED, "and")),
+        _ => Some(join_at_most(&Vec::from_iter(labels), MAX_REJECTED, "and")),
     }
 }
 
@@ -181,7 +181,7 @@ fn extent(report: &CheckReport) -> String {
                 || broken.contains(&stack.label())
         };
         let affected = report.stacks.iter().filter(has_findings).count();
-        let all = count(report.stacks.len(), "stack");
+        let all = format_count(report.stacks.len(), "stack");
         let is_partial = affected > 0 && affected < report.stacks.len();
         return if is_partial { format!("{affected} of {all}") } else { all };
     };
@@ -197,5 +197,5 @@ fn extent(report: &CheckReport) -> String {
         "-" | "<stdin>" => "standard input",
         name => name,
     });
-    few(&files.collect::<Vec<_>>())
+    join_abbreviated(&files.collect::<Vec<_>>())
 }

@@ -14,14 +14,14 @@ impl StackDeploy {
             name: self.stack_name(),
             files: self.source.files.iter().map(shown).collect(),
             env_files: self.all_env_files().map(shown).collect(),
-            given: self.source.given.names.iter().cloned().collect(),
+            given: self.source.deploy_time_variables.names.iter().cloned().collect(),
             from: self.origin_in_words(),
         }
     }
 
     /// Says how the stack was found, such as `deployed by Makefile:12`.
     fn origin_in_words(&self) -> String {
-        match &self.source.from {
+        match &self.source.origin {
             None => "named by the user".to_owned(),
             Some(Origin::Look) => match self.source.files.last().zip(self.source.comment) {
                 Some((file, line)) => format!("described in {}:{line}", file.display()),

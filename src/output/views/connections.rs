@@ -8,7 +8,7 @@ use swarm_plan_core::source::Sources;
 use crate::analysis::PreparedDeploy;
 use crate::analysis::requests::InboundRoutes;
 use crate::deploy::DeployInputs;
-use crate::deploy::relative;
+use crate::deploy::relativize_path;
 use crate::output::{CallingStack, Connections, StackDiagnostics};
 use crate::repository::disk;
 
@@ -22,7 +22,9 @@ pub(super) fn describe(
     others: &[String],
 ) -> Connections {
     let file_name = |name: &str| match Path::new(name) {
-        path if path.is_absolute() => relative(disk::clean(path)).display().to_string(),
+        path if path.is_absolute() => {
+            relativize_path(disk::normalize_path(path)).display().to_string()
+        }
         _ => name.to_owned(),
     };
     let hidden =

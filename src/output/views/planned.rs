@@ -15,7 +15,7 @@ use crate::analysis::swarm::{SwarmMember, SwarmModel};
 use crate::deploy::judged_swarm::{JudgedStack, RejectedStack, SwarmDeploys, missing_object};
 use crate::deploy::not_checked::nodes_without_size;
 use crate::deploy::{InputError, StackDeploy};
-use crate::output::few;
+use crate::output::join_abbreviated;
 use crate::output::reported_finding::DisprovedPart;
 use crate::output::views::{connections, status_findings};
 use crate::output::{Connections, ReportedFinding};
@@ -27,7 +27,7 @@ use crate::rules::framework::rule::Group;
 impl SwarmDeploys {
     /// Names the swarm after the labels of its chosen stacks.
     pub(crate) fn name(&self) -> String {
-        few(&self.chosen().map(StackDeploy::label).collect::<Vec<_>>())
+        join_abbreviated(&self.chosen().map(StackDeploy::label).collect::<Vec<_>>())
     }
 
     /// Returns the last file of the only chosen stack, if other stacks share its name and its label lacks that file.
@@ -161,7 +161,7 @@ impl PlannedSwarm {
                 .iter()
                 .filter(|it| !rules::id::MISSING_EXTERNAL_OBJECTS.contains(&it.rule));
             for (key, broken) in lasting.filter_map(|it| it.service.as_ref().zip(it.broken())) {
-                let worst = found.entry(Namespace(&member.name).name_of(key)).or_insert(broken);
+                let worst = found.entry(Namespace(&member.name).qualify(key)).or_insert(broken);
                 *worst = broken.max(*worst);
             }
         }

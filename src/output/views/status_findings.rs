@@ -135,7 +135,7 @@ fn describe_one(
         line,
         column,
         names,
-        breaks: weight.effect().is_certain_failure(),
+        fails_deploy: weight.effect().is_certain_failure(),
         weight,
         copies: original.copies(sources),
         doubted_service: doubted_service(original).map(str::to_owned),

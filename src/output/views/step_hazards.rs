@@ -8,7 +8,7 @@ use swarm_plan_core::plan::is_system_path;
 use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
 
 use crate::deploy_tools::command::SwarmSelection;
-use crate::rules::advice::try_again;
+use crate::rules::advice::force_restart_advice;
 use crate::rules::shared::order::Dependencies;
 
 /// Returns the reason to withhold the steps that update these services, and what to do first.
@@ -79,7 +79,7 @@ fn unfinished_migration(
         match service.versions().current() {
             VersionState::Failed => Some(format!(
                 "the migration {name} has failed: {}",
-                try_again(swarm, &service.spec)
+                force_restart_advice(swarm, &service.spec)
             )),
             VersionState::Serves if service.may_complete() => {
                 Some(format!("the migration {name} still runs: wait until it has ended"))

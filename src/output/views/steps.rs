@@ -3,7 +3,7 @@
 use indexmap::IndexSet;
 use rustc_hash::FxHashMap;
 use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::lifetime::has_health_check;
 use swarm_plan_core::swarm::spec::ServiceSpec;
@@ -11,8 +11,8 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 use crate::deploy::{DeployInputs, StackDeploy, is_stdin};
 use crate::deploy_tools::command::{SOME_STACK, SuggestedCommand, SwarmSelection};
 use crate::deploy_tools::{DeployFlags, Tool};
-use crate::output::few;
-use crate::output::text::shortened;
+use crate::output::join_abbreviated;
+use crate::output::text::join_at_most;
 use crate::output::views::order::CaptionedLines;
 use crate::output::views::step_hazards::share_storage;
 use crate::repository::discovery::Origin;
@@ -76,8 +76,11 @@ fn costs_of_removal(diff: &Diff) -> Vec<String> {
     for service in pruned.filter_map(|it| diff.running.services.get(&it.name)) {
         let action = SuggestedAction::Remove(&service.spec, diff.specs);
         if !action.losses().is_empty() {
-            sentences
-                .push(action.advise(format!("The first step removes {}", service.spec.name)) + ".");
+            sentences.push(
+                action
+                    .sentence_with_caveats(format!("The first step removes {}", service.spec.name))
+                    + ".",
+            );
         }
     }
     sentences
@@ -156,13 +159,19 @@ fn for_terminal(
     }
 
     let unknown = Vec::from_iter(&stack.unknown_variables);
-    let export =
-        if unknown.is_empty() { String::new() } else { format!("export {}, then ", few(&unknown)) };
+    let export = if unknown.is_empty() {
+        String::new()
+    } else {
+        format!("export {}, then ", join_abbreviated(&unknown))
+    };
     let set = if is_guessed { "set STACK to its name, then " } else { "" };
     let label = deploy.label();
 
     CaptionedLines {
-        text: format!("To deploy {label} in {}, {set}{export}run:", count(steps.len(), "step")),
+        text: format!(
+            "To deploy {label} in {}, {set}{export}run:",
+            format_count(steps.len(), "step")
+        ),
         lines,
     }
 }
@@ -194,8 +203,8 @@ fn for_script(steps: &[Step], diff: &Diff, stack: &Stack, deploy: &StackDeploy) 
             "To deploy {} in {}, {set}export the variables that {script} sets ({}). Then run these commands \
              in order, and stop if one fails:",
             deploy.label(),
-            count(steps.len(), "step"),
-            shortened(&variable_names(stack), MAX_VARIABLES, "and")
+            format_count(steps.len(), "step"),
+            join_at_most(&variable_names(stack), MAX_VARIABLES, "and")
         ),
         lines,
     }
@@ -233,8 +242,10 @@ fn remove_part(
 /// Whether the stack uses values that only its real deploy provides.
 fn supplies_values(deploy: &StackDeploy, stack: &Stack) -> bool {
     let method = &deploy.source.method;
-    let loads_files = !deploy.source.sourced.is_empty() || !method.loaded.files.is_empty();
-    let has_outside_values = !deploy.source.given.is_empty() || !stack.unknown_variables.is_empty();
+    let loads_files =
+        !deploy.source.sourced_env_files.is_empty() || !method.loaded_env_files.files.is_empty();
+    let has_outside_values =
+        !deploy.source.deploy_time_variables.is_empty() || !stack.unknown_variables.is_empty();
     let script_may_set_values = deploy.script().is_some() && has_outside_values;
     let gives_values = loads_files || !method.variables.is_empty() || script_may_set_values;
 
@@ -249,18 +260,18 @@ fn obstacle_to_commands(deploy: &StackDeploy, stack: &Stack) -> Option<String> {
     let method = &deploy.source.method;
     let script = deploy.script();
 
-    let prepares_files = !stack.unknown.is_final()
+    let prepares_files = !stack.unknown.reaches_docker_unchanged()
         || method.interpolates_twice
         || !stack.files_elsewhere.is_empty()
         || method.working_dir.is_some();
-    let runs_elsewhere = matches!(deploy.source.from, Some(Origin::Deployed { .. }))
+    let runs_elsewhere = matches!(deploy.source.origin, Some(Origin::Deployed { .. }))
         && script.is_some()
         && deploy.swarm_selection().is_none_or(|it| **it == SwarmSelection::some_ssh_host());
     let mut files = deploy.source.files.iter().chain(&deploy.source.env_files);
 
     let action = if method.tool() != Tool::Docker {
         "deploys it through another tool"
-    } else if !stack.unknown.marks.is_empty() {
+    } else if !stack.unknown.substitution_markers.is_empty() {
         "supplies its values"
     } else if prepares_files {
         "prepares its files"
@@ -325,6 +336,6 @@ fn caveat(diff: &Diff, dependencies: &Dependencies) -> Option<String> {
     Some(format!(
         "Without a health check, a step can end before its member is ready. Give {} an \
          `update_config.monitor` that outlasts the start.",
-        few(&unchecked)
+        join_abbreviated(&unchecked)
     ))
 }

@@ -9,7 +9,7 @@ mod data;
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::running::{DeployedState, RunningService, RunningTask, VersionState};
 use swarm_plan_core::plan::undo::{UndoMethod, UndoObstacle, UndoTarget};
-use swarm_plan_core::plural::{count, few};
+use swarm_plan_core::plural::{format_count, join_abbreviated};
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
 use swarm_plan_core::watch::{Progress, ProgressDetails, State};
 
@@ -229,7 +229,10 @@ impl WatchEvidence {
         if restarted > 0 {
             let is_start_first = service.spec.starts_first();
             let order = if is_start_first { "start-first" } else { "stop-first" };
-            effects.push(format!("will restart {} ({order})", count(restarted, "healthy task")));
+            effects.push(format!(
+                "will restart {} ({order})",
+                format_count(restarted, "healthy task")
+            ));
         }
         Undo::Run { command, effect: effects.join("; ") }
     }
@@ -243,7 +246,10 @@ impl WatchEvidence {
         let command = SuggestedCommand::docker(&self.swarm, "service rollback --detach")
             .argument(&progress.service);
         let effect = format!("{}; run it only once", restored(target));
-        Undo::Run { command, effect: SuggestedAction::RollBack(progress, details).advise(effect) }
+        Undo::Run {
+            command,
+            effect: SuggestedAction::RollBack(progress, details).sentence_with_caveats(effect),
+        }
     }
 }
 
@@ -262,7 +268,7 @@ fn restored(target: &UndoTarget) -> String {
     let keys = target.other_keys();
     if !keys.is_empty() {
         // A line break in the name of a variable would end the shell comment.
-        parts.push(format!("the previous {}", few(&keys).escape_debug()));
+        parts.push(format!("the previous {}", join_abbreviated(&keys).escape_debug()));
     }
     if parts.is_empty() {
         parts.push("the previous spec".to_owned());

@@ -138,7 +138,7 @@ fn is_resolved(
     flags: DeployFlags,
     running: &DeployedState,
 ) -> bool {
-    let old = running.services.get(&Namespace(stack).name_of(&service.name.value));
+    let old = running.services.get(&Namespace(stack).qualify(&service.name.value));
     flags.resolves(
         old.and_then(|it| it.spec.labels.get(IMAGE_LABEL)).map(String::as_str) != name(service),
     )

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use swarm_plan_core::image::build::{Builds, ImageBuild, Recipe, may_equal};
-use swarm_plan_core::image::repository;
+use swarm_plan_core::image::image_repository_name;
 
 use crate::deploy_tools::Tool;
 use crate::repository::discovery::facts::DeployFacts;
@@ -105,7 +105,7 @@ impl BuildFacts {
         run: Option<&str>,
     ) {
         let recipe = command.recipe(world, folders);
-        for image in command.images.iter().map(|it| placeholder::shown(it)) {
+        for image in command.images.iter().map(|it| placeholder::display_with_wildcards(it)) {
             if command.pushes {
                 self.push(&image);
             } else if let Some(run) = run
@@ -123,21 +123,27 @@ impl BuildFacts {
     }
 
     pub(super) fn push(&mut self, image: &str) {
-        add(&mut self.pushed, repository(&placeholder::shown(image)).to_owned());
+        add(
+            &mut self.pushed,
+            image_repository_name(&placeholder::display_with_wildcards(image)).to_owned(),
+        );
     }
 
     pub(super) fn update(&mut self, run: &str, service: &str) {
-        add(&mut self.updated, (run.to_owned(), placeholder::shown(service)));
+        add(&mut self.updated, (run.to_owned(), placeholder::display_with_wildcards(service)));
     }
 
     pub(super) fn create(&mut self, object: &'static str, name: &str) {
-        add(Arc::make_mut(&mut self.created), (object, placeholder::shown(name)));
+        add(Arc::make_mut(&mut self.created), (object, placeholder::display_with_wildcards(name)));
     }
 
     /// Records that a command may write the file at a path, if that is in YAML or TOML.
     pub(super) fn rewrite(&mut self, file: &str) {
         if [".toml", ".yaml", ".yml"].iter().any(|it| file.ends_with(it)) {
-            add(Arc::make_mut(&mut self.rewritten), placeholder::shown(path::name(file)));
+            add(
+                Arc::make_mut(&mut self.rewritten),
+                placeholder::display_with_wildcards(path::name(file)),
+            );
         }
     }
 
@@ -168,7 +174,9 @@ impl BuildFacts {
             own.map(|(_, name)| name.clone()).collect()
         };
         let mut unpushed = of_deploy(&self.local);
-        unpushed.retain(|image| !self.pushed.iter().any(|it| may_equal(it, repository(image))));
+        unpushed.retain(|image| {
+            !self.pushed.iter().any(|it| may_equal(it, image_repository_name(image)))
+        });
 
         Builds {
             all: Arc::clone(&self.all),

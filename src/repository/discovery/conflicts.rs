@@ -18,12 +18,12 @@ pub(super) fn record(tree: &Tree, scripts: &[&ScriptFile], stacks: &mut [Discove
             continue;
         }
 
-        for file in &facts.method.loaded.files {
+        for file in &facts.method.loaded_env_files.files {
             lines.entry(file.path.clone()).or_insert_with(|| first_line(&tree.text(&file.path)?));
         }
 
         let callers = facts.routes.iter().filter_map(|it| it.run.split([' ', ':']).next());
-        let loaded = facts.method.loaded.files.iter().map(|it| it.path.as_str());
+        let loaded = facts.method.loaded_env_files.files.iter().map(|it| it.path.as_str());
         for path in callers.chain(deployed_by(&stack.from)).chain(loaded) {
             if let Some(Some(line)) = lines.get(path) {
                 facts.method.conflicts.insert(tree.path(path), *line);

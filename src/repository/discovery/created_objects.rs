@@ -3,7 +3,7 @@
 use swarm_plan_core::stack::Object;
 
 use crate::repository::discovery::DeployEvidence;
-use crate::repository::discovery::kind::{ScriptFormat, kind};
+use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::route::DeployTarget;
 use crate::repository::discovery::script_facts::{DeployCommand, RunMoment};
 
@@ -27,11 +27,12 @@ impl CreatedObject {
 
         // The jobs of a pipeline follow each other, whereas the user might never run another Make target.
         let run = &self.moment.run;
-        let is_pipeline = run.split(' ').next().and_then(kind) == Some(ScriptFormat::Yaml);
+        let is_pipeline =
+            run.split(' ').next().and_then(detect_script_format) == Some(ScriptFormat::Yaml);
         let is_earlier_job = is_pipeline && *run != deploy.run;
 
         deploy.evidence == DeployEvidence::Deployed
             && (is_earlier_job || self.moment.before(deploy).is_some())
-            && !self.target.differs_from(&deploy.trail.target())
+            && !self.target.differs_from(&deploy.run_state.target())
     }
 }

@@ -5,7 +5,7 @@
 
 use log::{Level, debug, log_enabled};
 
-use crate::repository::discovery::kind::kind;
+use crate::repository::discovery::kind::detect_script_format;
 use crate::repository::discovery::{
     DeployEvidence, DeployFacts, ExcludedStackFile, Origin, Project, Reason, StackDefinition, Tree,
 };
@@ -18,7 +18,7 @@ pub(super) fn reads(file: &str) {
 /// Logs a file that is read only when it is needed, such as an env file.
 pub(super) fn reads_on_demand(tree: &Tree, file: &str) {
     // A file of a known kind was logged when it was classified.
-    if log_enabled!(Level::Debug) && kind(file).is_none() && tree.has(file) {
+    if log_enabled!(Level::Debug) && detect_script_format(file).is_none() && tree.has(file) {
         reads(file);
     }
 }

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use rustc_hash::FxHashMap;
 
-use crate::repository::discovery::words::{GENERIC, words};
+use crate::repository::discovery::words::{GENERIC, split_lowercase_words};
 use crate::repository::discovery::{StackDefinition, path};
 use crate::repository::disk::stack_name;
 
@@ -14,7 +14,8 @@ use crate::repository::disk::stack_name;
 /// one stack per file, so `stacks/monitoring.yml` is named `monitoring`.
 pub(crate) fn default_stack_name(directory: &Path, first_file: Option<&Path>) -> String {
     let directory_name = stack_name(directory);
-    let is_collection = words(&directory_name).last().is_some_and(|it| it == "stacks");
+    let is_collection =
+        split_lowercase_words(&directory_name).last().is_some_and(|it| it == "stacks");
     let file = first_file.filter(|it| is_collection && it.extension().is_some());
     file.and_then(|it| name_after_file(it.file_name()?.to_str()?)).unwrap_or(directory_name)
 }

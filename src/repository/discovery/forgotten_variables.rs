@@ -134,7 +134,7 @@ fn record_forgotten(
     if !facts.unknown.variables {
         return;
     }
-    if facts.method.loaded.files.iter().any(|it| it.unread_line.is_some()) {
+    if facts.method.loaded_env_files.files.iter().any(|it| it.unread_line.is_some()) {
         return;
     }
 

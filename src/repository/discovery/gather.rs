@@ -6,7 +6,7 @@ use crate::deploy_tools::DeployMethod;
 use crate::repository::discovery::deployment::{Origin, StackDefinition};
 use crate::repository::discovery::path;
 use crate::repository::discovery::tree::Tree;
-use crate::repository::discovery::words::words;
+use crate::repository::discovery::words::split_lowercase_words;
 use crate::repository::discovery::world::DiscoveryFiles;
 use crate::repository::discovery::writes;
 
@@ -97,8 +97,12 @@ pub(super) fn is_always_set(name: &str, from: &str) -> bool {
 /// Returns whether a missing env file has a sample next to it, as `live.env` has in `live.sample`.
 pub(super) fn has_sample(world: &DiscoveryFiles, file: &str) -> bool {
     let is_sample = |word: &String| EXAMPLES.contains(&word.as_str());
-    let own = |name: &str| words(name).into_iter().filter(|it| it != "env" && !is_sample(it));
+    let own = |name: &str| {
+        split_lowercase_words(name).into_iter().filter(|it| it != "env" && !is_sample(it))
+    };
     let mut siblings = world.below(path::folder(file), false).filter(|it| !it.contains('/'));
     file.contains("env")
-        && siblings.any(|it| words(it).iter().any(is_sample) && own(it).eq(own(path::name(file))))
+        && siblings.any(|it| {
+            split_lowercase_words(it).iter().any(is_sample) && own(it).eq(own(path::name(file)))
+        })
 }

@@ -61,13 +61,13 @@ const CODE: [&str; 18] = [
 /// Whether a file that a command names can have commands of its own.
 pub(crate) fn is_program(path: &str) -> bool {
     matches!(
-        kind(path::name(path)),
+        detect_script_format(path::name(path)),
         Some(ScriptFormat::Shell | ScriptFormat::Make | ScriptFormat::Just)
     ) || path.rsplit_once('.').is_some_and(|(_, ending)| CODE.contains(&ending))
 }
 
 /// Returns the format of a file, or `None` if discovery does not need to read it.
-pub(crate) fn kind(path: &str) -> Option<ScriptFormat> {
+pub(crate) fn detect_script_format(path: &str) -> Option<ScriptFormat> {
     let name = path::name(path);
     let (stem, ending) = match name.rsplit_once('.') {
         Some(("", _)) | None => (name, ""),

@@ -195,12 +195,13 @@ fn infer_from_other_deploys<'a>(
         // Copy the tool and its flags, but reset what holds only for the other command: its variables and its
         // mistakes.
         if deploy.facts.method.tool.is_none() {
-            let DeployMethod { variables, loaded, lost_variables, refused, .. } =
-                DeployMethod::default();
+            let DeployMethod {
+                variables, loaded_env_files: loaded, lost_variables, refused, ..
+            } = DeployMethod::default();
             deploy.facts.method = DeployMethod {
                 variables,
                 lost_variables,
-                loaded,
+                loaded_env_files: loaded,
                 refused,
                 ..other.facts.method.clone()
             };

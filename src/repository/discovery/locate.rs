@@ -1,6 +1,6 @@
 //! Finds the file that a deploy command names, without mistaking a file of the same name for it.
 
-use crate::repository::discovery::kind::{ScriptFormat, kind};
+use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::script_facts::DeployCommand;
@@ -48,7 +48,7 @@ pub(super) fn find(
     }
 
     // A path into a directory that the repository lacks can mean any of the matches, unless it is certainly local.
-    let is_local = !deploy.is_document && deploy.trail.host.is_none();
+    let is_local = !deploy.is_document && deploy.run_state.host.is_none();
     let script = world.tree.text(&deploy.path).unwrap_or_default();
     let has_known_directory = has_own_directory(&deploy.path, &script)
         && placeholder::is_known(wanted)
@@ -97,7 +97,7 @@ fn is_within_reach(script_path: &str, source: &ScriptPath, wanted: &str, file: &
 
 /// Whether it is known in which directory a script runs. Others may be meant to run in any directory.
 fn has_own_directory(script: &str, text: &str) -> bool {
-    match kind(script) {
+    match detect_script_format(script) {
         Some(ScriptFormat::Shell) => !script.contains('/') || text.contains("dirname"),
         Some(ScriptFormat::Make | ScriptFormat::Just) => true,
         Some(ScriptFormat::Yaml) => script.starts_with(".git") && !text.contains("ssh"),

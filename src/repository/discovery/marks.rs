@@ -8,7 +8,7 @@ use memchr::memmem;
 use regex::Regex;
 use swarm_plan_core::memo::Memo;
 
-use crate::models::words::typos;
+use crate::models::words::edit_distance_within;
 use crate::repository::discovery::locate::TEMPLATES;
 use crate::repository::discovery::programs::ProgramAction;
 use crate::repository::discovery::shell::{SedSubstitution, substitutions, used};
@@ -131,7 +131,8 @@ pub(super) fn marks(text: &str) -> impl Iterator<Item = &str> {
 /// Whether the text after `{{` is one of Swarm's placeholders, or a misspelling such as `.Nod.ID` or `Task.Slot`.
 fn resembles_swarm(expression: &str) -> bool {
     let lower = expression.trim_matches(['.', ' ', '}']).to_ascii_lowercase();
-    let is_near = |word: &str, all: &[&str]| all.iter().any(|it| typos(word, it, 1).is_some());
+    let is_near =
+        |word: &str, all: &[&str]| all.iter().any(|it| edit_distance_within(word, it, 1).is_some());
     let mut words = lower.split('.');
     let is_jinja = !expression.starts_with('.')
         && expression.ends_with(" }}")

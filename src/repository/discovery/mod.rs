@@ -477,7 +477,8 @@ fn guess_stacks(
             // listed as its own missing base, and is left to `skip_reason`.
             let missing = missing_bases.get(path);
             let missing = missing.filter(|it| *it != path);
-            let reason = missing.map(|it| Reason::MadeBase(placeholder::shown(it)));
+            let reason =
+                missing.map(|it| Reason::MadeBase(placeholder::display_with_wildcards(it)));
             (path, reason.or_else(|| heuristics::skip_reason(world, path, file, context)))
         });
     let (stacks, mut left_out) = heuristics::stacks(world, candidates.collect(), context);

@@ -24,7 +24,7 @@ use crate::repository::discovery::{
     DeployEvidence, DeployFacts, DeployId, ExcludedStackFile, Reason, RepositoryOverview,
     StackDefinition, Tree, debug_log, discover, forgotten_variables, label, listed, name_of,
 };
-use crate::repository::disk::{base, below, clean, is_tidy};
+use crate::repository::disk::{base, below, is_tidy, normalize_path};
 use crate::repository::phase::Phase;
 
 /// The stacks of a repository, both discovered and listed in the settings.
@@ -68,7 +68,7 @@ pub fn root_of(folder: &Path, files: &dyn Files) -> PathBuf {
 
 /// Returns an absolute `path` relative to `root`, with `/` as the separator. A path outside the root stays absolute.
 pub(super) fn relative_to(root: &Path, path: &Path) -> String {
-    let path = if is_tidy(path) { Cow::from(path) } else { clean(path).into() };
+    let path = if is_tidy(path) { Cow::from(path) } else { normalize_path(path).into() };
     let path = below(&path, root).unwrap_or(&path).to_string_lossy().into_owned();
     if cfg!(windows) { path.replace('\\', "/") } else { path }
 }
@@ -269,7 +269,7 @@ impl Project {
         let method = self.facts(stack).method;
         let read = |it: &str| Some((tree.path(it).display().to_string(), tree.text(it)?));
         method.environment(
-            MisreadFile::among(&method.loaded, &environment, read),
+            MisreadFile::among(&method.loaded_env_files, &environment, read),
             environment,
             &self.root,
             name,

@@ -120,7 +120,7 @@ pub(super) fn settled(text: &str) -> Option<Cow<'_, str>> {
 }
 
 /// Formats the string for a message, with `*` for each unknown part.
-pub(super) fn shown(text: &str) -> String {
+pub(super) fn display_with_wildcards(text: &str) -> String {
     let parts =
         parts(text).into_iter().map(|it| if let StringPart::Known(it) = it { it } else { "*" });
     parts.collect()

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use crate::repository::discovery::facts::DiscoveredStack;
-use crate::repository::discovery::kind::{ScriptFormat, kind};
+use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::script::ScriptFile;
-use crate::repository::discovery::words::{GENERIC, stem_words, words};
+use crate::repository::discovery::words::{GENERIC, split_lowercase_words, stem_words};
 use crate::repository::discovery::{DeployEvidence, DeployRoute, deployed_by, path};
 
 /// The kinds of environments.
@@ -147,7 +147,7 @@ impl PathPurposes {
                 && !means(word, PathWordMeaning::SampleFile)
                 && word != "tests"
         };
-        self.deployed.extend(words(name).into_iter().filter(is_environment));
+        self.deployed.extend(split_lowercase_words(name).into_iter().filter(is_environment));
     }
 
     /// Notes the environments that a deploy script selects, as with `hosts: test` or `--env test`.
@@ -177,11 +177,13 @@ impl PathPurposes {
 
     /// Whether a file is a manual, a sample, a test or a retired copy, and so gives no value to a deploy.
     pub(crate) fn is_illustration(&self, file: &str) -> bool {
-        kind(file) == Some(ScriptFormat::Document)
+        detect_script_format(file) == Some(ScriptFormat::Document)
             || is_vendored(file)
             || is_retired(file)
             || file.contains("env.template")
-            || words(file).iter().any(|it| self.shows(it, PathWordMeaning::Illustration))
+            || split_lowercase_words(file)
+                .iter()
+                .any(|it| self.shows(it, PathWordMeaning::Illustration))
     }
 }
 
@@ -203,7 +205,7 @@ pub(crate) fn is_retired(file: &str) -> bool {
     }
 
     path::folder(file).split('/').any(|directory| {
-        let own = without_fillers(words(directory));
+        let own = without_fillers(split_lowercase_words(directory));
         says_so(&own)
             || !own.is_empty() && own.iter().all(|it| means(it, PathWordMeaning::RetiredIfAlone))
     })
@@ -222,11 +224,13 @@ fn without_fillers(mut words: Vec<String>) -> Vec<String> {
 /// Whether a script is a test. Its commands deploy nothing.
 pub(super) fn is_test(file: &str) -> bool {
     let name = path::name(file).to_ascii_lowercase();
-    let is_named = words(&name).iter().any(|it| matches!(it.as_str(), "test" | "tests" | "spec"));
+    let is_named = split_lowercase_words(&name)
+        .iter()
+        .any(|it| matches!(it.as_str(), "test" | "tests" | "spec"));
     // A directory or a script called `test` may be for an environment of that name.
     let is_suite = |it: &str| means(it, PathWordMeaning::TestSuite) || it == "test" && is_named;
 
-    match kind(file) {
+    match detect_script_format(file) {
         Some(ScriptFormat::Code) if is_named => true,
         Some(
             ScriptFormat::Code | ScriptFormat::Shell | ScriptFormat::Make | ScriptFormat::Just,

@@ -12,7 +12,7 @@ use swarm_plan_core::parallel::in_parallel;
 use crate::deploy_tools::{DOKPLOY_NETWORK, Tool};
 use crate::repository::discovery::builds::mentions_build;
 use crate::repository::discovery::deployment::{ExcludedStackFile, Reason};
-use crate::repository::discovery::kind::{ScriptFormat, kind};
+use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::purpose::PathPurposes;
 use crate::repository::discovery::script::budget::MAX_SCRIPT;
 use crate::repository::discovery::script::{self, ScriptFile, read_script};
@@ -45,7 +45,7 @@ pub(super) fn read(tree: &Tree, needs_scripts: bool) -> ClassifiedFiles {
     let mut files = ClassifiedFiles::default();
     let mut wanted: Vec<(&String, ScriptFormat)> = Vec::new();
     for path in &tree.files {
-        match kind(path) {
+        match detect_script_format(path) {
             Some(kind) if needs_scripts || kind == ScriptFormat::Yaml => {
                 debug_log::reads(path);
                 wanted.push((path, kind));

@@ -6,7 +6,7 @@ use swarm_plan_core::shell::deploy::CommandRefusal;
 
 use crate::deploy_tools::refused_commands::RefusedCommand;
 use crate::repository::discovery::facts::DiscoveredStack;
-use crate::repository::discovery::kind::{ScriptFormat, kind};
+use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::script_facts::{DeployCommand, ScriptFacts};
 use crate::repository::discovery::{DeployEvidence, DeployRoute, Tree};
 
@@ -49,7 +49,7 @@ fn certain_refusal(tree: &Tree, ways: &[&DeployCommand]) -> Option<RefusedComman
     let refusal = refusal.clone().filter(|_| ways.iter().all(|it| it.refusal.is_some()))?;
 
     // Other languages are only translated approximately, which can add or lose a word.
-    let is_translated = kind(path) == Some(ScriptFormat::Code)
+    let is_translated = detect_script_format(path) == Some(ScriptFormat::Code)
         || matches!(path.rsplit('.').next(), Some("ps1" | "bat" | "cmd"));
     let is_long_option =
         matches!(&refusal, CommandRefusal::UnknownOption(it) if it.starts_with("--"));

@@ -15,7 +15,7 @@ use crate::repository::discovery::evidence::DeployEvidence;
 use crate::repository::discovery::facts::{DeployFacts, DiscoveredStack};
 use crate::repository::discovery::forgotten_variables::CommandVariables;
 use crate::repository::discovery::heuristics;
-use crate::repository::discovery::kind::{ScriptFormat, kind};
+use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::locate::{self, TEMPLATES};
 use crate::repository::discovery::path::{self, is_yaml};
 use crate::repository::discovery::placeholder::{self, StringPart};
@@ -26,7 +26,7 @@ use crate::repository::discovery::script_facts::{
 };
 use crate::repository::discovery::shell::{
     ExportedEnvironment, OutputProcessing, ProgramOutput, RenderCommand, ScriptPath,
-    bind_selection, is_name,
+    bind_selection, is_shell_identifier,
 };
 use crate::repository::discovery::stack_file::StackFile;
 use crate::repository::discovery::steps::UnreadSteps;
@@ -485,7 +485,7 @@ impl Resolver<'_, '_> {
             return Some(PartialStack::Unread(reason.clone()));
         }
         if let Some(missing) = &reading.missing {
-            return Some(PartialStack::MissingFile(placeholder::shown(missing)));
+            return Some(PartialStack::MissingFile(placeholder::display_with_wildcards(missing)));
         }
 
         if !reading.values.is_empty() && self.lacks_images(&reading.files) {
@@ -506,7 +506,7 @@ impl Resolver<'_, '_> {
         let Some(text) = self.world.tree.text(file) else { return true };
         let file = env_file::parse(&text);
         let assigns = |assignment: &env_file::EnvAssignment| {
-            is_name(&assignment.name)
+            is_shell_identifier(&assignment.name)
                 && text[assignment.range.end..].trim_start_matches([' ', '\t']).starts_with('=')
         };
         file.assignments.is_empty() && file.given_up.is_empty()
@@ -572,7 +572,7 @@ impl Resolver<'_, '_> {
             self.exported(&reading);
         let given = DeployTimeVariables { names: given, others: others || reading.others };
         facts.method.variables = values;
-        facts.method.loaded = loaded;
+        facts.method.loaded_env_files = loaded;
         facts.method.absent_env_files = absent_env_files;
         facts.method.lost_variables = self.lost_variables(&reading, &facts, &given);
 
@@ -599,7 +599,7 @@ impl Resolver<'_, '_> {
                 line: deploy.line,
                 env_files: stack.env_files.clone(),
                 given: stack.given.clone(),
-                is_opaque: deploy.is_opaque,
+                is_opaque: deploy.may_have_unknown_variables,
             });
         }
 
@@ -634,7 +634,7 @@ impl Resolver<'_, '_> {
 
     /// Returns the way to the command, with the values that select the files of a reading.
     fn route(&self, reading: &Reading) -> DeployRoute {
-        let mut trail = self.deploy.trail.clone();
+        let mut trail = self.deploy.run_state.clone();
         for (name, value) in &reading.values {
             trail.take(format_args!("${name}"), value);
         }
@@ -703,7 +703,7 @@ fn shows_variables(deploy: &DeployCommand) -> bool {
     let start = deploy.run.split(' ').next().unwrap_or_default();
     start.starts_with(".github/")
         || matches!(
-            kind(start),
+            detect_script_format(start),
             Some(ScriptFormat::Shell | ScriptFormat::Make | ScriptFormat::Just)
         )
 }

@@ -6,11 +6,13 @@ use swarm_plan_core::stack::nodes::NodeSigns;
 
 use crate::deploy_tools::Tool;
 use crate::repository::discovery::heuristics::{RepositoryContext, is_sample};
-use crate::repository::discovery::kind::{ScriptFormat, kind};
+use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::purpose::{PathWordMeaning, is_retired, is_test, means};
 use crate::repository::discovery::script::ScriptFile;
 use crate::repository::discovery::stack_file::StackFile;
-use crate::repository::discovery::words::{EnvironmentSet, GENERIC, stem_words, words};
+use crate::repository::discovery::words::{
+    EnvironmentSet, GENERIC, split_lowercase_words, stem_words,
+};
 use crate::repository::discovery::world::DiscoveryFiles;
 use crate::repository::discovery::{DeployFacts, DeployRoute, StackDefinition, path};
 
@@ -50,7 +52,8 @@ impl FileRole {
         let is_remote = |route: &DeployRoute| {
             let script = route.run.split([' ', ':']).next().unwrap_or_default();
             let is_task = path::name(script).to_ascii_lowercase().starts_with("taskfile");
-            route.target.is_given() || kind(script) == Some(ScriptFormat::Yaml) && !is_task
+            route.target.is_given()
+                || detect_script_format(script) == Some(ScriptFormat::Yaml) && !is_task
         };
         let is_local = facts.method.tool.is_none_or(|it| it == Tool::Docker)
             && !facts.routes.iter().any(is_remote);
@@ -90,7 +93,7 @@ fn is_clearly_local(file: &str) -> bool {
 
     path::name(file).split('.').skip(1).any(is_workstation)
         || only_says_local(stem_words(file))
-        || only_says_local(words(path::name(path::folder(file))))
+        || only_says_local(split_lowercase_words(path::name(path::folder(file))))
 }
 
 /// Whether the path of a file names production or staging.
@@ -147,7 +150,7 @@ fn reserves_gpu(text: &str) -> bool {
         )
     };
     text.lines().any(|line| {
-        let line = words(line.split('#').next().unwrap_or_default());
+        let line = split_lowercase_words(line.split('#').next().unwrap_or_default());
         line.windows(2).any(is_request) || line == ["gpu"] && text.contains("capabilities:")
     })
 }

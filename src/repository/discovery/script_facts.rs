@@ -117,7 +117,7 @@ pub(super) struct DeployCommand {
     /// Whether the environment may have variables other than those in `given`.
     pub(super) others: bool,
     /// Whether a command that was not understood may have set or exported variables.
-    pub(super) is_opaque: bool,
+    pub(super) may_have_unknown_variables: bool,
     /// Whether a loop over a list that could not be read chooses its files.
     pub(super) has_unread_list: bool,
     pub(super) method: DeployMethod,
@@ -130,7 +130,7 @@ pub(super) struct DeployCommand {
     /// The number of deploys that were recorded earlier in that run.
     pub(super) position: usize,
     /// What the run has done on its way here: its branches, its target, and the stacks that it removed.
-    pub(super) trail: RunState,
+    pub(super) run_state: RunState,
     pub(super) reached: Reached,
 }
 
@@ -178,7 +178,7 @@ pub(super) struct RunMoment {
 impl RunMoment {
     /// Returns the number of earlier deploys, if a run can pass this point and then reach `deploy`.
     pub(super) fn before(&self, deploy: &DeployCommand) -> Option<usize> {
-        let taken = &deploy.trail.branches;
+        let taken = &deploy.run_state.branches;
         let differs = |own: &Rc<ConditionBranch>| {
             taken.iter().any(|it| it.condition == own.condition && it.arm != own.arm)
         };
@@ -250,7 +250,7 @@ impl DeployCommand {
     pub(super) fn exported(&self) -> ExportedEnvironment {
         ExportedEnvironment {
             values: self.method.variables.clone(),
-            loaded: self.method.loaded.clone(),
+            loaded: self.method.loaded_env_files.clone(),
             given: self.given.clone(),
             others: self.others,
             env_files: self.env_files.clone(),
@@ -430,15 +430,15 @@ impl ScriptFacts {
         let name = match placeholder::settled(name) {
             Some(name) => name.into_owned(),
             None if object == Object::Network => return,
-            None => placeholder::shown(name),
+            None => placeholder::display_with_wildcards(name),
         };
-        let target = state.trail.target();
+        let target = state.run_state.target();
         self.created.insert(CreatedObject { object, name, target, moment: self.moment(state) });
     }
 
     fn moment(&self, state: &ShellState) -> RunMoment {
         let position = self.deploys.len() - self.first_of_run;
-        RunMoment { run: self.run.clone(), position, branches: state.trail.branches.clone() }
+        RunMoment { run: self.run.clone(), position, branches: state.run_state.branches.clone() }
     }
 
     /// Records that a program that is not understood gets a word, if that can be the path of a stack file.
@@ -496,11 +496,11 @@ impl ScriptFacts {
         if !place.is_document {
             method.fresh_values = state.fresh_values();
         }
-        method.loaded = loaded;
+        method.loaded_env_files = loaded;
         method.absent_env_files = absent_env_files;
         method.logins.clone_from(&self.logins);
         if !self.is_example {
-            method.removal = method.removal.or_else(|| state.trail.removal(name.as_deref()?));
+            method.removal = method.removal.or_else(|| state.run_state.removal(name.as_deref()?));
         }
 
         let line = place.line(at);
@@ -512,7 +512,7 @@ impl ScriptFacts {
         self.deploys.push(DeployCommand {
             run,
             position: self.deploys.len() - self.first_of_run,
-            trail: RunState::clone(&state.trail),
+            run_state: RunState::clone(&state.run_state),
             reached: self.reached(),
             path: place.path.clone(),
             line,
@@ -527,7 +527,7 @@ impl ScriptFacts {
             env_files,
             given,
             others,
-            is_opaque: state.is_opaque,
+            may_have_unknown_variables: state.may_have_unknown_variables,
             has_unread_list: self.unread_loops > 0,
             method,
             partial: None,

@@ -12,8 +12,8 @@ use crate::analysis::policy;
 use crate::analysis::settings::{
     self, DeploySettings, Levels, Mistake, Settings, StackSetting, WILDCARD,
 };
-use crate::repository::disk::clean;
 use crate::repository::disk::decode::{Undecodable, decode};
+use crate::repository::disk::normalize_path;
 
 /// The name of the settings file.
 pub const NAME: &str = "swarm-plan.toml";
@@ -92,7 +92,7 @@ impl SettingsFile {
 
     /// Resolves a path from the settings to an absolute path.
     pub fn path(&self, text: &str) -> PathBuf {
-        clean(&self.folder.join(text))
+        normalize_path(&self.folder.join(text))
     }
 
     /// Returns the inventory that the settings name, or `None` if the path is absent or empty.

@@ -123,7 +123,7 @@ impl DiscoveryResults<'_, '_> {
 }
 
 fn is_named_local(file: &str) -> bool {
-    words::words(file).iter().any(|it| means(it, PathWordMeaning::Local))
+    words::split_lowercase_words(file).iter().any(|it| means(it, PathWordMeaning::Local))
 }
 
 /// Whether Compose reads a file without being given its name.

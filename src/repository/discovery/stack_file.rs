@@ -11,7 +11,7 @@ use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::yaml::{self, Entry, Map, Node, Value};
 
 use crate::deploy_tools::jinja;
-use crate::models::words::nearest;
+use crate::models::words::closest_spelling;
 use crate::repository::discovery::marks::{marks, template_marks};
 use crate::repository::discovery::resolve::is_stack_name;
 use crate::repository::discovery::role::is_named_for_swarm;
@@ -280,7 +280,7 @@ impl StackFile {
 /// Whether a top-level entry is `services`, possibly misspelled, or has services that belong there.
 fn is_meant_as_services(Entry { key, node }: &Entry) -> bool {
     key.text == "services"
-        || nearest(&key.text, ["services"]).is_some()
+        || closest_spelling(&key.text, ["services"]).is_some()
         || is_service(node)
         || node.as_map().is_some_and(|map| map.entries.iter().all(|it| is_service(&it.node)))
 }

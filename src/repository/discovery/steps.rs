@@ -125,7 +125,8 @@ impl<'f> UnreadSteps<'f> {
         let filters = processing.filters.iter().filter(|it| !is_understood(it));
         let programs =
             filters.filter_map(|it| it.first()).chain(steps.iter().map(|it| &it.program));
-        let mut programs: Vec<_> = programs.map(|it| placeholder::shown(it)).collect();
+        let mut programs: Vec<_> =
+            programs.map(|it| placeholder::display_with_wildcards(it)).collect();
         programs.dedup();
         programs
     }

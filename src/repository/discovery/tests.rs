@@ -219,7 +219,7 @@ const MARKED: &str = "# For __HOST__\nservices:\n  web:\n    image: example/web:
 fn marks(files: &[(&str, &str)]) -> Vec<String> {
     let unknown = deployed(&[&[("a.yml", MARKED)], files].concat()).remove(0).facts.unknown;
     assert_eq!(unknown.partial, None, "{files:?}");
-    unknown.marks
+    unknown.substitution_markers
 }
 
 #[test]
@@ -330,7 +330,7 @@ fn make_exports_the_variables_of_included_files() {
                 .variables
                 .get("TAG")
                 .cloned()
-                .or_else(|| method.loaded.values["TAG"].1.value())
+                .or_else(|| method.loaded_env_files.values["TAG"].1.value())
                 .as_deref(),
             Some("2.7"),
             "{make}"

@@ -55,7 +55,8 @@ pub(super) fn record(
 
     record_namesakes(stacks);
     for found in stacks {
-        found.facts.unknown.marks = replaced_marks(world, &rewrites, &replacing_programs, found);
+        found.facts.unknown.substitution_markers =
+            replaced_marks(world, &rewrites, &replacing_programs, found);
         add_suspected_marks(world, scripts, found);
         found.facts.unknown.files =
             files_elsewhere(world, scripts, &submodules, found, &mut downloads);
@@ -132,11 +133,13 @@ fn add_suspected_marks(
     let mut suspected =
         if knows_all_steps { Vec::new() } else { suspected_marks(world, scripts, stack) };
     let is_guessed = stack.from == Origin::Look;
-    suspected.retain(|it| (is_guessed || it.starts_with("{{")) && !unknown.marks.contains(it));
+    suspected.retain(|it| {
+        (is_guessed || it.starts_with("{{")) && !unknown.substitution_markers.contains(it)
+    });
 
     unknown.is_template =
-        !suspected.is_empty() || unknown.marks.iter().any(|it| it.starts_with("{{"));
-    unknown.marks.append(&mut suspected);
+        !suspected.is_empty() || unknown.substitution_markers.iter().any(|it| it.starts_with("{{"));
+    unknown.substitution_markers.append(&mut suspected);
 }
 
 /// Records the aliases whose anchors are in another file. YAML has no such aliases, so a tool has to concatenate the files.
@@ -155,7 +158,7 @@ fn record_foreign_aliases(
         for alias in names_after('*', &text).filter(|it| !own.contains(it)) {
             if let Some(path) = anchors.get_or_init(|| shared_anchors(world)).get(alias) {
                 unknown.partial.get_or_insert_with(|| PartialStack::SuppliedBy(path.clone()));
-                unknown.marks.push(format!("*{alias}"));
+                unknown.substitution_markers.push(format!("*{alias}"));
             }
         }
     }

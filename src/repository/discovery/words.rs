@@ -17,7 +17,7 @@ const SPELLINGS: [(&str, &str); 6] = [
 pub(super) const GENERIC: &[&str] = &["stack", "compose", "docker", "swarm", "service", "services"];
 
 /// Returns the words of a path or a name, in lowercase.
-pub(crate) fn words(text: &str) -> Vec<String> {
+pub(crate) fn split_lowercase_words(text: &str) -> Vec<String> {
     let words = text.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty());
     words.map(str::to_lowercase).collect()
 }
@@ -25,7 +25,7 @@ pub(crate) fn words(text: &str) -> Vec<String> {
 /// Returns the words in the name of a file, without its extension.
 pub(super) fn stem_words(file: &str) -> Vec<String> {
     let name = path::name(file);
-    words(name.rsplit_once('.').map_or(name, |(stem, _)| stem))
+    split_lowercase_words(name.rsplit_once('.').map_or(name, |(stem, _)| stem))
 }
 
 /// Returns a number for the kind of environment that a lowercase word names. It is less than 8.
@@ -40,7 +40,7 @@ pub(crate) struct EnvironmentSet(u8);
 impl EnvironmentSet {
     /// Returns the environments among the words of paths or names.
     pub(crate) fn named_in(texts: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
-        let all = texts.into_iter().flat_map(|it| words(it.as_ref()));
+        let all = texts.into_iter().flat_map(|it| split_lowercase_words(it.as_ref()));
         Self(all.filter_map(|it| environment(&it)).fold(0, |all, it| all | 1 << it))
     }
 

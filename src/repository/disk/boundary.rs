@@ -14,7 +14,7 @@ use rustc_hash::FxHashMap;
 
 use crate::masking::mask::stream;
 use crate::repository::disk::decode::decode;
-use crate::repository::disk::{absolute, clean, git};
+use crate::repository::disk::{absolute, git, normalize_path};
 
 /// The paths on the command line.
 #[derive(Debug, Default)]
@@ -40,7 +40,8 @@ static BOUNDARY: OnceLock<Boundary> = OnceLock::new();
 /// Sets the boundary to the repository of the current directory. Without one, uses the checkout of a CI job
 /// or the repository of the first named stack. If there is none of these, no file is outside.
 pub(crate) fn enforce(named: fn() -> NamedPaths) {
-    let repository = |path: &Path| Some(git::root_of(&clean(&absolute(path).ok()?))?.to_owned());
+    let repository =
+        |path: &Path| Some(git::root_of(&normalize_path(&absolute(path).ok()?))?.to_owned());
     let checkout = || ["GITHUB_WORKSPACE", "CI_PROJECT_DIR"].into_iter().find_map(env::var_os);
     let root = repository(Path::new("."))
         .or_else(|| checkout().map(PathBuf::from))

@@ -10,7 +10,7 @@ use std::{env, fs};
 
 use rustc_hash::FxHashMap;
 
-use crate::repository::disk::{absolute, clean, git_process, read_regular};
+use crate::repository::disk::{absolute, git_process, normalize_path, read_regular};
 
 /// A part of the files that a repository tracks.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
@@ -40,7 +40,7 @@ static TRACKED: LazyLock<Mutex<FxHashMap<(OsString, Part), Tracked>>> =
 
 /// Returns whether Git stores a tracked file through a filter other than Git LFS.
 pub(super) fn may_be_encrypted(path: &Path) -> bool {
-    let path = clean(path);
+    let path = normalize_path(path);
     path.ancestors().skip(1).any(has_filter) && lists(&path, Part::Filtered)
 }
 
@@ -123,7 +123,7 @@ fn stamp_of(index: &Path) -> Stamp {
 /// Returns the path of the index. In a hook of `git commit -a`, that is a temporary file which
 /// `GIT_INDEX_FILE` names. The variable does not apply to other repositories, such as submodules.
 fn index(root: &Path) -> Option<PathBuf> {
-    let git = clean(&folder(root)?);
+    let git = normalize_path(&folder(root)?);
     let named = env::var_os("GIT_INDEX_FILE").map(|it| root.join(it));
     Some(named.filter(|it| is_index_of(it, root, &git)).unwrap_or_else(|| git.join("index")))
 }

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
-use crate::repository::disk::{clean, git, read_regular};
+use crate::repository::disk::{git, normalize_path, read_regular};
 
 /// A fingerprint of `HEAD` that changes with each commit or checkout. It is equal for all
 /// directories without a repository.
@@ -20,7 +20,7 @@ impl Head {
     /// Returns the files that Git writes for a commit, a checkout or `git add` in the repository at `root`.
     pub(crate) fn files_to_watch(root: &Path) -> Vec<PathBuf> {
         let Some(folder) = git::folder(root) else { return Vec::new() };
-        ["HEAD", "logs/HEAD", "index"].map(|it| clean(&folder.join(it))).into()
+        ["HEAD", "logs/HEAD", "index"].map(|it| normalize_path(&folder.join(it))).into()
     }
 
     /// Whether a directory is the root of a clone, or of one of its work trees. A submodule is not.

@@ -12,12 +12,12 @@ use ignore::gitignore::{Gitignore, GitignoreBuilder};
 use ignore::{Match, WalkBuilder};
 use rustc_hash::FxHashMap;
 
-use crate::repository::disk::{absolute, clean, git, read_regular};
+use crate::repository::disk::{absolute, git, normalize_path, read_regular};
 
 /// Returns a walker that skips ignored files and `.git`, and includes other hidden files.
 pub(super) fn walker(directory: &Path) -> WalkBuilder {
     let cache = Cache::default();
-    let top = absolute(directory).map(|it| clean(&it)).unwrap_or_default();
+    let top = absolute(directory).map(|it| normalize_path(&it)).unwrap_or_default();
     let global = global_list(&top);
     let start = directory.to_owned();
 
@@ -63,7 +63,7 @@ pub(super) fn is_ignored_by(path: &Path, content: &dyn Fn(&Path) -> Option<Vec<u
 /// `directory`, which is in a repository.
 pub(super) fn retain_ignored(directory: &Path, paths: &mut Vec<String>) {
     let cache = Cache::default();
-    let top = absolute(directory).map(|it| clean(&it)).unwrap_or_default();
+    let top = absolute(directory).map(|it| normalize_path(&it)).unwrap_or_default();
     paths.retain(|path| {
         let path = top.join(path);
         let lists = path.parent().map(|it| cache.lists(it)).unwrap_or_default();

@@ -38,7 +38,7 @@ use std::path::Path;
 
 use swarm_plan_core::source::{Files, Unreadable};
 
-use crate::masking::escape::escaped;
+use crate::masking::escape::escape_control_chars;
 pub(crate) use checkout::Checkout;
 pub(crate) use file_cache::ReadAhead;
 pub(crate) use git::{
@@ -50,7 +50,13 @@ pub use metadata_cache::Remembered;
 pub(crate) use overlay::DirectoryOverlay;
 pub(crate) use path::{absolute, below, is_tidy};
 pub(crate) use recorded::{AccessRecord, FileAccess, RecordingFiles};
-pub use swarm_plan_core::source::clean;
+pub use swarm_plan_core::source::normalize_path;
+
+// The released API also has these names.
+#[doc(hidden)]
+pub use self::normalize_path as clean;
+#[doc(hidden)]
+pub use self::path_for_display as shown;
 
 /// Reads files from the real file system.
 #[derive(Clone, Copy, Debug, Default)]
@@ -110,7 +116,9 @@ impl Files for Disk {
     }
 
     fn is_tracked(&self, path: &Path) -> bool {
-        is_in_index(&clean(path)) && !git::may_be_encrypted(path) && !git::is_withheld(path)
+        is_in_index(&normalize_path(path))
+            && !git::may_be_encrypted(path)
+            && !git::is_withheld(path)
     }
 
     fn is_ignored(&self, path: &Path) -> bool {
@@ -171,7 +179,7 @@ fn too_large() -> io::Error {
 
 /// Formats a path on one line, by escaping control characters such as line breaks. If it is really a
 /// URL, its password is hidden.
-pub fn shown(path: &Path) -> String {
+pub fn path_for_display(path: &Path) -> String {
     let mut text = path.display().to_string();
     let password = text.find(":/").filter(|scheme| *scheme > 1).and_then(|scheme| {
         let end = scheme + text[scheme..].rfind('@')?;
@@ -181,7 +189,7 @@ pub fn shown(path: &Path) -> String {
     if let Some(password) = password {
         text.replace_range(password, "***");
     }
-    escaped(&text).into_owned()
+    escape_control_chars(&text).into_owned()
 }
 
 /// Guesses the name of a stack from its directory. Characters that Swarm rejects are replaced, so

@@ -15,7 +15,7 @@ use crate::repository::disk::history::CommitChanges;
 use crate::repository::disk::listing::{self, EntryKind, TreeChanges, TreeEntry, TreeListing};
 use crate::repository::disk::objects::{CheckoutConversion, GitObjects, has_hash, locked};
 use crate::repository::disk::{
-    Checkout, DirectoryOverlay, Disk, clean, git_process, ignores, read_regular, touched,
+    Checkout, DirectoryOverlay, Disk, git_process, ignores, normalize_path, read_regular, touched,
 };
 
 /// The most symbolic links that one path can lead through, as on Linux.
@@ -232,7 +232,7 @@ impl Revision {
 
     /// Returns an absolute path as Git names it, or `None` if it is outside the repository.
     fn name_of(&self, path: &Path) -> Option<String> {
-        git::slashed(clean(path).strip_prefix(&self.root).ok()?)
+        git::slashed(normalize_path(path).strip_prefix(&self.root).ok()?)
     }
 
     fn entry(&self, name: &str) -> Option<&TreeEntry> {
@@ -474,7 +474,7 @@ impl Revision {
 
     /// Finds where the content of an absolute path comes from. It follows the symbolic links of the tree.
     fn origin(&self, path: &Path) -> io::Result<Origin<'_>> {
-        let path = clean(path);
+        let path = normalize_path(path);
         if let TreeSource::Directory(overlay) = &self.source {
             let source = overlay.source_of(&path).unwrap_or_else(|| path.clone());
             if source.exists() && !self.unversioned.contains(&path) {
@@ -512,7 +512,9 @@ impl Revision {
                 // Nothing is below a file.
                 EntryKind::File => return Ok(Origin::Missing),
                 EntryKind::Link => {
-                    path = clean(&self.link_target(prefix)?.join(rest.trim_start_matches('/')));
+                    path = normalize_path(
+                        &self.link_target(prefix)?.join(rest.trim_start_matches('/')),
+                    );
                 }
                 EntryKind::Submodule => {
                     return Ok(match self.submodules().get(prefix) {
@@ -734,7 +736,7 @@ impl Files for Revision {
     }
 
     fn committed(&self, path: &Path) -> Vec<PathBuf> {
-        let path = clean(path);
+        let path = normalize_path(path);
         let inside = path.strip_prefix(&self.root).ok().and_then(Path::to_str);
         let (Some(inside), Ok(entries)) = (inside, self.entries()) else { return Vec::new() };
         let start = if cfg!(windows) { inside.replace('\\', "/") } else { inside.to_owned() };

@@ -10,7 +10,7 @@ use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::source::without_number;
 
 use crate::repository::disk::ignores::{self, IgnoreLists};
-use crate::repository::disk::{absolute, clean, git};
+use crate::repository::disk::{absolute, git, normalize_path};
 
 /// The file with patterns to skip. Unlike `.gitignore`, it also applies outside a repository.
 const IGNORE: &str = ".ignore";
@@ -22,7 +22,7 @@ const MAX_IN_SEQUENCE: usize = 128;
 /// each entry that could not be read. Skips untracked files that `.gitignore` matches, symbolic links,
 /// Git's own files, and names that are not UTF-8.
 pub fn files(folder: &Path) -> (Vec<String>, Vec<String>) {
-    let top = absolute(folder).map(|it| clean(&it)).unwrap_or_default();
+    let top = absolute(folder).map(|it| normalize_path(&it)).unwrap_or_default();
     let mut pending =
         vec![Directory { prefix: String::new(), inherited: IgnoreLists::above(&top) }];
     let walk = Walk { start: folder, global: ignores::global_list(&top), top };

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use swarm_plan_core::plural::{few, plural};
+use swarm_plan_core::plural::{join_abbreviated, plural};
 
 /// The calls and routes that lead to each service.
 #[derive(Debug, Default)]
@@ -91,10 +91,10 @@ pub(super) fn describe(callers: &[impl AsRef<str>], routes: &[String], services:
     if !callers.is_empty() {
         let verb = if callers.len() == 1 { "calls" } else { "call" };
         let it = if services == 1 { "it" } else { "them" };
-        parts.push(format!("{}, which {verb} {it}", few(callers)));
+        parts.push(format!("{}, which {verb} {it}", join_abbreviated(callers)));
     }
     if !routes.is_empty() {
-        parts.push(format!("the {} {}", plural(routes.len(), "route"), few(routes)));
+        parts.push(format!("the {} {}", plural(routes.len(), "route"), join_abbreviated(routes)));
     }
     parts.join(", and ")
 }

@@ -2,10 +2,10 @@
 
 use std::fmt;
 
-use swarm_plan_core::plural::{count, plural};
+use swarm_plan_core::plural::{format_count, plural};
 use swarm_plan_core::stack::Object;
 
-use crate::models::words::{code, path, together};
+use crate::models::words::{backticked, backticked_path, backticked_short_list};
 use crate::rules::advice::dependents;
 
 /// One cost of an action. It is displayed as a clause that follows the advice.
@@ -152,10 +152,10 @@ impl ActionCost {
 impl fmt::Display for ActionCost {
     #[expect(clippy::too_many_lines, reason = "a table with one sentence for each variant")]
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let names = |names: &[String]| together(names.iter().map(String::as_str));
+        let names = |names: &[String]| backticked_short_list(names.iter().map(String::as_str));
         let text: &str = match self {
             Self::DownUntilDeploy(service) => {
-                &format!("{} will be down until the deploy", code(service))
+                &format!("{} will be down until the deploy", backticked(service))
             }
             Self::Mode => {
                 "to change its `mode`, a deployed service has to be removed, and will be down \
@@ -182,19 +182,21 @@ impl fmt::Display for ActionCost {
             Self::Stack => "removing a stack stops all its services, and keeps their volumes",
             Self::PortUntilDeploy => "the port will be closed until then",
             Self::Tasks(services) => &format!("that will leave no node for {}", names(services)),
-            Self::DataOnNode(storage) => {
-                &format!("if the service moves, copy the data in {} first", path(storage))
-            }
+            Self::DataOnNode(storage) => &format!(
+                "if the service moves, copy the data in {} first",
+                backticked_path(storage)
+            ),
             Self::DataOfUnpinned(storage) => &format!(
                 "first pin the service to the node that has {}, or it might start without its data",
-                path(storage)
+                backticked_path(storage)
             ),
             Self::DataOfReplicas => {
                 "save the data of each replica first, because Swarm chooses which ones stop"
             }
-            Self::DataInTask(service) => {
-                &format!("save the data of {} first, because it is not on a volume", code(service))
-            }
+            Self::DataInTask(service) => &format!(
+                "save the data of {} first, because it is not on a volume",
+                backticked(service)
+            ),
             Self::FilesOfTask => {
                 "a new volume will start empty, so first copy the data out of a running task"
             }
@@ -235,7 +237,7 @@ impl fmt::Display for ActionCost {
             Self::Quorum { left, managers } => &format!(
                 "no quorum during the reboot ({left} of {}): tasks on other nodes keep running, but \
                  Swarm replaces none and accepts no command",
-                count(*managers, "manager")
+                format_count(*managers, "manager")
             ),
             Self::DefaultNetwork => {
                 "also list `default` under `networks`, or the service will leave that network"

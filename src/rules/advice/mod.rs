@@ -1,8 +1,8 @@
 //! Advice that removes, restarts or moves something.
 //!
-//! Such advice is a [`SuggestedAction`], and [`SuggestedAction::losses`] says what following it would cost. [`SuggestedAction::in_help`] prints it
-//! with that cost, and [`SuggestedAction::offer`] withholds it unless it costs nothing. `tests/advice.rs` fails for a help that
-//! goes around them.
+//! Such advice is a [`SuggestedAction`], and [`SuggestedAction::losses`] says what following it would cost.
+//! [`SuggestedAction::help_with_caveats`] prints it with that cost, and [`SuggestedAction::if_harmless`] withholds it
+//! unless it costs nothing. `tests/advice.rs` fails for a help that goes around them.
 //!
 //! Start with the actions in this file, and their costs in `loss`. `workload`, `routes`, `dependents`, `needs`,
 //! `nodes` and `rename` work out which costs apply. `remedies` words the fixes that the simulation has tried.
@@ -41,7 +41,7 @@ use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::models::calls::broken::lost_names;
 use crate::models::calls::published::PublishedPort;
 use crate::models::calls::{ServiceCall, incoming};
-use crate::models::services::{may_be_global, replicas};
+use crate::models::services::{known_replica_count, may_be_global};
 use crate::rules::advice::loss::CostRole;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
@@ -51,9 +51,9 @@ use crate::rules::framework::rule::RuleContext;
 /// For example, "add a constraint" is a `Move`. If the service has a local volume, the cost is that its data has to
 /// be copied first. There are three ways to deal with that:
 ///
-/// - [`Self::in_help`] returns the help of a finding, with the warning about the data as a note.
-/// - [`Self::advise`] appends the warning to the advice, for places that take a single text.
-/// - [`Self::offer`] returns `None`, so that an automatic fix doesn't add the constraint.
+/// - [`Self::help_with_caveats`] returns the help of a finding, with the warning about the data as a note.
+/// - [`Self::sentence_with_caveats`] appends the warning to the advice, for places that take a single text.
+/// - [`Self::if_harmless`] returns `None`, so that an automatic fix doesn't add the constraint.
 #[derive(Debug)]
 pub(crate) enum SuggestedAction<'a> {
     /// Remove a service. Holds the services of its stack that can take over its routes.
@@ -232,7 +232,9 @@ impl SuggestedAction<'_> {
             Self::StopFirst(order, service) => {
                 losses.extend(of_anchor(*order, "update_config"));
                 losses.extend(needs::of_stop_first(service));
-                losses.extend((replicas(service) == Some(1)).then_some(ActionCost::DownInUpdate));
+                losses.extend(
+                    (known_replica_count(service) == Some(1)).then_some(ActionCost::DownInUpdate),
+                );
             }
             Self::RestartAlways(place) => losses.extend(of_anchor(*place, "restart_policy")),
             Self::ChangeNodes { change, nodes, cluster, services } => {
@@ -244,14 +246,14 @@ impl SuggestedAction<'_> {
     }
 
     /// Returns `advice`, which tells people to take the action, and its cost as one sentence. Rules use
-    /// [`Self::in_help`] instead.
-    pub(crate) fn advise(&self, advice: impl Into<String>) -> String {
+    /// [`Self::help_with_caveats`] instead.
+    pub(crate) fn sentence_with_caveats(&self, advice: impl Into<String>) -> String {
         self.losses().iter().fold(advice.into(), |text, loss| loss.appended_to(&text))
     }
 
     /// Returns the help of a rule that tells people to take the action. A further step gets a line of its own, and a
     /// risk to data becomes a note.
-    pub(crate) fn in_help(&self, advice: impl Into<Help>) -> Help {
+    pub(crate) fn help_with_caveats(&self, advice: impl Into<Help>) -> Help {
         let mut losses = self.losses();
         losses.sort_by_key(ActionCost::role);
         losses.iter().fold(advice.into(), |help, loss| match loss.role() {
@@ -262,7 +264,7 @@ impl SuggestedAction<'_> {
     }
 
     /// Returns `advice`, unless the action has a cost. For a fix, and for advice that has an alternative.
-    pub(crate) fn offer<T>(&self, advice: T) -> Option<T> {
+    pub(crate) fn if_harmless<T>(&self, advice: T) -> Option<T> {
         self.losses().is_empty().then_some(advice)
     }
 }
@@ -273,12 +275,12 @@ pub(crate) fn stack_placeholder_hint(guessed_stack: Option<&str>) -> &'static st
 }
 
 /// Returns the advice for a service whose tasks have failed for good, so that no deploy of the same spec starts them.
-pub(crate) fn try_again(swarm: &SwarmSelection, spec: &ServiceSpec) -> String {
+pub(crate) fn force_restart_advice(swarm: &SwarmSelection, spec: &ServiceSpec) -> String {
     // Docker's own waiting takes the end of a migration for a failure.
     let command =
         SuggestedCommand::docker(swarm, "service update --force --detach").argument(&spec.name);
     SuggestedAction::Restart(Workload::of_spec(spec))
-        .advise(format!("once the cause is fixed, run `{command}`"))
+        .sentence_with_caveats(format!("once the cause is fixed, run `{command}`"))
 }
 
 /// Returns the loss of the quorum, if the managers cannot do without a node.
@@ -361,9 +363,13 @@ fn callers(port: &Port, context: &RuleContext) -> Vec<String> {
 }
 
 /// Returns `help`, which changes the address of a call, with the cost of editing the file that has it.
-pub(crate) fn for_call(call: &ServiceCall, stack: &Stack, help: impl Into<Help>) -> Help {
+pub(crate) fn with_file_edit_caveat(
+    call: &ServiceCall,
+    stack: &Stack,
+    help: impl Into<Help>,
+) -> Help {
     match &call.file {
-        Some(file) => SuggestedAction::EditFile(&file.path, stack).in_help(help),
+        Some(file) => SuggestedAction::EditFile(&file.path, stack).help_with_caveats(help),
         None => help.into(),
     }
 }
@@ -387,5 +393,5 @@ fn of_rollback(progress: &Progress, details: &ProgressDetails) -> Option<ActionC
 
 /// Returns the major version of an image, if it is that of a data store.
 fn major_of_data(image: &str) -> Option<u32> {
-    image::known(image).filter(RecognizedImage::is_stateful)?.major()
+    image::recognize_image(image).filter(RecognizedImage::is_stateful)?.major()
 }

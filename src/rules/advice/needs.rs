@@ -7,28 +7,28 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::UpdateOrder;
 
 use crate::models::mounts::has_one_writer;
-use crate::models::services::{known, replicas, start_first};
+use crate::models::services::{known_replica_count, recognized_image, start_first_setting};
 use crate::rules::advice::ActionCost;
 
 const STOP_FIRST: &str = "`order: stop-first`";
 
 /// Returns what a service lacks to keep its data on a local volume.
 pub(super) fn of_volume(service: &Named<Service>, stack: &Stack) -> Option<ActionCost> {
-    let known = known(service);
+    let known = recognized_image(service);
     let has_one_writer = known.as_ref().is_some_and(|it| has_one_writer(service, it));
     let needs_hostname = known.is_some_and(|it| it.program().is(Role::DataByHostname));
-    let can_move = stack.surroundings.nodes.let_move(service) == HoldsOnNodes::Yes;
+    let can_move = stack.context.nodes.has_several_nodes_for(service) == HoldsOnNodes::Yes;
     lacking(&[
-        (has_one_writer && replicas(service) > Some(1), "a volume for each replica"),
-        (has_one_writer && start_first(service).is_some(), STOP_FIRST),
+        (has_one_writer && known_replica_count(service) > Some(1), "a volume for each replica"),
+        (has_one_writer && start_first_setting(service).is_some(), STOP_FIRST),
         (needs_hostname && service.key("hostname").is_none(), "a fixed `hostname`"),
-        (can_move && replicas(service) == Some(1), "a constraint for its node"),
+        (can_move && known_replica_count(service) == Some(1), "a constraint for its node"),
     ])
 }
 
 /// Returns what a service lacks to be updated with ports in host mode.
 pub(super) fn of_host_ports(service: &Service) -> Option<ActionCost> {
-    lacking(&[(start_first(service).is_some(), STOP_FIRST)])
+    lacking(&[(start_first_setting(service).is_some(), STOP_FIRST)])
 }
 
 /// Returns what a service that cannot start a task first lacks to be rolled back.

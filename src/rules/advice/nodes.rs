@@ -7,7 +7,7 @@ use swarm_plan_core::value::constraint::Role;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::models::constraints::constraints;
-use crate::models::words::{nearest, path};
+use crate::models::words::{backticked_path, closest_spelling};
 use crate::rules::advice::dependents::{AffectedDependents, Dependents};
 use crate::rules::advice::{ActionCost, Workload};
 
@@ -128,7 +128,7 @@ impl Workload {
     pub(crate) fn node_with_data(&self) -> Option<String> {
         Some(format!(
             "the node that has the data in {}, if there is any yet",
-            path(self.local_data.as_ref()?)
+            backticked_path(self.local_data.as_ref()?)
         ))
     }
 }
@@ -160,7 +160,7 @@ pub(crate) fn misspelled_label<'a>(
     if !values.is_empty() {
         // A value of one letter is too short for `nearest`, but a key that was pressed twice is still a typo.
         let is_doubled = |it: &&str| value == it.repeat(2);
-        return nearest(value, values.iter().copied())
+        return closest_spelling(value, values.iter().copied())
             .or_else(|| values.iter().copied().find(is_doubled))
             .filter(|it| without_digits(it) != without_digits(value))
             .map(|it| (name, it));
@@ -170,7 +170,7 @@ pub(crate) fn misspelled_label<'a>(
     let labels = cluster.nodes.iter().flat_map(|it| &it.labels);
     let names =
         labels.filter(|(_, own)| own.eq_ignore_ascii_case(value)).map(|(name, _)| name.as_str());
-    nearest(name, names)
+    closest_spelling(name, names)
         .filter(|it| without_digits(it) != without_digits(name))
         .map(|it| (it, value))
 }

@@ -1,8 +1,8 @@
 //! Puts the remedies that the simulation has tried into words, and chooses those that a finding offers.
 
-use swarm_plan_core::amount::{cpus, cpus_named, memory, memory_written};
+use swarm_plan_core::amount::{format_cpus, format_cpus_with_unit, format_memory, memory_written};
 use swarm_plan_core::plan::{Fix, Plan, Remedy, Service};
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::rules::advice::{
@@ -41,7 +41,7 @@ impl RemedyWriter<'_> {
         let text = self.command(&remedy.fix).unwrap_or_else(|| self.action(&remedy.fix));
         match remedy.leaves {
             0 => text,
-            tasks => format!("{text}; {} still cannot run", count(tasks, "task")),
+            tasks => format!("{text}; {} still cannot run", format_count(tasks, "task")),
         }
     }
 
@@ -97,7 +97,11 @@ impl RemedyWriter<'_> {
             Fix::Activate { .. } => "make the nodes active again".to_owned(),
             Fix::Label { nodes, labels } => self.risky_label(nodes, labels),
             Fix::Cpus { now, most } => {
-                format!("reserve {} for each task instead of {}", cpus_named(*most), cpus(*now))
+                format!(
+                    "reserve {} for each task instead of {}",
+                    format_cpus_with_unit(*most),
+                    format_cpus(*now)
+                )
             }
             Fix::Memory { now, most } => format!(
                 "reserve {} of memory for each task instead of {}",
@@ -109,23 +113,23 @@ impl RemedyWriter<'_> {
             }
             Fix::Nodes { count: number, like } => format!(
                 "add {} like {}{}",
-                count(*number, "node"),
+                format_count(*number, "node"),
                 plan.node(*like),
                 node_size(plan, *like)
             ),
             Fix::Replicas { now, most } => {
-                let text = format!("run {} instead of {now}", count(*most, "replica"));
+                let text = format!("run {} instead of {now}", format_count(*most, "replica"));
                 // Tasks that are pending have nothing to lose.
                 if self.service.running() as u64 > *most {
-                    scale_down(self.service).advise(text)
+                    scale_down(self.service).sentence_with_caveats(text)
                 } else {
                     text
                 }
             }
             Fix::OtherReplicas { service, now, most } => scale_down(&plan.services[*service])
-                .advise(format!(
+                .sentence_with_caveats(format!(
                     "run {} of {} instead of {now}",
-                    count(*most, "replica"),
+                    format_count(*most, "replica"),
                     name_of(service)
                 )),
             Fix::StopFirst { least: 0, of: 1 } => {
@@ -138,15 +142,17 @@ impl RemedyWriter<'_> {
             Fix::OneAtATime => "set `deploy.update_config.parallelism: 1`".to_owned(),
             Fix::KeepOff { service, node } => {
                 let host = &plan.cluster.nodes[*node as usize].hostname.value;
-                SuggestedAction::Move(Workload::of_spec(plan.services[*service].spec)).advise(
-                    format!("add the constraint `node.hostname != {host}` to {}", name_of(service)),
-                )
+                SuggestedAction::Move(Workload::of_spec(plan.services[*service].spec))
+                    .sentence_with_caveats(format!(
+                        "add the constraint `node.hostname != {host}` to {}",
+                        name_of(service)
+                    ))
             }
             Fix::CpusOf { service, now, most } => format!(
                 "reserve {} for each task of {} instead of {}",
-                cpus_named(*most),
+                format_cpus_with_unit(*most),
                 name_of(service),
-                cpus(*now)
+                format_cpus(*now)
             ),
             Fix::MemoryOf { service, now, most } => format!(
                 "reserve {} of memory for each task of {} instead of {}",
@@ -173,7 +179,7 @@ impl RemedyWriter<'_> {
         } else {
             let text = self
                 .labeling(nodes, labels)
-                .advise("correct the constraint, or else change the label");
+                .sentence_with_caveats("correct the constraint, or else change the label");
             format!("{text}: {}", self.for_each_node(nodes, &update))
         }
     }
@@ -213,8 +219,8 @@ fn scale_down(service: &Service) -> SuggestedAction<'static> {
 fn node_size(plan: &Plan, node: u32) -> String {
     let node = &plan.cluster.nodes[node as usize];
     let amounts = [
-        node.nano_cpus.as_ref().map(|it| cpus_named(it.value)),
-        node.memory_bytes.as_ref().map(|it| memory(it.value)),
+        node.nano_cpus.as_ref().map(|it| format_cpus_with_unit(it.value)),
+        node.memory_bytes.as_ref().map(|it| format_memory(it.value)),
     ];
 
     let amounts: Vec<String> = amounts.into_iter().flatten().collect();

@@ -4,8 +4,8 @@ use swarm_plan_core::plan::diff::{Change, Diff};
 use swarm_plan_core::stack::{Object, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::models::mounts::{bind_source, holds};
-use crate::models::words::advice;
+use crate::models::mounts::{bind_source, path_contains};
+use crate::models::words::backticked_snippet;
 use crate::rules::advice::ActionCost;
 
 /// The edit that gives a config or secret a name that the swarm does not have yet.
@@ -38,10 +38,16 @@ pub(crate) fn new_name(change: &Change, diff: &Diff, shares_files: bool) -> Stri
     let word = change.object.word();
     match ObjectRename::of(change, diff, shares_files) {
         ObjectRename::Key(key) => {
-            format!("give the {word} a new key, such as {}, and keep its `target`", advice(&key))
+            format!(
+                "give the {word} a new key, such as {}, and keep its `target`",
+                backticked_snippet(&key)
+            )
         }
         ObjectRename::Name(name) => {
-            format!("give the {word} a new name, such as {}", advice(&format!("name: {name}")))
+            format!(
+                "give the {word} a new name, such as {}",
+                backticked_snippet(&format!("name: {name}"))
+            )
         }
     }
 }
@@ -52,7 +58,7 @@ pub(super) fn of_edit(path: &str, stack: &Stack) -> Option<ActionCost> {
         return Some(ActionCost::Name(Object::Config));
     }
     let mut sources = stack.services.iter().flat_map(|it| &it.volumes).filter_map(bind_source);
-    sources.any(|it| it.value != "/" && holds(it, path)).then_some(ActionCost::NeedsRestart)
+    sources.any(|it| it.value != "/" && path_contains(it, path)).then_some(ActionCost::NeedsRestart)
 }
 
 /// Whether the file with this absolute path is a config whose name no variable changes.

@@ -1,7 +1,7 @@
 //! What a service has to lose.
 
 use swarm_plan_core::image::RecognizedImage;
-use swarm_plan_core::plan::{host_directory, is_system_path, left_behind};
+use swarm_plan_core::plan::{host_directory, is_system_path, node_local_storage};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{Mount, text};
@@ -12,9 +12,9 @@ use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::models::constraints::{constraints, pins};
 use crate::models::mounts::{
-    ending, host_path, is_read_only, volume, volume_option, volume_source,
+    file_extension, find_volume_declaration, host_path, is_read_only, volume_option, volume_source,
 };
-use crate::models::services::{host_port, known};
+use crate::models::services::{host_port, recognized_image};
 use crate::rules::advice::ActionCost;
 use crate::rules::shared::data::{DataDirectory, storage};
 
@@ -36,7 +36,7 @@ pub(crate) struct Workload {
 impl Workload {
     /// Takes a service of a stack file.
     pub(crate) fn of(service: &Named<Service>, stack: &Stack) -> Self {
-        let nodes = &stack.surroundings.nodes;
+        let nodes = &stack.context.nodes;
         let mut written = service.volumes.iter().filter(|it| !is_read_only(it, stack));
         let mut host_ports = service.ports.iter().filter(|it| host_port(it).is_some());
 
@@ -44,8 +44,8 @@ impl Workload {
             name: service.name.value.clone(),
             local_data: written.find_map(|it| local_storage(it, stack)),
             has_data_in_task: service.volumes.iter().all(|it| is_read_only(it, stack))
-                && known(service).as_ref().is_some_and(RecognizedImage::is_keeper),
-            has_several_nodes: nodes.let_move(service) != HoldsOnNodes::No,
+                && recognized_image(service).as_ref().is_some_and(RecognizedImage::is_keeper),
+            has_several_nodes: nodes.has_several_nodes_for(service) != HoldsOnNodes::No,
             is_global: service.is_global(),
             host_port: host_ports.find_map(|port| match FieldValue::of(&port.published) {
                 FieldValue::Known(published) => Some(published.value),
@@ -56,7 +56,7 @@ impl Workload {
 
     /// Takes the spec of a service, and assumes that a constraint on a name or a label leaves it one node.
     pub(crate) fn of_spec(spec: &ServiceSpec) -> Self {
-        let local = left_behind(spec, &SharedPaths::NONE);
+        let local = node_local_storage(spec, &SharedPaths::NONE);
         let is_local = |mount: &&spec::Mount| {
             local.iter().any(|it| it.trim_end_matches('/') == storage(mount))
         };
@@ -67,7 +67,7 @@ impl Workload {
         Self {
             name: spec.name.clone(),
             local_data: written.find_map(|it| match host_directory(it) {
-                Some(path) => ending(path).is_none().then(|| it.target.clone()),
+                Some(path) => file_extension(path).is_none().then(|| it.target.clone()),
                 None => Some(it.source.clone()),
             }),
             has_data_in_task: DataDirectory::of(spec).is_some_and(|it| it.mount.is_none()),
@@ -112,15 +112,15 @@ pub(super) fn owns_files(mount: &Mount, stack: &Stack) -> bool {
 /// Returns the volume or the directory of a mount, if each node has its own.
 fn local_storage(mount: &Mount, stack: &Stack) -> Option<String> {
     if let Some(path) = host_path(mount, stack) {
-        let is_data = ending(path).is_none()
+        let is_data = file_extension(path).is_none()
             && !is_system_path(path)
-            && !stack.surroundings.shared_paths.holds(path);
+            && !stack.context.shared_paths.contains_path(path);
         // The absolute form of a relative path is that of this machine.
         return is_data.then(|| text(mount.target.as_ref()).to_owned());
     }
 
     let source = volume_source(mount)?;
-    let volume = volume(stack, source)?;
+    let volume = find_volume_declaration(stack, source)?;
     let is_local =
         matches!(text(volume.driver.as_ref()), "" | "local") && volume.cluster_spec.is_none();
     (is_local && owns_files(mount, stack)).then(|| source.value.clone())

@@ -52,7 +52,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::beside::DIGITS;
 use swarm_plan_core::stack::model::{FileObject, Text, is_true, text};
 
-use crate::models::words::{advice, code};
+use crate::models::words::{backticked, backticked_snippet};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
@@ -93,7 +93,7 @@ fn check_name(
     }
 
     let name = object.value.name.as_ref().filter(|it| !it.value.is_empty());
-    let shown = code(&object.name.value);
+    let shown = backticked(&object.name.value);
     let (at, message) = match name {
         None => (
             object.name.place,
@@ -111,7 +111,7 @@ fn check_name(
         .note("Swarm cannot change the content of a config or secret.")
         .help(format!(
             "use a new name whenever the content changes, such as {}",
-            advice(&format!("name: {}-${{VERSION}}", object.name.value))
+            backticked_snippet(&format!("name: {}-${{VERSION}}", object.name.value))
         ))
         .fix(Patch::risky(patch, "add a hash of the content to the name"));
 }
@@ -128,7 +128,7 @@ fn add_hash(
         return None;
     }
 
-    let site = context.site(config.name.place.span)?;
+    let site = context.editable_entry_at(config.name.place.span)?;
     if text(config.value.name.as_ref()).is_empty() {
         site.insert(&["name"], YamlFragment::text(&new))
     } else {

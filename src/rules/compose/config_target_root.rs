@@ -39,7 +39,7 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::files::config_path;
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
@@ -68,8 +68,10 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
             continue;
         }
 
-        let message =
-            format!("Docker mounts the config at {}, because it has no `target`", code(&path));
+        let message = format!(
+            "Docker mounts the config at {}, because it has no `target`",
+            backticked(&path)
+        );
         context
             .report(source, message)
             .help("add `target` with the path that the application reads");

@@ -52,7 +52,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(problem: &Problem, context: &mut RuleContext) {
     let StackProblemDetails::ExternalNameDeprecated { object } = &problem.fact else { return };
 
-    let patch = context.site(problem.span).and_then(|it| move_name(&it));
+    let patch = context.editable_entry_at(problem.span).and_then(|it| move_name(&it));
     context
         .report(problem, format!("`external.name` of a {} is deprecated", object.word()))
         .help("write `external: true`, and move the name to `name`")

@@ -35,7 +35,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::node::{HOST_GATEWAY, is_address};
 use swarm_plan_core::value::extra_host::from_item;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -57,10 +57,11 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
             continue;
         }
 
-        let message = format!("nodes will reject the task: {} is not an IP address", code(address));
+        let message =
+            format!("nodes will reject the task: {} is not an IP address", backticked(address));
         context.report(written, message).help(format!(
             "write the IP address of {}, or `{HOST_GATEWAY}` for the node",
-            code(&host.name)
+            backticked(&host.name)
         ));
     }
 }

@@ -70,7 +70,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
             && digits.parse() == Ok(mode.value)
         {
             let octal = format!("0o{digits}");
-            let patch = context.site(mode.span()).and_then(|it| it.write(&octal));
+            let patch = context.editable_entry_at(mode.span()).and_then(|it| it.write(&octal));
             context
                 .report(mode, format!("Dokploy reads the mode `{written}` as `0{:o}`", mode.value))
                 .help(format!("write `{octal}`"))
@@ -82,7 +82,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
             continue;
         }
         let octal = format!("0{written}");
-        let patch = context.site(mode.span()).and_then(|it| it.write(&octal));
+        let patch = context.editable_entry_at(mode.span()).and_then(|it| it.write(&octal));
         context
             .report(mode, format!("YAML reads the mode `{written}` as `0{:o}`", mode.value))
             .help(format!("write `{octal}`"))

@@ -34,7 +34,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use std::net::IpAddr;
@@ -54,7 +54,8 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         // An IPv6 address can end in `%` and an interface name.
         let address = server.value.split('%').next().unwrap_or_default();
         if address.parse::<IpAddr>().is_err() {
-            let message = format!("the DNS server {} is not an IP address", code(&server.value));
+            let message =
+                format!("the DNS server {} is not an IP address", backticked(&server.value));
             context.report(server, message).help(if server.starts_with('-') {
                 "add a space after the dash"
             } else {

@@ -50,13 +50,17 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::release::Version;
 
 use crate::models::constraints::has_unknown_constraint;
-use crate::models::words::{change_to, code, guess, listed, nearest};
+use crate::models::words::{
+    backticked, backticked_sorted_list, closest_spelling, did_you_mean_help, spelling_fix_title,
+};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
-use crate::rules::placement::placing::eligible;
-use crate::rules::shared::engines::{closed_list, described, running};
+use crate::rules::placement::placing::nodes_matching_constraints;
+use crate::rules::shared::engines::{
+    complete_tables_assumption, describe_node_engine, nodes_with_engine_version,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "log-option-refused",
@@ -187,7 +191,7 @@ fn check_spelling(options: &[Named<Text>], context: &mut RuleContext) {
     for option in options {
         let name = option.name.value.as_str();
         let is_known = DRIVERS.iter().flat_map(Driver::all_options).any(|it| it == name);
-        if !is_known && nearest(name, JSON_FILE.all_options()).is_some() {
+        if !is_known && closest_spelling(name, JSON_FILE.all_options()).is_some() {
             report_unknown(option, &JSON_FILE, Some(Assumption::Likely), context);
         }
     }
@@ -204,17 +208,17 @@ fn check_driver(name: &Text, options: &[Named<Text>], stack: &Stack, context: &m
     let mut has_unknown_option = false;
     for option in options.iter().filter(|it| !it.name.value.starts_with("cache-")) {
         if !driver.all_options().any(|it| it == option.name.value) {
-            report_unknown(option, driver, closed_list(stack), context);
+            report_unknown(option, driver, complete_tables_assumption(stack), context);
             has_unknown_option = true;
         } else if let Some(expected) = expected_value(&option.name.value, &option.value, driver) {
             let message = format!(
                 "the `{}` driver rejects the value of {}",
                 driver.name,
-                code(&option.name.value)
+                backticked(&option.name.value)
             );
             context
                 .draft()
-                .assuming(closed_list(stack))
+                .assuming(complete_tables_assumption(stack))
                 .report(&option.value, message)
                 .help(format!("use {expected}"));
         }
@@ -242,20 +246,23 @@ fn check_versions(
         };
         let Some((.., change)) = CHANGES.iter().find(has_option) else { continue };
 
-        let nodes = eligible(service, deployment.cluster);
+        let nodes = nodes_matching_constraints(service, deployment.cluster);
         let (lacking, help) = match *change {
             OptionChange::Added(since) => (
-                running(&nodes, |it| it < since),
+                nodes_with_engine_version(&nodes, |it| it < since),
                 format!("remove it, or update Docker to {since} or newer"),
             ),
             OptionChange::Removed(since, instead) => {
-                (running(&nodes, |it| it >= since), format!("use `{instead}`"))
+                (nodes_with_engine_version(&nodes, |it| it >= since), format!("use `{instead}`"))
             }
         };
         let Some(node) = lacking.first() else { continue };
 
-        let message =
-            format!("the `{driver}` driver of {} has no option {}", described(node), code(name));
+        let message = format!(
+            "the `{driver}` driver of {} has no option {}",
+            describe_node_engine(node),
+            backticked(name)
+        );
         // An unknown constraint may keep the tasks off that node.
         let doubt =
             if has_unknown_constraint(service) { Assumption::Possible } else { Assumption::Likely };
@@ -291,7 +298,7 @@ fn check_conflicts(options: &[Named<Text>], stack: &Stack, context: &mut RuleCon
         };
 
         let message =
-            format!("the driver rejects {} together with {other}", code(&entry.name.value));
+            format!("the driver rejects {} together with {other}", backticked(&entry.name.value));
         context
             .report(&entry.name, message)
             .note("The nodes will reject every task of the service.")
@@ -306,17 +313,22 @@ fn report_unknown(
     context: &mut RuleContext,
 ) {
     let name = &option.name;
-    let near = nearest(&name.value, driver.all_options());
+    let near = closest_spelling(&name.value, driver.all_options());
     let patch = near.and_then(|it| context.corrected(name.span(), &name.value, it));
-    let others = || format!("remove it, or use one of {}", listed(driver.all_options())).into();
+    let others = || {
+        format!("remove it, or use one of {}", backticked_sorted_list(driver.all_options())).into()
+    };
     context
         .draft()
         .assuming(doubt)
         .of_typo_if(patch.is_some())
-        .report(name, format!("the `{}` driver has no option {}", driver.name, code(&name.value)))
+        .report(
+            name,
+            format!("the `{}` driver has no option {}", driver.name, backticked(&name.value)),
+        )
         .note("The nodes will reject every task of the service.")
-        .help(near.map_or_else(others, guess))
-        .fix(Patch::risky(patch, change_to(near)));
+        .help(near.map_or_else(others, did_you_mean_help))
+        .fix(Patch::risky(patch, spelling_fix_title(near)));
 }
 
 /// Describes the valid values of an option if `value` is not one of them.

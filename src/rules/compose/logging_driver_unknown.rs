@@ -41,13 +41,15 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::release::Version;
 
-use crate::models::words::{change_to, code, guess, nearest};
+use crate::models::words::{backticked, closest_spelling, did_you_mean_help, spelling_fix_title};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
-use crate::rules::placement::placing::eligible;
-use crate::rules::shared::engines::{closed_list, described, running};
+use crate::rules::placement::placing::nodes_matching_constraints;
+use crate::rules::shared::engines::{
+    complete_tables_assumption, describe_node_engine, nodes_with_engine_version,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "logging-driver-unknown",
@@ -80,16 +82,16 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     if FieldValue::of(driver).is_unknown() || KNOWN.contains(&driver.value.as_str()) {
         return;
     }
-    let Some(near) = nearest(&driver.value, KNOWN.iter().copied()) else { return };
+    let Some(near) = closest_spelling(&driver.value, KNOWN.iter().copied()) else { return };
 
-    let patch = context.site(driver.span()).and_then(|it| it.replace(near));
+    let patch = context.editable_entry_at(driver.span()).and_then(|it| it.replace(near));
     context
         .draft()
-        .assuming(closed_list(stack))
+        .assuming(complete_tables_assumption(stack))
         .of_typo_if(patch.is_some())
-        .report(driver, format!("unknown logging driver {}", code(&driver.value)))
-        .help(guess(near))
-        .fix(Patch::risky(patch, change_to(Some(near))));
+        .report(driver, format!("unknown logging driver {}", backticked(&driver.value)))
+        .help(did_you_mean_help(near))
+        .fix(Patch::risky(patch, spelling_fix_title(Some(near))));
 }
 
 /// The former built-in drivers, each with the first version that lacks it.
@@ -100,12 +102,15 @@ fn check_removed(service: &Named<Service>, deployment: &StackOnCluster, context:
     let Some((name, since)) = REMOVED.iter().find(|(name, _)| *name == driver.value) else {
         return;
     };
-    let lacking = running(&eligible(service, deployment.cluster), |it| it >= *since);
+    let lacking =
+        nodes_with_engine_version(&nodes_matching_constraints(service, deployment.cluster), |it| {
+            it >= *since
+        });
     let Some(node) = lacking.first() else { return };
     context
         .draft()
         .assuming(Assumption::Likely)
-        .report(driver, format!("{} has no logging driver `{name}`", described(node)))
+        .report(driver, format!("{} has no logging driver `{name}`", describe_node_engine(node)))
         .note("No task will start on that node, unless it has a plugin of this name.")
         .help("use another driver, such as `syslog`");
 }

@@ -37,7 +37,7 @@
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::yaml::Value;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::texts::{self, KeyOrText};
@@ -73,8 +73,8 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         if *tag == "!reset" || !is_replaced {
             let message = format!(
                 "Docker ignores {}, and keeps {} of earlier files",
-                code(tag),
-                code(&entry.key.text)
+                backticked(tag),
+                backticked(&entry.key.text)
             );
             context
                 .report(entry.key.span, message)

@@ -40,7 +40,7 @@
 use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::problem::Problem;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Mark, Rule, RuleContext, RuleImpact};
@@ -68,10 +68,14 @@ fn check(problem: &Problem, context: &mut RuleContext) {
         .and_then(|service| service.ports.iter().find(|it| it.place.span.contains(problem.span)));
     let help = port.map_or_else(
         || firewall.into(),
-        |port| SuggestedAction::ClosePort(port, context).in_help("remove the port").or(firewall),
+        |port| {
+            SuggestedAction::ClosePort(port, context)
+                .help_with_caveats("remove the port")
+                .or(firewall)
+        },
     );
 
     let message =
-        format!("Swarm ignores {} and will publish the port on every node", code(address));
+        format!("Swarm ignores {} and will publish the port on every node", backticked(address));
     context.report(problem, message).help(help);
 }

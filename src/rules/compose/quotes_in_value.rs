@@ -42,7 +42,7 @@ use swarm_plan_core::secret::is_secret_name;
 use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::Stack;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::compose::command_in_one_word::shell;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
@@ -84,9 +84,9 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         } else {
             REMOVE.into()
         };
-        let patch = context.site(node.span()).and_then(|it| it.replace(&unquoted));
+        let patch = context.editable_entry_at(node.span()).and_then(|it| it.replace(&unquoted));
         let place = quoted(text).map_or(node.span(), |it| node.place.part(it.start, it.end));
-        let message = format!("the quotes are part of the value of {}", code(name));
+        let message = format!("the quotes are part of the value of {}", backticked(name));
         context
             .report(ValueLocation { span: place, ..node.place }, message)
             .help(help)

@@ -37,7 +37,7 @@
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::convert::{IMAGE_LABEL, NAMESPACE_LABEL};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -63,8 +63,9 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     for (label, is_service) in deployed.map(|it| (it, true)).chain(everywhere) {
         let name = label.name.value.as_str();
         if name == NAMESPACE_LABEL || is_service && name == IMAGE_LABEL {
-            let patch = context.site(label.name.span()).and_then(|it| it.remove());
-            let message = format!("`docker stack deploy` replaces the value of {}", code(name));
+            let patch = context.editable_entry_at(label.name.span()).and_then(|it| it.remove());
+            let message =
+                format!("`docker stack deploy` replaces the value of {}", backticked(name));
             context
                 .report(label.name.place, message)
                 .help("use a different name for the label")

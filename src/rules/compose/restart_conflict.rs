@@ -43,7 +43,7 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
@@ -84,10 +84,13 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     }
 
     // If Swarm restarts a service that is meant to end, removing the key would only hide that.
-    let patch =
-        if condition == "any" { None } else { context.site(key.span).and_then(|it| it.remove()) };
-    let ignored = code(&format!("restart: {}", restart.value));
-    let used = code(&format!("condition: {condition}"));
+    let patch = if condition == "any" {
+        None
+    } else {
+        context.editable_entry_at(key.span).and_then(|it| it.remove())
+    };
+    let ignored = backticked(&format!("restart: {}", restart.value));
+    let used = backticked(&format!("condition: {condition}"));
     let message = format!("Docker ignores {ignored}, because `deploy.restart_policy` has {used}");
     context
         .draft()

@@ -59,7 +59,7 @@ fn check(problem: &Problem, context: &mut RuleContext) {
         _ => return,
     }
 
-    let site = context.site(problem.span);
+    let site = context.editable_entry_at(problem.span);
     let is_dropped = site.as_ref().is_some_and(|it| has_policy(it));
     let fix = site.and_then(|it| if is_dropped { dropped(&it) } else { moved(&it) });
 

@@ -35,7 +35,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -73,13 +73,15 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         let name = sysctl.name.value.replace('/', ".");
         let of_node = OF_NODE.iter().any(|prefix| name.starts_with(prefix));
         if of_node && !name.starts_with("fs.mqueue.") && !OWN.contains(&name.as_str()) {
-            let patch = context.site(sysctl.name.span()).and_then(|it| it.remove());
-            let message =
-                format!("no task can start, because {} applies to the whole node", code(&name));
+            let patch = context.editable_entry_at(sysctl.name.span()).and_then(|it| it.remove());
+            let message = format!(
+                "no task can start, because {} applies to the whole node",
+                backticked(&name)
+            );
             context
                 .report(sysctl.name.place, message)
-                .help(format!("set {} on each node, in `/etc/sysctl.d`", code(&name)))
-                .fix(Patch::risky(patch, format!("remove {}", code(&name))));
+                .help(format!("set {} on each node, in `/etc/sysctl.d`", backticked(&name)))
+                .fix(Patch::risky(patch, format!("remove {}", backticked(&name))));
         }
     }
 }

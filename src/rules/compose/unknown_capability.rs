@@ -35,8 +35,8 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::capability::{KNOWN, normalize};
 
-use crate::models::services::named;
-use crate::models::words::{change_to, code, guess, nearest};
+use crate::models::services::backticked_name;
+use crate::models::words::{backticked, closest_spelling, did_you_mean_help, spelling_fix_title};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -62,20 +62,23 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
             continue;
         }
 
-        let near = nearest(name, KNOWN.split_whitespace());
-        let patch = near.and_then(|near| context.site(capability.span())?.replace(near));
-        let help =
-            near.map_or_else(|| "use a name from the manual page capabilities(7)".into(), guess);
+        let near = closest_spelling(name, KNOWN.split_whitespace());
+        let patch =
+            near.and_then(|near| context.editable_entry_at(capability.span())?.replace(near));
+        let help = near.map_or_else(
+            || "use a name from the manual page capabilities(7)".into(),
+            did_you_mean_help,
+        );
         let message = format!(
             "no task of {} can start: unknown capability {}",
-            named(service),
-            code(&capability.value)
+            backticked_name(service),
+            backticked(&capability.value)
         );
         context
             .draft()
             .of_typo_if(patch.is_some())
             .report(capability, message)
             .help(help)
-            .fix(Patch::risky(patch, change_to(near)));
+            .fix(Patch::risky(patch, spelling_fix_title(near)));
     }
 }

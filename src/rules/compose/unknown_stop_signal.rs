@@ -34,8 +34,8 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::signal::{KNOWN, is_known};
 
-use crate::models::services::named;
-use crate::models::words::{change_to, code, guess, nearest};
+use crate::models::services::backticked_name;
+use crate::models::words::{backticked, closest_spelling, did_you_mean_help, spelling_fix_title};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -62,15 +62,22 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let upper = signal.value.to_uppercase();
     let name = upper.strip_prefix("SIG").unwrap_or(&upper);
     // Compare without the `SIG` prefix, which would make all names look similar.
-    let near = nearest(name, KNOWN.iter().filter_map(|it| it.strip_prefix("SIG")));
+    let near = closest_spelling(name, KNOWN.iter().filter_map(|it| it.strip_prefix("SIG")));
     let near = near.map(|it| format!("SIG{it}"));
-    let patch = near.as_ref().and_then(|near| context.site(signal.span())?.replace(near));
-    let message =
-        format!("no task of {} can start: unknown signal {}", named(service), code(&signal.value));
+    let patch =
+        near.as_ref().and_then(|near| context.editable_entry_at(signal.span())?.replace(near));
+    let message = format!(
+        "no task of {} can start: unknown signal {}",
+        backticked_name(service),
+        backticked(&signal.value)
+    );
     context
         .draft()
         .of_typo_if(patch.is_some())
         .report(signal, message)
-        .help(near.as_deref().map_or_else(|| "use a signal such as `SIGTERM`".into(), guess))
-        .fix(Patch::risky(patch, change_to(near.as_deref())));
+        .help(
+            near.as_deref()
+                .map_or_else(|| "use a signal such as `SIGTERM`".into(), did_you_mean_help),
+        )
+        .fix(Patch::risky(patch, spelling_fix_title(near.as_deref())));
 }

@@ -34,8 +34,10 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::named;
-use crate::models::words::{change_to, code, guess, listed, nearest};
+use crate::models::services::backticked_name;
+use crate::models::words::{
+    backticked, backticked_sorted_list, closest_spelling, did_you_mean_help, spelling_fix_title,
+};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -74,21 +76,22 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     // The Engine converts the name to upper case, and passes it to the runtime unchecked.
     let is_known = |name: &str| KNOWN.iter().any(|it| it.eq_ignore_ascii_case(name));
     for limit in service.ulimits.iter().filter(|it| !is_known(&it.name.value)) {
-        let near = nearest(&limit.name.value, KNOWN.iter().copied());
-        let patch = near.and_then(|near| context.site(limit.name.span())?.rename(near));
+        let near = closest_spelling(&limit.name.value, KNOWN.iter().copied());
+        let patch =
+            near.and_then(|near| context.editable_entry_at(limit.name.span())?.rename(near));
         let message = format!(
             "no task of {} can start: unknown limit {}",
-            named(service),
-            code(&limit.name.value)
+            backticked_name(service),
+            backticked(&limit.name.value)
         );
         context
             .draft()
             .of_typo_if(patch.is_some())
             .report(limit.name.place, message)
             .help(near.map_or_else(
-                || format!("use one of {}", listed(KNOWN.iter().copied())).into(),
-                guess,
+                || format!("use one of {}", backticked_sorted_list(KNOWN.iter().copied())).into(),
+                did_you_mean_help,
             ))
-            .fix(Patch::risky(patch, change_to(near)));
+            .fix(Patch::risky(patch, spelling_fix_title(near)));
     }
 }

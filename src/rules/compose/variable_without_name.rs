@@ -36,7 +36,7 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -65,7 +65,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
             && variable.env_file.is_none()
             && !variable.place.is_interpolated();
         let subject = if is_plain {
-            format!("the variable with the value {}", code(value))
+            format!("the variable with the value {}", backticked(value))
         } else {
             "a variable".to_owned()
         };

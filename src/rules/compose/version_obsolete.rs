@@ -54,7 +54,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         // Offer the fix only for a single valid file: merged files must have the same version, and
         // errors should be fixed first.
         let alone = stack.files.len() == 1 && stack.problems.iter().all(|it| it.refusal.is_none());
-        let site = if alone { context.site(entry.key.span) } else { None };
+        let site = if alone { context.editable_entry_at(entry.key.span) } else { None };
 
         context
             .report(ValueLocation::at(entry.key.span), "`version` is obsolete")

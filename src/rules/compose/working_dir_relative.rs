@@ -35,8 +35,8 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::path::is_windows_absolute;
 
-use crate::models::services::named;
-use crate::models::words::advice;
+use crate::models::services::backticked_name;
+use crate::models::words::backticked_snippet;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -61,11 +61,13 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     }
 
     let absolute = format!("/{}", path.trim_start_matches("./"));
-    let fix = context.site(directory.span()).and_then(|it| it.replace(&absolute));
-    let message =
-        format!("no task of {} can start, because `working_dir` is not absolute", named(service));
+    let fix = context.editable_entry_at(directory.span()).and_then(|it| it.replace(&absolute));
+    let message = format!(
+        "no task of {} can start, because `working_dir` is not absolute",
+        backticked_name(service)
+    );
     context
         .report(directory, message)
-        .help(format!("write {}", advice(&absolute)))
+        .help(format!("write {}", backticked_snippet(&absolute)))
         .fix(Patch::risky(fix, "write an absolute path"));
 }

@@ -35,10 +35,10 @@ impl Finding {
 
     /// Returns what goes between the brackets of the comment that accepts it.
     pub(crate) fn name_in_comment(&self) -> String {
-        if self.losses.is_empty() {
+        if self.acceptance_keys.is_empty() {
             self.rule.to_owned()
         } else {
-            format!("{}: {}", self.rule, self.losses.join(" "))
+            format!("{}: {}", self.rule, self.acceptance_keys.join(" "))
         }
     }
 }
@@ -82,7 +82,7 @@ pub(crate) fn accept(
     let mut accepted = Vec::new();
     let mut used = Vec::new();
     findings.retain(|finding| {
-        let names = finding.losses.iter().map(|loss| accepting_name(finding, loss));
+        let names = finding.acceptance_keys.iter().map(|loss| accepting_name(finding, loss));
         // Keep the finding if any of its words is not named, or if it has none.
         let Some(accepting) = names.collect::<Option<Vec<_>>>() else { return true };
         let Some(first) = accepting.first() else { return true };

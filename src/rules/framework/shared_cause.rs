@@ -5,7 +5,7 @@
 
 use indexmap::{IndexMap, IndexSet};
 
-use crate::models::words::together;
+use crate::models::words::backticked_short_list;
 use crate::rules::framework::collected::Mergeable;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Fix, Label};
 use crate::rules::framework::finding::{Note, NoteRole, TrackedFinding};
@@ -54,7 +54,7 @@ fn absorb(first: &mut TrackedFinding, others: Vec<TrackedFinding>) {
     let Some(cause) = first.cause.shared.take() else { return };
     let causes = [&cause].into_iter().chain(others.iter().flat_map(|it| &it.cause.shared));
     let affected: IndexSet<_> = causes.map(|it| it.affected.as_str()).collect();
-    first.message = (cause.message)(&together(affected));
+    first.message = (cause.message)(&backticked_short_list(affected));
 
     for mut other in others {
         // Volumes that get their options from one anchor have the same location.

@@ -39,16 +39,16 @@
 //! docker-library/postgres#1259.
 
 use swarm_plan_core::image::RecognizedImage;
-use swarm_plan_core::image::repository;
+use swarm_plan_core::image::image_repository_name;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::known;
-use crate::models::words::code;
+use crate::models::services::recognized_image;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
-use crate::rules::shared::built::unchanged_copy;
+use crate::rules::shared::built::unmodified_image_assumption;
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-data-path-moved",
@@ -62,24 +62,25 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
-    let Some(known) = known(service) else { return };
+    let Some(known) = recognized_image(service) else { return };
     let Some(path) = known.data() else { return };
     for target in refused_targets(service, &known) {
         let target_path = target.value.trim_end_matches('/');
-        let name = service.image.as_ref().map_or("", |it| repository(&it.value));
+        let name = service.image.as_ref().map_or("", |it| image_repository_name(&it.value));
         let version = known.major().unwrap_or(18);
-        let at = code(target_path);
+        let at = backticked(target_path);
         let message = format!("PostgreSQL {version} will not start with a volume at {at}");
 
-        let finding = context.draft().assuming(unchanged_copy(service)).report(target, message);
+        let finding =
+            context.draft().assuming(unmodified_image_assumption(service)).report(target, message);
         if known.major().is_none() {
-            let name = code(name);
+            let name = backticked(name);
             finding.note(format!("{name} without a version is PostgreSQL 18 or newer."));
         }
         finding.help(format!(
             "use the version that wrote the data (see its `PG_VERSION` file)\n\
              or mount an empty or migrated volume at {}",
-            code(path)
+            backticked(path)
         ));
     }
 }

@@ -31,8 +31,8 @@ use swarm_plan_core::image::ended_by;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::image;
-use crate::models::words::code;
+use crate::models::services::resolved_image_text;
+use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
@@ -49,13 +49,13 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let Some(written) = image(service) else { return };
+    let Some(written) = resolved_image_text(service) else { return };
     if let Some(day) = ended_by(&written.value, stack.today) {
         context
-            .report(written, format!("support for {} ended on {day}", code(&written.value)))
+            .report(written, format!("support for {} ended on {day}", backticked(&written.value)))
             .help(
                 SuggestedAction::Upgrade(&written.value)
-                    .in_help("use a version that is still supported"),
+                    .help_with_caveats("use a version that is still supported"),
             );
     }
 }

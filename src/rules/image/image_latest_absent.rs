@@ -28,12 +28,12 @@
 //! Docker Hub, the page of `elasticsearch`: a tag with a version is required; hashicorp/consul#17973.
 
 use swarm_plan_core::image::facts::Access;
-use swarm_plan_core::image::program;
+use swarm_plan_core::image::program_for_image;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::reference;
-use crate::models::words::code;
+use crate::models::services::parsed_image_reference;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -50,13 +50,15 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports an official image without a tag or with `latest`, if the table of programs says that it has no such tag.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let Some((written, image)) = reference(service) else { return };
+    let Some((written, image)) = parsed_image_reference(service) else { return };
     if image.domain != "docker.io" {
         return;
     }
 
     let Some(name) = image.path.strip_prefix("library/") else { return };
-    let Some(successor) = program(name).and_then(|it| it.without_latest.get(name)) else { return };
+    let Some(successor) = program_for_image(name).and_then(|it| it.without_latest.get(name)) else {
+        return;
+    };
     let tag = image.tag.as_ref();
     if image.digest.is_some() || tag.is_some_and(|it| it.text != "latest") {
         return;
@@ -71,7 +73,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let data = if service.volumes.is_empty() { "" } else { " that can read its data" };
     let message = format!(
         "nodes cannot pull {}, because this tag does not exist",
-        code(&format!("{name}:latest"))
+        backticked(&format!("{name}:latest"))
     );
-    context.report(at, message).help(format!("use a version of {}{data}", code(successor)));
+    context.report(at, message).help(format!("use a version of {}{data}", backticked(successor)));
 }

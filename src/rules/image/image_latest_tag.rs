@@ -55,13 +55,15 @@
 //! Docker's manual, `docker pull`: without a tag, Docker uses `latest`; `docker stack deploy`:
 //! Docker reads the digest during the deploy, unless the option is `--resolve-image never`.
 
-use swarm_plan_core::image::{Kind, keeping, repository};
+use swarm_plan_core::image::{Kind, image_repository_name, keeping};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{image, is_official, known, reference};
-use crate::models::words::code;
+use crate::models::services::{
+    is_official, parsed_image_reference, recognized_image, resolved_image_text,
+};
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::built::is_built;
@@ -83,7 +85,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports an image that uses `latest`, whether that is written or implied, and that no digest pins.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let Some((written, image)) = reference(service) else { return };
+    let Some((written, image)) = parsed_image_reference(service) else { return };
     if image.digest.is_some() {
         return;
     }
@@ -95,9 +97,9 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         return;
     }
 
-    let name = repository(&written.value);
-    let shown = code(&written.value);
-    let with_tag = |tag: &str| code(&format!("{name}:{tag}"));
+    let name = image_repository_name(&written.value);
+    let shown = backticked(&written.value);
+    let with_tag = |tag: &str| backticked(&format!("{name}:{tag}"));
     let finding = match &image.tag {
         None => context
             .report(written, format!("{shown} has no tag, so Docker uses {}", with_tag("latest")))
@@ -124,14 +126,15 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 
 /// Whether the service is a known database with a mount, or mounts the data directory of one.
 fn is_database_with_data(service: &Service) -> bool {
-    if let Some(known) = known(service) {
+    if let Some(known) = recognized_image(service) {
         return known.product.kind == Kind::Database && !service.volumes.is_empty();
     }
 
     let targets = known_items(service.volumes.iter().flat_map(|it| &it.target));
     let mut products = targets.filter_map(|it| keeping(it.value.trim_end_matches('/')));
     // A plain image such as `busybox` only prepares or copies the data.
-    !image(service).is_some_and(is_official) && products.any(|it| it.product.kind == Kind::Database)
+    !resolved_image_text(service).is_some_and(is_official)
+        && products.any(|it| it.product.kind == Kind::Database)
 }
 
 /// Returns whether the interpolated `value` ends with the default of the variable at the end of

@@ -33,15 +33,15 @@
 //! `library`. Reported in moby/moby#31357.
 
 use swarm_plan_core::image::facts::ImageFacts;
-use swarm_plan_core::image::{is_official, repository, tag};
+use swarm_plan_core::image::{image_repository_name, is_official, tag};
 use swarm_plan_core::secret::is_secret_name;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack, VariableUse};
 
-use crate::models::services::{may_be_job, named, reference};
-use crate::models::words::code;
+use crate::models::services::{backticked_name, may_be_job, parsed_image_reference};
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -59,10 +59,10 @@ pub(crate) const RULE: Rule = Rule {
 /// Reports an image that is in no registry, such as `myapp:1`. Other nodes can't pull it, and rebuilding it under
 /// the same tag doesn't update the service.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let Some((written, image)) = reference(service) else { return };
+    let Some((written, image)) = parsed_image_reference(service) else { return };
     if stays_on_old_build(service, written, stack) {
         context
-            .report(written, format!("the deploy rebuilds {}, but {} will keep the old image", code(written), named(service)))
+            .report(written, format!("the deploy rebuilds {}, but {} will keep the old image", backticked(written), backticked_name(service)))
             .note("An image that is not pushed has no digest, so with the same tag the service does not change.")
             .help("use a new tag for each build, such as the commit\nor push the image to a registry");
         return;
@@ -74,7 +74,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     }
 
     // A service that is pinned to one node can use an image that was built on that node.
-    let can_move = stack.surroundings.nodes.let_move(service);
+    let can_move = stack.context.nodes.has_several_nodes_for(service);
     if can_move == HoldsOnNodes::No {
         return;
     }
@@ -82,7 +82,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         return;
     }
 
-    let name = repository(&written.value);
+    let name = image_repository_name(&written.value);
     let problem = if service.build.is_some() {
         "is built on this machine"
     } else if !is_official(name) && has_literal_name(context.text(written.span())) {
@@ -92,11 +92,11 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     };
 
     context
-        .given(can_move)
-        .report(written, format!("{} {problem}, so other nodes cannot pull it", code(name)))
+        .draft_assuming_nodes(can_move)
+        .report(written, format!("{} {problem}, so other nodes cannot pull it", backticked(name)))
         .help(format!(
             "push the image to a registry and use its full name: {}; a private one needs `--with-registry-auth`",
-            code(&format!("REGISTRY/{name}:VERSION"))
+            backticked(&format!("REGISTRY/{name}:VERSION"))
         ));
 }
 
@@ -107,7 +107,7 @@ fn stays_on_old_build(service: &Named<Service>, image: &Text, stack: &Stack) -> 
     };
     // A version in a variable is probably raised for each release.
     let is_fixed = !image.place.is_interpolated() || tag(image).is_none_or(|it| it == "latest");
-    stack.surroundings.builds.misses(image, &service.name)
+    stack.context.builds.misses(image, &service.name)
         && is_fixed
         && !may_be_job(service)
         && !stack.unknown_uses().any(changes_service)
@@ -131,7 +131,7 @@ fn may_differ_per_build(variable: &str, stack: &Stack) -> bool {
     ];
     const OF_SHELL: [&str; 6] = ["HOME", "LOGNAME", "PATH", "PWD", "SHELL", "USER"];
 
-    let is_computed = stack.surroundings.given_variables.iter().any(|it| it == variable)
+    let is_computed = stack.context.given_variables.iter().any(|it| it == variable)
         && !OF_SHELL.contains(&variable);
     !is_secret_name(variable)
         && (is_computed || variable.split('_').any(|it| OF_BUILD.contains(&it)))

@@ -115,9 +115,9 @@ fn check_change(
     let Some(service) = change.key.as_ref().and_then(|it| deployment.stack.service(it)) else {
         return;
     };
-    let Some(known) = services::known(service) else { return };
+    let Some(known) = services::recognized_image(service) else { return };
     let Some(data) = data_mount(service, &known) else { return };
-    let Some(image) = services::image(service) else { return };
+    let Some(image) = services::resolved_image_text(service) else { return };
     let Some(new) = deployment.spec(service) else { return };
 
     let image_change =
@@ -182,7 +182,7 @@ fn report<'f>(
     // A copy in a private registry may migrate the data itself.
     context
         .draft()
-        .giving_up([version])
+        .with_acceptance_keys([version])
         .assuming_if(known.is_copy() || may_be_return, Assumption::Likely)
         .report(span, message)
         .help(help)
@@ -191,7 +191,7 @@ fn report<'f>(
 /// Whether a version starts with its mounts. If not, it has written no data.
 fn can_start(spec: &ServiceSpec) -> bool {
     let container = &spec.task_template.container_spec;
-    let Some(known) = image::known(&container.image) else { return true };
+    let Some(known) = image::recognize_image(&container.image) else { return true };
     chosen_directory(spec).is_some()
         || !container.mounts.iter().any(|it| refuses_target(&known, &it.target))
 }

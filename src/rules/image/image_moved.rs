@@ -36,14 +36,14 @@
 //! bitnami/containers#83267; google/cadvisor#3806; OpenAEV-Platform/docker#162; the pages of the old names on Docker Hub.
 
 use swarm_plan_core::image::facts::ImageFacts;
-use swarm_plan_core::image::{program, repository};
+use swarm_plan_core::image::{image_repository_name, program_for_image};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::image::Image;
 
-use crate::models::services::reference;
-use crate::models::words::code;
+use crate::models::services::parsed_image_reference;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::FailureScope;
@@ -75,7 +75,7 @@ const WITHDRAWN: [(&str, &str); 4] = [
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     check_withdrawn(service, stack, context);
 
-    let Some((written, image)) = reference(service) else { return };
+    let Some((written, image)) = parsed_image_reference(service) else { return };
     if image.domain == "docker.io" {
         check_renamed(written, image, context);
         check_bitnami(written, image, context);
@@ -94,20 +94,20 @@ fn check_withdrawn(service: &Named<Service>, stack: &Stack, context: &mut RuleCo
         return;
     }
 
-    let message = format!("{} was withdrawn, so nodes can no longer pull it", code(name));
+    let message = format!("{} was withdrawn, so nodes can no longer pull it", backticked(name));
     context
         .report_known_part(written, message)
         .note("Tasks only start on nodes that already have the image.")
         .help(format!(
             "use a version of the maintained fork {}\n\
              or push the image to your own registry from a node that still has it",
-            code(fork)
+            backticked(fork)
         ));
 }
 
 fn check_renamed(written: &Text, image: &Image, context: &mut RuleContext) {
-    let name = repository(&written.value);
-    let Some(successor) = program(name).and_then(|it| it.moved.get(name)) else { return };
+    let name = image_repository_name(&written.value);
+    let Some(successor) = program_for_image(name).and_then(|it| it.moved.get(name)) else { return };
 
     // The new repository might not have the old versions, so offer a fix only for `latest`.
     let is_newest = image.tag.as_ref().is_none_or(|it| it.text == "latest");
@@ -120,10 +120,10 @@ fn check_renamed(written: &Text, image: &Image, context: &mut RuleContext) {
     context
         .draft()
         .mild_unless_added()
-        .stopping(FailureScope::Nothing)
-        .report(written, format!("{} no longer receives updates", code(name)))
-        .help(format!("use a version of {}", code(successor)))
-        .fix(Patch::risky(patch, format!("use {}", code(successor))));
+        .with_failure_scope(FailureScope::Nothing)
+        .report(written, format!("{} no longer receives updates", backticked(name)))
+        .help(format!("use a version of {}", backticked(successor)))
+        .fix(Patch::risky(patch, format!("use {}", backticked(successor))));
 }
 
 fn check_bitnami(written: &Text, image: &Image, context: &mut RuleContext) {
@@ -134,11 +134,11 @@ fn check_bitnami(written: &Text, image: &Image, context: &mut RuleContext) {
         let legacy = format!("bitnamilegacy/{name}");
         let patch = Patch::part(written.place, &(0..image.path_range.end), &legacy);
         context
-            .report(written, format!("{} is no longer on Docker Hub", code(&written.value)))
+            .report(written, format!("{} is no longer on Docker Hub", backticked(&written.value)))
             .help(format!(
                 "use {}, which gets no updates; a maintained image has other variables and data paths",
-                code(&format!("{legacy}:{}", tag.text))
+                backticked(&format!("{legacy}:{}", tag.text))
             ))
-            .fix(Patch::risky(patch, format!("use {}", code(&legacy))));
+            .fix(Patch::risky(patch, format!("use {}", backticked(&legacy))));
     }
 }

@@ -31,8 +31,8 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::reference;
-use crate::models::words::code;
+use crate::models::services::parsed_image_reference;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
@@ -52,7 +52,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
-    let Some((written, image)) = reference(service) else { return };
+    let Some((written, image)) = parsed_image_reference(service) else { return };
     let Some(tag) = &image.tag else { return };
     // `image-latest-tag` already reports `latest`.
     if image.digest.is_some() || tag.text == "latest" {
@@ -68,7 +68,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     if !has_version || is_major {
         let message = format!(
             "{} will point to a different image after the next release",
-            code(&written.value)
+            backticked(&written.value)
         );
         context
             .report(written.place.part(tag.range.start, tag.range.end), message)

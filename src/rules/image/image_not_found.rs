@@ -45,8 +45,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::images::is_certainly_missing;
 
-use crate::models::services::reference;
-use crate::models::words::code;
+use crate::models::services::parsed_image_reference;
+use crate::models::words::backticked;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -65,7 +65,7 @@ pub(crate) const RULE: Rule = Rule {
 /// Reports an image that its registry doesn't have, unless the repository builds it and so may push it first.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let is_missing = stack.images.facts(service).is_some_and(|it| it.access == Access::Missing);
-    let Some((written, image)) = reference(service) else { return };
+    let Some((written, image)) = parsed_image_reference(service) else { return };
     if !is_missing || stack.images.is_built(service) {
         return;
     }
@@ -73,10 +73,10 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let version = match (&image.digest, &image.tag) {
         (Some(_), _) => "with this digest".to_owned(),
         (None, tag) => {
-            format!("with the tag {}", code(tag.as_ref().map_or("latest", |it| &it.text)))
+            format!("with the tag {}", backticked(tag.as_ref().map_or("latest", |it| &it.text)))
         }
     };
-    let name = code(&image.familiar_name());
+    let name = backticked(&image.familiar_name());
 
     // A variable in the name can have a different value in the real deploy.
     let may_exist = !is_certainly_missing(stack, service);

@@ -59,13 +59,13 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::images;
 
 use crate::models::constraints::has_unknown_constraint;
-use crate::models::services::{head, named, replicas};
-use crate::models::words::together;
+use crate::models::services::{backticked_name, known_replica_count, service_report_location};
+use crate::models::words::backticked_short_list;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
-use crate::rules::placement::placing::eligible;
+use crate::rules::placement::placing::nodes_matching_constraints;
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-platform-unsupported",
@@ -98,28 +98,30 @@ fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut Ru
     let Mismatch { facts, platforms, is_total, is_avoided } = mismatch;
     let may_be_avoided = is_avoided || has_unknown_constraint(service);
     let may_use_other_nodes = may_be_avoided && !is_total;
-    if may_use_other_nodes || replicas(service) == Some(0) {
+    if may_use_other_nodes || known_replica_count(service) == Some(0) {
         return;
     }
 
     let offered: Vec<String> = facts.platforms.iter().map(ToString::to_string).collect();
     let message = format!(
         "the image of {} is for {}, but {} are {}",
-        named(service),
-        together(offered.iter().map(String::as_str)),
+        backticked_name(service),
+        backticked_short_list(offered.iter().map(String::as_str)),
         if is_total { "its nodes" } else { "some of its nodes" },
-        together(platforms.iter().map(String::as_str))
+        backticked_short_list(platforms.iter().map(String::as_str))
     );
 
     // The next build can replace the image in the registry.
     let may_run = !is_avoided || deployment.stack.images.is_built(service);
-    let finding =
-        context.draft().assuming_if(may_run, Assumption::Likely).report(head(service), message);
+    let finding = context
+        .draft()
+        .assuming_if(may_run, Assumption::Likely)
+        .report(service_report_location(service), message);
     finding.help(if is_total {
         "build the image for the platform of the nodes, with `docker buildx build --platform`"
             .into()
     } else {
-        SuggestedAction::Move(Workload::of(service, deployment.stack)).in_help(
+        SuggestedAction::Move(Workload::of(service, deployment.stack)).help_with_caveats(
             "build the image for all platforms, or add a constraint on `node.platform.arch`",
         )
     });
@@ -155,7 +157,7 @@ fn mismatch<'a>(service: &Named<Service>, deployment: &StackOnCluster<'a>) -> Op
         && !sent.is_empty()
         && sent.iter().all(|it| !it.architecture.is_empty());
 
-    let nodes = eligible(service, deployment.cluster);
+    let nodes = nodes_matching_constraints(service, deployment.cluster);
     let platforms: Vec<_> = nodes.iter().filter_map(|it| platform_of(it)).collect();
     let runs_on = |node: &ImagePlatform| {
         facts

@@ -32,8 +32,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::services::reference;
-use crate::models::words::{advice, code};
+use crate::models::services::parsed_image_reference;
+use crate::models::words::{backticked, backticked_snippet};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
@@ -49,17 +49,17 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
-    let Some((written, image)) = reference(service) else { return };
+    let Some((written, image)) = parsed_image_reference(service) else { return };
     if image.tag.is_some() && image.digest.is_none() {
         let inspect =
             SuggestedCommand::local("docker buildx imagetools inspect").argument(&written.value);
         let message = format!(
             "the image behind {} can change, because it has no digest",
-            code(&written.value)
+            backticked(&written.value)
         );
         context.report(written, message).help(format!(
             "run {}, and add the digest that it prints",
-            advice(&inspect.to_string())
+            backticked_snippet(&inspect.to_string())
         ));
     }
 }

@@ -47,7 +47,7 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -72,13 +72,13 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let login = deploy.logins.iter().rfind(|it| is_for(it, image));
     let Some(expiry) = login.and_then(|it| it.expiry.as_ref()) else { return };
 
-    let moves = stack.surroundings.nodes.let_move(service);
+    let moves = stack.context.nodes.has_several_nodes_for(service);
     if moves == HoldsOnNodes::No || may_be_public(image, deploy) {
         return;
     }
 
     context
-        .given(moves)
+        .draft_assuming_nodes(moves)
         .report_known_part(image, format!("the nodes pull this image with {}", password(expiry)))
         .note(
             "Swarm never renews the credentials from `--with-registry-auth`. A node that gets \
@@ -128,7 +128,7 @@ fn is_of_gitlab(token: &str) -> bool {
 
 fn password(expiry: &Expiry) -> String {
     match expiry {
-        Expiry::JobToken(name) => format!("{}, which expires when the job ends", code(name)),
+        Expiry::JobToken(name) => format!("{}, which expires when the job ends", backticked(name)),
         Expiry::Ecr => "an ECR password, which expires after 12h".to_owned(),
         Expiry::Google => "a Google access token, which expires after 1h".to_owned(),
         Expiry::Azure => "an Azure access token, which expires after 3h".to_owned(),

@@ -35,8 +35,8 @@ use swarm_plan_core::image::facts::Access;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::reference;
-use crate::models::words::code;
+use crate::models::services::parsed_image_reference;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
@@ -67,13 +67,14 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let Some((written, image)) = reference(service) else { return };
+    let Some((written, image)) = parsed_image_reference(service) else { return };
     let is_public = image.is_identifier() || PUBLIC.contains(&image.domain.as_str());
     // If the registry answered, `registry-login-not-forwarded` reports the images that are private.
     let is_decided = stack.images.deploy.with_registry_auth == Some(true)
         || stack.images.facts(service).is_some_and(|it| it.access != Access::Unknown);
     if !is_public && !is_decided && !context.allows(&image.domain) {
-        let message = format!("nodes might need credentials to pull from {}", code(&image.domain));
+        let message =
+            format!("nodes might need credentials to pull from {}", backticked(&image.domain));
         context.report(written, message).help("deploy with `--with-registry-auth`");
     }
 }

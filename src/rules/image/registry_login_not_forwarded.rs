@@ -44,8 +44,8 @@ use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::image::Image;
 
-use crate::models::services::reference;
-use crate::models::words::code;
+use crate::models::services::parsed_image_reference;
+use crate::models::words::backticked;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -71,9 +71,9 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     if deploy.with_registry_auth == Some(true) {
         return;
     }
-    let Some((written, image)) = reference(service) else { return };
+    let Some((written, image)) = parsed_image_reference(service) else { return };
 
-    let name = || code(&image.familiar_name());
+    let name = || backticked(&image.familiar_name());
     // With `None`, it is unknown whether the deploy has the flag, so the finding is only info.
     let lacks_flag = deploy.with_registry_auth == Some(false);
     let (message, is_likely) = match stack.images.facts(service).map(|it| it.access) {
@@ -92,7 +92,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         None | Some(Access::Unknown)
             if lacks_flag && may_need_script_login(service, image, stack) =>
         {
-            let registry = code(&image.domain);
+            let registry = backticked(&image.domain);
             let message = format!(
                 "the deploy logs in to {registry}, but the nodes will not get the credentials"
             );
@@ -117,7 +117,7 @@ fn may_need_script_login(service: &Named<Service>, image: &Image, stack: &Stack)
     // If the service is pinned to one node, the script might log in and pull on that node.
     let is_pinned = || {
         !service.constraints().is_empty()
-            && stack.surroundings.nodes.let_move(service) == HoldsOnNodes::No
+            && stack.context.nodes.has_several_nodes_for(service) == HoldsOnNodes::No
     };
     stack.images.deploy.logins.iter().any(|login| is_for(login, image)) && !is_pinned()
 }

@@ -37,12 +37,12 @@
 //!
 //! The `allow` list in your settings.
 
-use swarm_plan_core::image::{full_name, repository};
+use swarm_plan_core::image::{full_name, image_repository_name};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::image;
-use crate::models::words::code;
+use crate::models::services::resolved_image_text;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -61,14 +61,14 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         return;
     }
 
-    let Some(image) = image(service) else { return };
+    let Some(image) = resolved_image_text(service) else { return };
     let name = full_name(&image.value);
-    if context.allows(&name) || context.allows(repository(&image.value)) {
+    if context.allows(&name) || context.allows(image_repository_name(&image.value)) {
         return;
     }
 
     let registry = name.split('/').next().unwrap_or_default();
     context
-        .report(image, format!("the settings do not allow images from {}", code(registry)))
+        .report(image, format!("the settings do not allow images from {}", backticked(registry)))
         .help("use an image from an allowed registry\nor add this registry to `allow`");
 }

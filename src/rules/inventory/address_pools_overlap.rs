@@ -39,7 +39,7 @@
 
 use swarm_plan_core::cluster::subnet::{Subnet, overlaps};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
@@ -70,8 +70,11 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     for (one, other) in overlaps(&subnets) {
         let (later, _) = parsed_pools[one.max(other)];
         let (earlier, _) = parsed_pools[one.min(other)];
-        let message =
-            format!("address pool {} overlaps {}", code(&later.value), code(&earlier.value));
+        let message = format!(
+            "address pool {} overlaps {}",
+            backticked(&later.value),
+            backticked(&earlier.value)
+        );
         context.report(later, message).related(earlier.place.span, "the other pool").help(help);
     }
 
@@ -83,8 +86,8 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
         let Some(node) = node_in(*subnet, deployment.cluster) else { continue };
         let message = format!(
             "address pool {} contains the address of node {}",
-            code(&pool.value),
-            code(&node.name.value)
+            backticked(&pool.value),
+            backticked(&node.name.value)
         );
         context
             .report(*pool, message)
@@ -112,12 +115,12 @@ fn check_default_pool(deployment: &StackOnCluster, context: &mut RuleContext) {
         let range = format!("10.0.{index}.0/24");
         let Some(node) = Subnet::read(&range).and_then(|it| node_in(it, cluster)) else { continue };
         let network = if index == 0 { "the ingress network" } else { "an overlay network" };
-        let name = code(&node.name.value);
+        let name = backticked(&node.name.value);
         context
             .report(&node.address, format!("node {name} is in `{range}`, which Swarm gives to {network} by default"))
             .note("Containers on that network cannot connect to the node, and published ports time out.")
             .help(
-                SuggestedAction::RecreateSwarm.in_help("create the swarm with another `--default-addr-pool`, and write that pool as \
+                SuggestedAction::RecreateSwarm.help_with_caveats("create the swarm with another `--default-addr-pool`, and write that pool as \
                  `cluster.default_addr_pool` in the inventory"),
             );
         return;

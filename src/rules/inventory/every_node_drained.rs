@@ -28,7 +28,7 @@
 use swarm_plan_core::cluster::{Availability, NodeStatus};
 
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
@@ -59,8 +59,9 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     };
     let rest = if nodes.len() == 1 { "" } else { ", and no other node accepts new tasks" };
 
-    let activate = SuggestedCommand::docker(&context.swarm(), "node update --availability active")
-        .argument(&node.hostname.value);
+    let activate =
+        SuggestedCommand::docker(&context.swarm_selection(), "node update --availability active")
+            .argument(&node.hostname.value);
     let help = if node_up.is_some() {
         format!("run `{activate}`")
     } else if node.availability.value == Availability::Active {
@@ -69,5 +70,5 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
         format!("bring the node back up, and run `{activate}`")
     };
 
-    context.report(at, format!("node {} is {how}{rest}", code(&node.name.value))).help(help);
+    context.report(at, format!("node {} is {how}{rest}", backticked(&node.name.value))).help(help);
 }

@@ -29,7 +29,7 @@
 use swarm_plan_core::cluster::{Kind, Problem, inventory};
 use swarm_plan_core::sentence::Sentence;
 
-use crate::models::words::{code, did_you_mean, listed};
+use crate::models::words::{backticked, backticked_sorted_list, did_you_mean};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -79,7 +79,7 @@ pub(crate) fn help(kind: &Kind) -> Option<Sentence> {
                 Some(location) => format!("put it {location}"),
                 None => format!(
                     "use one of {}, or prefix a custom key with `x-`",
-                    listed(known.iter().copied())
+                    backticked_sorted_list(known.iter().copied())
                 ),
             }
         }
@@ -87,13 +87,13 @@ pub(crate) fn help(kind: &Kind) -> Option<Sentence> {
             if let Some(meant) = did_you_mean(word, known.iter().copied()) {
                 return Some(meant);
             }
-            format!("use one of {}", listed(known.iter().copied()))
+            format!("use one of {}", backticked_sorted_list(known.iter().copied()))
         }
         Kind::WrongType { wanted, .. } => format!("use {wanted}"),
         Kind::BadValue { .. } => {
             "correct the value; `swarm-plan schema nodes` prints the schema".to_owned()
         }
-        Kind::MissingKey { key } => format!("add {}", code(&format!("{key}:"))),
+        Kind::MissingKey { key } => format!("add {}", backticked(&format!("{key}:"))),
         Kind::DuplicateNode { what, .. } => {
             format!("remove one of the nodes, or correct its {}", what.word())
         }

@@ -61,10 +61,10 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(problem: &Problem, context: &mut RuleContext) {
     let Kind::Drift(drift) = &problem.kind else { return };
-    let help = help(&context.swarm(), drift);
+    let help = help(&context.swarm_selection(), drift);
     let finding = context
         .draft()
-        .milder_if(!affects_placement(drift), Severity::Warning)
+        .downgrade_if(!affects_placement(drift), Severity::Warning)
         .report(problem.span, problem.message());
     finding.help(help);
 }

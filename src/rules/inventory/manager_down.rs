@@ -37,7 +37,7 @@
 use swarm_plan_core::cluster::NodeStatus;
 use swarm_plan_core::plan::Quorum;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::shared::inventory_facts::managers;
@@ -65,8 +65,11 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     for manager in managers.filter(|it| !it.has_vote() || it.state.value == NodeStatus::Down) {
         context
             .draft()
-            .milder_if(deployment.cluster.running.is_none(), Severity::Info)
-            .report(&manager.name, format!("the manager {} is down", code(&manager.name.value)))
+            .downgrade_if(deployment.cluster.running.is_none(), Severity::Info)
+            .report(
+                &manager.name,
+                format!("the manager {} is down", backticked(&manager.name.value)),
+            )
             .note(format!(
                 "{here} of {all} managers are reachable, and the quorum is {}.",
                 quorum.needed()

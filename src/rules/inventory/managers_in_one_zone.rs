@@ -43,7 +43,7 @@ use std::collections::BTreeSet;
 use swarm_plan_core::cluster::quorum::{FailureDomain, WeakSpot, tolerated};
 use swarm_plan_core::plan::Quorum;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
@@ -79,7 +79,7 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
         let message = format!(
             "{who} managers are {} {}, so they will lose their quorum if it fails",
             domain.phrase(),
-            code(name)
+            backticked(name)
         );
 
         // A second place can keep a copy of the swarm's state, but only a third can keep the quorum.
@@ -93,7 +93,7 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
         };
         context
             .draft()
-            .milder_if(places.len() < needed, Severity::Info)
+            .downgrade_if(places.len() < needed, Severity::Info)
             .report(written, message)
             .help(help);
     }

@@ -65,10 +65,10 @@ use swarm_plan_core::source::{Named, Span, ValueLocation};
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::spec::PortConfig;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
-use crate::rules::shared::amounts::nodes_named;
+use crate::rules::shared::amounts::format_node_list;
 use crate::rules::shared::inventory_facts::published_places;
 
 pub(crate) const RULE: Rule = Rule {
@@ -124,11 +124,14 @@ fn report_between_nodes(
     let others = if from.len() > 1 && from.len() + 1 == nodes.len() {
         "the other nodes".to_owned()
     } else {
-        nodes_named(from.iter().map(|it| nodes[*it as usize].name.value.as_str()))
+        format_node_list(from.iter().map(|it| nodes[*it as usize].name.value.as_str()))
     };
 
-    let message =
-        format!("the firewall of {} blocks {} from {others}", code(&name.value), ports.join(", "));
+    let message = format!(
+        "the firewall of {} blocks {} from {others}",
+        backticked(&name.value),
+        ports.join(", ")
+    );
     let finding = context.report(name, message);
     for row in rows {
         finding.note(format!("{}: {}", row.ports, row.purpose.traffic()));
@@ -205,12 +208,12 @@ fn report_published(
     context: &mut RuleContext,
 ) {
     let ports = &closed.ports;
-    let names = nodes_named(closed.nodes.iter().map(|node| node.name.as_str()));
+    let names = format_node_list(closed.nodes.iter().map(|node| node.name.as_str()));
     let message = format!("port {ports} is published, but the firewall blocks it on {names}");
 
     // Clients may be configured to use only the nodes on which the port is open.
     let severity = if closed.is_ingress { Severity::Info } else { Severity::Warning };
-    let finding = context.draft().milder_if(!closed.is_everywhere, severity).report(at, message);
+    let finding = context.draft().downgrade_if(!closed.is_everywhere, severity).report(at, message);
     finding.service = Some(service.name.value.clone());
     finding.help("open the port to only the clients that need it\nor do not publish it");
 

@@ -66,10 +66,10 @@ use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::calls::{CallTarget, ServiceCall, ServiceId, TASKS, incoming};
 use crate::models::reach::known_name;
-use crate::models::services::networks;
+use crate::models::services::attached_network_keys;
 use crate::models::subject::FindingSubject;
-use crate::models::words::{code, together};
-use crate::rules::advice::for_call;
+use crate::models::words::{backticked, backticked_short_list};
+use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Severity, Spot};
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -155,25 +155,27 @@ fn report_calls(
     stack: &Stack,
     context: &mut RuleContext,
 ) {
-    let is_in_one_stack = owners.iter().all(|it| it.stack == stack.surroundings.stack_name);
+    let is_in_one_stack = owners.iter().all(|it| it.stack == stack.context.stack_name);
     let shown = |it: &&ServiceId| if is_in_one_stack { it.service.clone() } else { it.full_name() };
     let shown: Vec<String> = owners.iter().map(shown).collect();
-    let host = code(&calls[0].host);
-    let reached = together(shown.iter().map(String::as_str));
+    let host = backticked(&calls[0].host);
+    let reached = backticked_short_list(shown.iter().map(String::as_str));
     let message = match &target.passed_over {
-        Some(own) => format!("{host} resolves to {reached}, not to {}", code(&own.full_name())),
+        Some(own) => {
+            format!("{host} resolves to {reached}, not to {}", backticked(&own.full_name()))
+        }
         None => format!("{host} is the name of {reached}, so requests might reach any of them"),
     };
 
     // The other stack reports this conflict too. The same subject lets the report combine the two.
     let is_shared_by_stacks = !is_in_one_stack && target.passed_over.is_none();
     let subject = is_shared_by_stacks.then(|| claim(name, target));
-    let finding = context.draft().about(subject).report_call(calls[0], message);
+    let finding = context.draft().with_subject(subject).report_call(calls[0], message);
     if !is_in_one_stack && let Some(network) = &target.network {
         finding.note(format!(
             "Docker answers from {}, the first of the caller's networks that has the name. It \
                  asks them in alphabetical order, and internal ones last.",
-            code(network)
+            backticked(network)
         ));
     }
 
@@ -181,11 +183,11 @@ fn report_calls(
         "use a different name for each service".to_owned()
     } else {
         let mut candidates = target.passed_over.iter().chain(owners.iter().copied());
-        let in_this_stack = candidates.find(|it| it.stack == stack.surroundings.stack_name);
+        let in_this_stack = candidates.find(|it| it.stack == stack.context.stack_name);
         let name = example_name(in_this_stack.map(|it| it.service.as_str()), stack);
         format!("call the full name, {name}\nor keep the other service off this network")
     };
-    finding.help(for_call(calls[0], stack, help));
+    finding.help(with_file_edit_caveat(calls[0], stack, help));
     point_at_other_calls(finding, calls);
 
     // Services of one stack can share an alias on purpose, to migrate clients from one to the other.
@@ -207,7 +209,7 @@ fn check_aliases_in_stack(stack: &Stack, context: &mut RuleContext) {
     // The first service that has each name, by network and name.
     let mut names: FxHashMap<(&str, &str), (&Named<Service>, Span)> = FxHashMap::default();
     for service in &stack.services {
-        for network in networks(service) {
+        for network in attached_network_keys(service) {
             names.insert((network, service.name.value.as_str()), (service, service.name.span()));
         }
     }
@@ -229,9 +231,9 @@ fn check_aliases_in_stack(stack: &Stack, context: &mut RuleContext) {
 
             let message = format!(
                 "{} and {} are both called {} on this network",
-                code(&other.name.value),
-                code(&service.name.value),
-                code(&alias.value)
+                backticked(&other.name.value),
+                backticked(&service.name.value),
+                backticked(&alias.value)
             );
             context
                 .report(alias, message)
@@ -279,7 +281,7 @@ fn check_names_across_stacks(stack: &Stack, context: &mut RuleContext) {
                 continue;
             }
 
-            stacks.push(&stack.surroundings.stack_name);
+            stacks.push(&stack.context.stack_name);
             stacks.sort_unstable();
             stacks.dedup();
             report_shared_name(service, name, &network, stacks, stack, context);
@@ -310,16 +312,16 @@ fn report_shared_name(
     let written = if is_alias { alias.unwrap_or(&service.name) } else { &service.name };
     let message = format!(
         "services of {} have the name {} on the network {}",
-        together(stacks.iter().copied()),
-        code(name),
-        code(network)
+        backticked_short_list(stacks.iter().copied()),
+        backticked(name),
+        backticked(network)
     );
 
     let finding = if let Some((call, target)) = call.as_ref().zip(target) {
-        let caller_name = code(&call.caller.full_name());
+        let caller_name = backticked(&call.caller.full_name());
         context
             .draft()
-            .about(claim(name, target))
+            .with_subject(claim(name, target))
             .on_other_side()
             .report(written, message)
             .note(format!("{caller_name} calls this name, and might reach any of them."))
@@ -328,7 +330,7 @@ fn report_shared_name(
         let subject = FindingSubject::shared(format!("{name} on {network}"), stacks);
         context
             .draft()
-            .about(subject)
+            .with_subject(subject)
             .report(written, message)
             .note("No known service calls this name. A call would reach any of them.")
     };
@@ -348,7 +350,7 @@ fn report_shared_name(
 /// Shows what a full name is: by a service of this stack if the stack's name is known, or else in words.
 fn example_name(service: Option<&str>, stack: &Stack) -> String {
     match known_name(stack).zip(service) {
-        Some((prefix, key)) => format!("such as {}", code(&Namespace(prefix).name_of(key))),
+        Some((prefix, key)) => format!("such as {}", backticked(&Namespace(prefix).qualify(key))),
         None => "with the stack name and `_` in front".to_owned(),
     }
 }

@@ -40,7 +40,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::ConfiguredProgram;
 use crate::models::calls::config::{ProxyConfigFile, config_files};
-use crate::models::services::{published_at, variable};
+use crate::models::services::{known_env_value, published_port_location};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -67,7 +67,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let files = config_files(service, stack);
     let mut caddyfiles = files.iter().filter(|it| it.program == ConfiguredProgram::Caddy);
     let in_file = caddyfiles.find_map(|file| Some((admin_address(file)?, file.place)));
-    let in_variable = || variable(service, "CADDY_ADMIN").map(|it| (it.as_str(), it.place));
+    let in_variable = || known_env_value(service, "CADDY_ADMIN").map(|it| (it.as_str(), it.place));
     let Some((address, place)) = in_file.or_else(in_variable) else { return };
     let Some((host, admin_port)) = address.trim_start_matches("tcp/").rsplit_once(':') else {
         return;
@@ -80,9 +80,12 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let is_admin = |it: &u32| admin_port.parse() == Ok(*it);
     let mut ports = service.ports.iter().filter(|it| FieldValue::of(&it.target).is(is_admin));
     let Some(port) = ports.find(|it| it.transport() == "tcp") else { return };
-    let help = SuggestedAction::ClosePort(port, context).in_help("remove the port");
+    let help = SuggestedAction::ClosePort(port, context).help_with_caveats("remove the port");
     context
-        .report(published_at(port), "anyone who can reach a node can use Caddy's admin API")
+        .report(
+            published_port_location(port),
+            "anyone who can reach a node can use Caddy's admin API",
+        )
         .related(place.span, "the API listens on all addresses")
         .note("The API has no authentication, and any request can replace the whole configuration.")
         .help(help);

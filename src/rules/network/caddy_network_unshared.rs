@@ -53,8 +53,8 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::execution;
 use crate::models::reach::{PeerService, is_called};
-use crate::models::services::{named, networks, variable};
-use crate::models::words::listed;
+use crate::models::services::{attached_network_keys, backticked_name, known_env_value};
+use crate::models::words::backticked_sorted_list;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -93,7 +93,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 
 fn may_reach(proxy: PeerService, service: &Named<Service>, stack: &Stack) -> bool {
     let ingress = ingress_networks(proxy);
-    networks(service).iter().any(|key| {
+    attached_network_keys(service).iter().any(|key| {
         proxy.may_be_on(key, stack)
             && (ingress.is_empty() || ingress.iter().any(|it| is_called(key, it, stack)))
     })
@@ -108,7 +108,7 @@ fn report(
     stack: &Stack,
     context: &mut RuleContext,
 ) {
-    let name = named(service);
+    let name = backticked_name(service);
     let ingress = ingress_networks(proxy);
     let names = if ingress.is_empty() {
         proxy.network_names()
@@ -118,19 +118,20 @@ fn report(
     let help = if names.is_empty() {
         format!("add {name} and Caddy to the same external network")
     } else {
-        format!("add {name} to a network that Caddy uses: {}", listed(names))
+        format!("add {name} to a network that Caddy uses: {}", backticked_sorted_list(names))
     };
 
     let message = format!("Caddy cannot connect to {name}, because they do not share a network");
     context
         .report(label, message)
-        .help(SuggestedAction::JoinNetwork { service, call: None, stack }.in_help(help));
+        .help(SuggestedAction::JoinNetwork { service, call: None, stack }.help_with_caveats(help));
 }
 
 /// The names in `CADDY_INGRESS_NETWORKS` or `--ingress-networks`. Empty if Caddy uses all its networks.
 fn ingress_networks(proxy: PeerService<'_>) -> Vec<String> {
-    let words = execution::words(proxy.service());
-    let list = variable(proxy.service(), "CADDY_INGRESS_NETWORKS").map(|it| it.value.as_str());
+    let words = execution::command_words(proxy.service());
+    let list =
+        known_env_value(proxy.service(), "CADDY_INGRESS_NETWORKS").map(|it| it.value.as_str());
     list.or(ingress_option(&words))
         .into_iter()
         .flat_map(|it| it.split(','))

@@ -36,8 +36,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::known;
-use crate::models::words::code;
+use crate::models::services::recognized_image;
+use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
@@ -55,18 +55,20 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
-    if known(service).is_none_or(|it| it.product.kind != Kind::Proxy) {
+    if recognized_image(service).is_none_or(|it| it.product.kind != Kind::Proxy) {
         return;
     }
     let routed =
         service.ports.iter().find(|it| !FieldValue::of(&it.mode).may_be(|it| it == "host"));
     if let Some(port) = routed {
-        let message =
-            format!("{} will not see the IP addresses of its clients", code(&service.name.value));
+        let message = format!(
+            "{} will not see the IP addresses of its clients",
+            backticked(&service.name.value)
+        );
         context
             .report(port.place, message)
             .note("It sees an address of the routing mesh instead.")
-            .help(SuggestedAction::UseHostPorts(service).in_help(
+            .help(SuggestedAction::UseHostPorts(service).help_with_caveats(
                 "publish the port with `mode: host`, and run a task on each node that clients use",
             ));
     }

@@ -48,7 +48,7 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{command_line, host_port, known, published_at};
+use crate::models::services::{command_line, host_port, published_port_location, recognized_image};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -73,7 +73,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for port in &service.ports {
         let Some(target) = &port.target else { continue };
-        let product = match known(service) {
+        let product = match recognized_image(service) {
             Some(known) if known.program().serves_data_on(target.value) => Some(known.product),
             Some(_) => None,
             // For an unknown image, the port suggests the product.
@@ -83,7 +83,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 
         // `${PORT}:5432` is published whatever `PORT` is. A finding at an unknown value would be discarded, so
         // point at `5432` alone.
-        let mut place = published_at(port);
+        let mut place = published_port_location(port);
         if FieldValue::of(&port.published).is_unknown() {
             let number = target.value.to_string();
             let Some(start) = context.text(target.span()).rfind(&number) else { continue };
@@ -101,11 +101,11 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         let node = if host_port(port).is_some() { "its node" } else { "a node" };
         // A server with its own certificate is meant for clients outside the swarm.
         let has_tls = command_line(service).any(|it| it.contains("--tls") || it.contains("ssl=on"));
-        let help = SuggestedAction::ClosePort(port, context).in_help("remove the port");
+        let help = SuggestedAction::ClosePort(port, context).help_with_caveats("remove the port");
         let message = format!("anyone who can reach {node} can connect to {}", product.speaks);
         context
             .draft()
-            .milder_if(has_tls, Severity::Info)
+            .downgrade_if(has_tls, Severity::Info)
             .mild_unless_added_if(stack.unknown.is_undeployed)
             .report(place, message)
             .note("Published ports bypass `ufw` and `firewalld` rules.")

@@ -42,7 +42,7 @@
 
 use swarm_plan_core::stack::Stack;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
@@ -64,8 +64,8 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     let (Some(first), Some(second)) = (open.next(), open.next()) else { return };
     let message = format!(
         "{} and {} share the default network",
-        code(&first.name.value),
-        code(&second.name.value)
+        backticked(&first.name.value),
+        backticked(&second.name.value)
     );
     context
         .report(first.name.place, message)

@@ -53,9 +53,9 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::{AddressRole, HostResolution, ServiceCall};
-use crate::models::services::{command_line, named, program};
+use crate::models::services::{backticked_name, command_line, image_basename};
 use crate::models::traefik::{TraefikProxy, proxy_of};
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -83,8 +83,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         let message = if is_own && !may_serve_api(service) {
             format!(
                 "{} is the container of {}, which has no Docker API",
-                code(&call.host),
-                named(service)
+                backticked(&call.host),
+                backticked_name(service)
             )
         } else if call.port == Some(CLUSTER_PORT) && call.resolution == HostResolution::Outside {
             format!("port {CLUSTER_PORT} is for the nodes of the swarm, and has no Docker API")
@@ -130,7 +130,7 @@ fn may_serve_api(service: &Service) -> bool {
     };
     // An unknown tag may be `dind`.
     service.has_unknown_image_part()
-        || program(service).is_none_or(|it| it == "docker" || it.contains("socket-proxy"))
+        || image_basename(service).is_none_or(|it| it == "docker" || it.contains("socket-proxy"))
         || serves(text(service.image.as_ref()))
         || command_line(service).any(|it| serves(it))
 }

@@ -38,7 +38,7 @@ use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::model::{Flag, is_true};
 use swarm_plan_core::stack::{Network, Stack};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlCursor};
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -58,21 +58,22 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     for network in stack.networks.iter().filter(|it| is_true(&it.external)) {
         for (key, place) in options(network) {
             let patch = entry(key, place, context).and_then(|it| it.remove());
-            let message = format!("Docker ignores {} because the network is external", code(key));
+            let message =
+                format!("Docker ignores {} because the network is external", backticked(key));
             // Services can join a network whether or not it is attachable.
             context
                 .draft()
-                .milder_if(key == "attachable", Severity::Info)
+                .downgrade_if(key == "attachable", Severity::Info)
                 .report(place, message)
-                .help(format!("remove {}, and set it when you create the network", code(key)))
-                .fix(Patch::risky(patch, format!("remove {}", code(key))));
+                .help(format!("remove {}, and set it when you create the network", backticked(key)))
+                .fix(Patch::risky(patch, format!("remove {}", backticked(key))));
         }
     }
 }
 
 /// Returns the nearest entry with this key that encloses `place`.
 fn entry<'a>(key: &str, place: ValueLocation, context: &RuleContext<'a>) -> Option<YamlCursor<'a>> {
-    let mut site = context.site(place.span)?;
+    let mut site = context.editable_entry_at(place.span)?;
     while site.key().is_none_or(|it| it.text != key) {
         site = site.up()?;
     }

@@ -37,7 +37,7 @@ use swarm_plan_core::cluster::subnet::Subnet;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::field::FieldValue;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -66,14 +66,17 @@ fn check(stack: &Stack, context: &mut RuleContext) {
 
         let mut usual = HOME_SUBNETS.iter().filter_map(|it| Subnet::read(it));
         if usual.any(|it| it.overlaps(own)) {
-            let message =
-                format!("many offices and homes use the addresses in {}", code(&subnet.value));
+            let message = format!(
+                "many offices and homes use the addresses in {}",
+                backticked(&subnet.value)
+            );
             context
                 .report(subnet, message)
                 .note("Containers on this network cannot reach devices with the same addresses.")
                 .help(
-                    SuggestedAction::EditNetwork
-                        .in_help("remove the subnet, or choose one such as `10.213.7.0/24`"),
+                    SuggestedAction::EditNetwork.help_with_caveats(
+                        "remove the subnet, or choose one such as `10.213.7.0/24`",
+                    ),
                 );
         }
     }

@@ -40,7 +40,7 @@ use swarm_plan_core::stack::model::is_true;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::network;
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -59,8 +59,10 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         let Some(network) = network(stack, &attached.name.value) else { continue };
         let name = network.value.name.as_ref().unwrap_or(&network.name);
         if is_true(&network.external) && name.value == "host" {
-            let message =
-                format!("every port that {} opens is open on its node", code(&service.name.value));
+            let message = format!(
+                "every port that {} opens is open on its node",
+                backticked(&service.name.value)
+            );
             context.report(attached.name.place, message).help(
                 "replace the network with ports in `mode: host`, unless the application \
                      needs broadcasts, mDNS or the interfaces of the node",

@@ -43,8 +43,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{has_one_node, host_port, replicas};
-use crate::models::words::code;
+use crate::models::services::{has_one_node, host_port, known_replica_count};
+use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -62,10 +62,10 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let Some(count) = replicas(service).filter(|it| *it > 1) else { return };
+    let Some(count) = known_replica_count(service).filter(|it| *it > 1) else { return };
     let Some(port) = service.ports.iter().find_map(host_port) else { return };
 
-    let is_confined = has_one_node(service) || stack.surroundings.nodes.probably_confine(service);
+    let is_confined = has_one_node(service) || stack.context.nodes.probably_confine(service);
     if is_confined && let FieldValue::Known(at) = service.replicas() {
         context
             .draft()
@@ -74,12 +74,12 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
                 at,
                 format!(
                     "only 1 of {count} replicas of {} can use port {port} of the node",
-                    code(&service.name.value)
+                    backticked(&service.name.value)
                 ),
             )
             .help(
                 SuggestedAction::RunOne(service, stack)
-                    .in_help("run 1 replica, or allow more nodes"),
+                    .help_with_caveats("run 1 replica, or allow more nodes"),
             );
         context.quote_docker("no suitable node (host-mode port already in use on 1 node)");
     }

@@ -44,8 +44,8 @@ use swarm_plan_core::image::program::Role;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{image, named};
-use crate::models::words::code;
+use crate::models::services::{backticked_name, resolved_image_text};
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -60,7 +60,8 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let is_strict = image(service).is_some_and(|it| has_role(&it.value, Role::StrictClient));
+    let is_strict =
+        resolved_image_text(service).is_some_and(|it| has_role(&it.value, Role::StrictClient));
     for call in context.calls_of(service).iter().filter(|it| it.host.contains('_')) {
         if call.is_guess && call.port.is_none() {
             continue;
@@ -69,12 +70,14 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         // A proxy sends the host of its client's request.
         let sends_host = call.file.is_none() && matches!(&*call.scheme, "" | "http" | "https");
         let server = call.target().and_then(|it| it.service.find(stack)).filter(|server| {
-            sends_host && image(server).is_some_and(|it| has_role(&it.value, Role::StrictServer))
+            sends_host
+                && resolved_image_text(server)
+                    .is_some_and(|it| has_role(&it.value, Role::StrictServer))
         });
         let Some(refuser) = is_strict.then_some(service).or(server) else { continue };
 
-        let name = named(refuser);
-        let host = code(&call.host);
+        let name = backticked_name(refuser);
+        let host = backticked(&call.host);
         context
             .report(call, format!("{name} will reject the host {host}, because it has an underscore"))
             .help("use a network alias without `_`\nor use the short name of the service if no other stack on the network has it");

@@ -37,8 +37,8 @@ use swarm_plan_core::image::Kind;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{head, known, may_skip_virtual_ip};
-use crate::models::words::code;
+use crate::models::services::{may_skip_virtual_ip, recognized_image, service_report_location};
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
@@ -54,7 +54,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
-    let Some(known) = known(service) else { return };
+    let Some(known) = recognized_image(service) else { return };
     let keeps_connections = matches!(known.product.kind, Kind::Database | Kind::Queue)
         && !known.product.ports.is_empty();
     let is_direct = may_skip_virtual_ip(service);
@@ -65,10 +65,10 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     if keeps_connections && !is_direct && !sends_keepalives {
         let message = format!(
             "connections to {} will break after 15m without traffic",
-            code(&service.name.value)
+            backticked(&service.name.value)
         );
         context
-            .report(head(service), message)
+            .report(service_report_location(service), message)
             .help("set `net.ipv4.tcp_keepalive_time` to less than 900 under `sysctls`");
     }
 }

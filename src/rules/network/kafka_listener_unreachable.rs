@@ -44,8 +44,8 @@ use swarm_plan_core::stack::model::{Port, Text, Variable};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::{HostResolution, ServiceCall};
-use crate::models::services::published_at;
-use crate::models::words::code;
+use crate::models::services::published_port_location;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::listening::kafka_setting;
@@ -113,8 +113,8 @@ fn leads_to(address: &ServiceCall, port: &Port) -> bool {
 }
 
 fn report(port: &Port, address: &ServiceCall, context: &mut RuleContext) {
-    let listener = code(&address.scheme);
-    let target = code(&format!("{}:{}", address.host, address.port.unwrap_or_default()));
+    let listener = backticked(&address.scheme);
+    let target = backticked(&format!("{}:{}", address.host, address.port.unwrap_or_default()));
     let (reason, help) = if is_inside(address) {
         ("only the swarm can resolve", "publish a listener that advertises an address of the nodes")
     } else {
@@ -122,7 +122,7 @@ fn report(port: &Port, address: &ServiceCall, context: &mut RuleContext) {
     };
     let message = format!("the listener {listener} sends clients to {target}, which {reason}");
     context
-        .report(published_at(port), message)
+        .report(published_port_location(port), message)
         .related(address.place.span, "the advertised listeners")
         .help(help);
 }

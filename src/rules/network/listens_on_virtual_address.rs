@@ -38,8 +38,8 @@ use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::{AddressRole, DnsAnswer};
-use crate::models::services::{named, variable};
-use crate::models::words::code;
+use crate::models::services::{backticked_name, known_env_value};
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -62,8 +62,8 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         if call.own_service().is_some_and(|it| it.answer == DnsAnswer::VirtualAddress)
             && (call.role == AddressRole::Listen || is_own_entry())
         {
-            let name = named(service);
-            let host = code(&call.host);
+            let name = backticked_name(service);
+            let host = backticked(&call.host);
             let message =
                 format!("{name} cannot listen on {host}, which is its virtual IP address");
             context
@@ -76,7 +76,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
 /// Returns the list of servers and the host of this server in it, on which the server listens for
 /// its peers.
 fn own_zookeeper_entry(service: &Service) -> Option<(&Text, &str)> {
-    let first = |names: &[&str]| names.iter().find_map(|it| variable(service, it));
+    let first = |names: &[&str]| names.iter().find_map(|it| known_env_value(service, it));
     let servers = first(&["ZOO_SERVERS", "ZOOKEEPER_SERVERS"])?;
     let id = &first(&["ZOO_MY_ID", "ZOO_SERVER_ID", "ZOOKEEPER_SERVER_ID"])?.value;
 

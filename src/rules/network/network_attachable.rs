@@ -35,7 +35,7 @@
 
 use swarm_plan_core::stack::Stack;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
@@ -55,12 +55,14 @@ pub(crate) const RULE: Rule = Rule {
 fn check(stack: &Stack, context: &mut RuleContext) {
     for network in &stack.networks {
         if let Some(flag) = network.attachable.as_ref().filter(|it| it.value) {
-            let patch = context.site(flag.span()).and_then(|it| it.remove());
-            let message =
-                format!("containers outside the stack can join {}", code(&network.name.value));
+            let patch = context.editable_entry_at(flag.span()).and_then(|it| it.remove());
+            let message = format!(
+                "containers outside the stack can join {}",
+                backticked(&network.name.value)
+            );
             context
                 .report(flag.place, message)
-                .help(SuggestedAction::EditNetwork.in_help(
+                .help(SuggestedAction::EditNetwork.help_with_caveats(
                     "remove `attachable`, unless containers outside the swarm need the network",
                 ))
                 .fix(Patch::risky(patch, "remove `attachable`"));

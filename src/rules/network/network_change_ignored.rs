@@ -48,7 +48,7 @@
 use indexmap::IndexSet;
 use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
 
-use crate::models::words::{code, together};
+use crate::models::words::{backticked, backticked_short_list};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
@@ -70,8 +70,9 @@ fn check(diff: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
         // An edited subnet is two fields: `ipam.config OLD` is removed, and `ipam.config NEW` is added.
         let keys: IndexSet<&str> =
             change.fields.iter().filter_map(|it| it.name.split(' ').next()).collect();
-        let names = together(keys);
-        let message = format!("Docker ignores changes to network {}: {names}", code(&change.name));
+        let names = backticked_short_list(keys);
+        let message =
+            format!("Docker ignores changes to network {}: {names}", backticked(&change.name));
         context.report(span, message).help(
             "use a new name for the network in each stack that joins it; its services will restart",
         );

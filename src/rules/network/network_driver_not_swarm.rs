@@ -38,7 +38,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::{Text, is_true};
 
 use crate::models::services::users;
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
@@ -71,18 +71,19 @@ fn check(stack: &Stack, context: &mut RuleContext) {
 fn report(driver: &Text, context: &mut RuleContext) {
     // Only a bridge does what an overlay does.
     let patch = if driver.value == "bridge" {
-        context.site(driver.span()).and_then(|it| it.remove())
+        context.editable_entry_at(driver.span()).and_then(|it| it.remove())
     } else {
         None
     };
 
-    let message = format!("services cannot use a network with the driver {}", code(&driver.value));
+    let message =
+        format!("services cannot use a network with the driver {}", backticked(&driver.value));
     context
         .report(driver, message)
-        .help(
-            SuggestedAction::EditNetwork
-                .in_help(format!("remove `driver: {}`; the default is `overlay`", driver.value)),
-        )
+        .help(SuggestedAction::EditNetwork.help_with_caveats(format!(
+            "remove `driver: {}`; the default is `overlay`",
+            driver.value
+        )))
         .note("Docker will reject the service.")
         .fix(Patch::risky(patch, "remove `driver`"));
     context.quote_docker("only networks scoped to the swarm can be used");

@@ -40,7 +40,7 @@ use swarm_plan_core::stack::model::{is_true, text};
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 
 use crate::models::services::users;
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
@@ -58,7 +58,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(stack: &Stack, context: &mut RuleContext) {
-    if stack.surroundings.nodes.are_several() != HoldsOnNodes::Yes {
+    if stack.context.nodes.are_several() != HoldsOnNodes::Yes {
         return;
     }
 
@@ -67,12 +67,16 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         let is_overlay = matches!(text(network.value.driver.as_ref()), "" | "overlay");
         let is_open = !network.driver_opts.iter().any(|it| it.name.value == "encrypted");
         if is_overlay && is_open && used.contains_key(network.name.value.as_str()) {
-            let message =
-                format!("traffic on {} is not encrypted between nodes", code(&network.name.value));
-            context.report(network.name.place, message).help(SuggestedAction::EditNetwork.in_help(
-                "add `driver_opts: {encrypted: \"\"}`, and allow the ESP protocol between the \
+            let message = format!(
+                "traffic on {} is not encrypted between nodes",
+                backticked(&network.name.value)
+            );
+            context.report(network.name.place, message).help(
+                SuggestedAction::EditNetwork.help_with_caveats(
+                    "add `driver_opts: {encrypted: \"\"}`, and allow the ESP protocol between the \
                      nodes",
-            ));
+                ),
+            );
         }
     }
 }

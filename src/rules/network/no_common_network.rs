@@ -48,9 +48,9 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::networks::networks;
+use crate::models::calls::networks::attached_network_keys;
 use crate::models::calls::{CallTarget, NameKind, ServiceCall};
-use crate::models::words::{code, listed};
+use crate::models::words::{backticked, backticked_sorted_list};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -88,8 +88,8 @@ fn report(
     stack: &Stack,
     context: &mut RuleContext,
 ) {
-    let name = code(&service.name.value);
-    let host = code(&call.host);
+    let name = backticked(&service.name.value);
+    let host = backticked(&call.host);
     let reason = if target.name == NameKind::Alias {
         "that is an alias on another network"
     } else {
@@ -113,12 +113,13 @@ fn report(
 
 /// Returns the help that puts the calling `service` on a network of its `target`.
 fn help(service: &Named<Service>, call: &ServiceCall, target: &CallTarget, stack: &Stack) -> Help {
-    let name = code(&service.name.value);
+    let name = backticked(&service.name.value);
     let choices = networks_with_name(call, target, stack);
     if !choices.is_empty() {
         let which = if choices.len() == 1 { "" } else { "one of " };
-        let help = format!("add {which}{} to the `networks` of {name}", listed(choices));
-        return SuggestedAction::JoinNetwork { service, call: None, stack }.in_help(help);
+        let help =
+            format!("add {which}{} to the `networks` of {name}", backticked_sorted_list(choices));
+        return SuggestedAction::JoinNetwork { service, call: None, stack }.help_with_caveats(help);
     }
 
     let help = if target.name == NameKind::Alias {
@@ -131,7 +132,8 @@ fn help(service: &Named<Service>, call: &ServiceCall, target: &CallTarget, stack
     } else {
         ""
     };
-    SuggestedAction::JoinNetwork { service, call: Some(call), stack }.in_help(help + external)
+    SuggestedAction::JoinNetwork { service, call: Some(call), stack }
+        .help_with_caveats(help + external)
 }
 
 /// Returns the keys of the networks on which a `target` in this stack has the name that is called.
@@ -143,7 +145,7 @@ fn networks_with_name<'a>(
     let called = stack.service(&target.service.service).filter(|_| !target.is_in_other_stack);
     let Some(called) = called else { return Vec::new() };
     if target.name != NameKind::Alias {
-        return networks(called);
+        return attached_network_keys(called);
     }
 
     let alias = call.host.trim_start_matches("tasks.");

@@ -45,12 +45,12 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{named, published_at};
+use crate::models::services::{backticked_name, published_port_location};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::network::mesh::mesh_ports;
-use crate::rules::shared::fixes::version_for;
+use crate::rules::shared::fixes::raise_version_hint;
 use crate::rules::shared::node_agent::speaks_for_node;
 
 pub(crate) const RULE: Rule = Rule {
@@ -67,20 +67,22 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let is_mixed = |(port, target)| Some((port, speaks_for_node(service, Some(target))?));
     let Some((port, mount)) = mesh_ports(service).find_map(is_mixed) else { return };
-    let moves = stack.surroundings.nodes.let_move(service);
+    let moves = stack.context.nodes.has_several_nodes_for(service);
     if moves == HoldsOnNodes::No
         || FieldValue::of(&service.image).may_be(|it| has_role(it, Role::Relay))
     {
         return;
     }
 
-    let message =
-        format!("the routing mesh sends requests for one node to {} on any node", named(service));
+    let message = format!(
+        "the routing mesh sends requests for one node to {} on any node",
+        backticked_name(service)
+    );
 
-    let help = format!("publish the port with `mode: host`{}", version_for(2, context));
+    let help = format!("publish the port with `mode: host`{}", raise_version_hint(2, context));
     context
-        .given(moves)
-        .report(published_at(port), message)
+        .draft_assuming_nodes(moves)
+        .report(published_port_location(port), message)
         .related(mount.span(), "each task sees only its own node")
-        .help(SuggestedAction::UseHostPorts(service).in_help(help));
+        .help(SuggestedAction::UseHostPorts(service).help_with_caveats(help));
 }

@@ -71,7 +71,7 @@ const BINDS_HOST_PORT: Version = Version(29, 8, 0);
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     // Older versions of Docker let the routing mesh take the port from that program, and newer ones don't. This is
     // `None` if the version is unknown.
-    let node_keeps_port = stack.surroundings.engine.map(|it| it >= BINDS_HOST_PORT);
+    let node_keeps_port = stack.context.engine.map(|it| it >= BINDS_HOST_PORT);
     for port in &service.ports {
         let Some(published) = &port.published else { continue };
         let Some((number, program)) = NODE_PORTS.iter().find(|(it, _)| *it == published.value)
@@ -94,7 +94,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 
         context
             .draft()
-            .milder_if(!is_harmful, Severity::Info)
+            .downgrade_if(!is_harmful, Severity::Info)
             .report(published.place, message)
             .note(effect(is_ingress, node_keeps_port))
             .help(format!("publish another port{example}, unless your nodes do not use this one"));

@@ -47,10 +47,12 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::networks::{is_internal, networks};
+use crate::models::calls::networks::{attached_network_keys, is_internal};
 use crate::models::calls::{CallSource, HostResolution, ServiceCall};
-use crate::models::services::{command_line, has_unknown_network, host_port, named, published_at};
-use crate::models::words::code;
+use crate::models::services::{
+    backticked_name, command_line, has_unknown_network, host_port, published_port_location,
+};
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -94,7 +96,7 @@ const CALLED: &[&str] = &[
 const PRIVATE_DOMAINS: &[&str] = &["internal", "invalid", "local", "localhost", "test"];
 
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let is_cut_off = networks(service).iter().all(|it| is_internal(it, stack))
+    let is_cut_off = attached_network_keys(service).iter().all(|it| is_internal(it, stack))
         && service.ports.iter().all(|port| FieldValue::of(&port.mode).is(|it| it == "host"))
         && !has_unknown_network(service)
         && !stack.tool.adds_networks;
@@ -102,17 +104,17 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         return;
     }
 
-    let name = named(service);
+    let name = backticked_name(service);
     if let Some((port, number)) = service.ports.iter().find_map(|it| Some((it, host_port(it)?))) {
         let message =
             format!("port {number} will stay closed, because {name} has only internal networks");
-        context.report(published_at(port), message).help(HELP);
+        context.report(published_port_location(port), message).help(HELP);
     } else if let Some(call) =
         context.calls_of(service).iter().find(|it| needs_gateway(it, service))
     {
         let message = format!(
             "{name} cannot reach {}, because it has only internal networks",
-            code(&call.host)
+            backticked(&call.host)
         );
         context.report_call(call, message).help(HELP);
     }

@@ -44,8 +44,8 @@ use swarm_plan_core::stack::Stack;
 
 use crate::models::calls::config::record_types;
 use crate::models::calls::{CallSource, ConfiguredProgram, HostResolution, TASKS};
-use crate::models::words::code;
-use crate::rules::advice::for_call;
+use crate::models::words::backticked;
+use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -76,7 +76,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         }
 
         let Some(file) = &call.file else { continue };
-        let Some(content) = stack.surroundings.config_contents.get(&file.path) else { continue };
+        let Some(content) = stack.context.config_contents.get(&file.path) else { continue };
         // A call only knows its position in the file, so find the item around it. Each file is scanned once.
         let types = types_by_file.entry(&file.path).or_insert_with(|| record_types(content));
         let Some((_, record_type)) =
@@ -87,12 +87,12 @@ fn check(stack: &Stack, context: &mut RuleContext) {
 
         // `SRV` is the default of Prometheus.
         if record_type.as_ref().is_none_or(|it| it.eq_ignore_ascii_case("SRV")) {
-            let caller = code(&call.caller.service);
-            let host = code(&call.host);
+            let caller = backticked(&call.caller.service);
+            let host = backticked(&call.host);
             context
                 .report_call(call, format!("{caller} will find no targets under {host}"))
                 .note("It asks for SRV records, and Docker has none.")
-                .help(for_call(
+                .help(with_file_edit_caveat(
                     call,
                     stack,
                     "set `type: A` and `port` in this item of `dns_sd_configs`",

@@ -60,7 +60,7 @@ use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::subject::FindingSubject;
 use crate::models::traefik::route_change::{RouteChange, RouteEvent};
-use crate::models::words::together;
+use crate::models::words::backticked_short_list;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::shared::traefik::outage::{subject, unexplained};
@@ -78,7 +78,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports the routes of Traefik that a change removes, unless another finding already explains their loss.
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
-    let change = context.change();
+    let change = context.change_facts();
     let stack = deployment.stack;
     for routes in unexplained(&change.routes, |it| it == RouteEvent::Goes) {
         let first = routes[0];
@@ -89,7 +89,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
 
         let key = first.key_in(diff.name);
         let removed_service =
-            key.filter(|it| stack.service(it).is_none()).map(|it| Namespace(diff.name).name_of(it));
+            key.filter(|it| stack.service(it).is_none()).map(|it| Namespace(diff.name).qualify(it));
         let (how, help) = describe(first, removed_service.as_deref(), is_certain);
         let message = format!(
             "{} {verb} no longer be reachable{how}",
@@ -98,8 +98,8 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
 
         let draft = context
             .draft()
-            .about(FindingSubject::named(&first.name))
-            .giving_up(routes.iter().map(|it| it.loss()))
+            .with_subject(FindingSubject::named(&first.name))
+            .with_acceptance_keys(routes.iter().map(|it| it.loss()))
             .of_removed(removed_service.as_deref())
             .of_route_faults(first.faults.clone());
         // A certain loss is reported even if it points at a value with an unknown variable, which `report` would
@@ -132,12 +132,12 @@ fn describe(
         _ if !change.new_services.is_empty() => (
             format!(
                 "; requests will reach {} instead",
-                together(change.new_services.iter().map(String::as_str))
+                backticked_short_list(change.new_services.iter().map(String::as_str))
             ),
             "keep a router for the old URL",
         ),
         (None, Some(name)) => (
-            format!(" without {}", together([name])),
+            format!(" without {}", backticked_short_list([name])),
             "keep the service\nor route the URL to another service",
         ),
         (None, None) => (String::new(), "keep serving the old URL, or redirect it"),

@@ -46,7 +46,7 @@ use swarm_plan_core::stack::model::{Labels, Text};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::first_host;
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -93,7 +93,10 @@ fn report<'a>(
     context: &'a mut RuleContext,
 ) -> &'a mut Finding {
     context
-        .report(written, format!("the node cannot resolve the service {} to {what}", code(name)))
+        .report(
+            written,
+            format!("the node cannot resolve the service {} to {what}", backticked(name)),
+        )
         .note("Only containers on the same network know the names of services.")
 }
 

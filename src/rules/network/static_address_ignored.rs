@@ -41,7 +41,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -61,7 +61,10 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         let addresses = [&attachment.ipv4_address, &attachment.ipv6_address];
         for address in addresses.into_iter().flatten().filter(|it| !it.value.is_empty()) {
             context
-                .report(address, format!("Docker ignores the address {}", code(&address.value)))
+                .report(
+                    address,
+                    format!("Docker ignores the address {}", backticked(&address.value)),
+                )
                 .note("Swarm gives each task the next free address of the network.")
                 .help("remove the address, and use the name of the service or an alias");
         }

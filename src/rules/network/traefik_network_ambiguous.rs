@@ -58,9 +58,9 @@
 use swarm_plan_core::stack::Stack;
 
 use crate::models::reach::add_network_label;
-use crate::models::services::networks;
-use crate::models::traefik::{TraefikProxy, labels_of, table};
-use crate::models::words::code;
+use crate::models::services::attached_network_keys;
+use crate::models::traefik::{TraefikProxy, labels_of, traefik_routing_table};
+use crate::models::words::backticked;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -85,12 +85,12 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         let may_have_more_options = proxy.is_open && !providers.is_empty();
         providers.iter().any(|it| it.has("network")) || may_have_more_options
     };
-    if table(stack).proxies().any(may_have_default) {
+    if traefik_routing_table(stack).proxies().any(may_have_default) {
         return;
     }
 
     // Traefik's options may be in another repository, or in a file that was not read.
-    let knows_provider = table(stack).proxies().any(|it| it.provider().is_some());
+    let knows_provider = traefik_routing_table(stack).proxies().any(|it| it.provider().is_some());
 
     for service in &stack.services {
         let Some(labels) = labels_of(service, stack).filter(|it| it.leads_to_tasks()) else {
@@ -98,12 +98,14 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         };
         let Some(first_router) = labels.router() else { continue };
         let may_name_network = labels.setting("network").is_some() || labels.is_open;
-        if may_name_network || networks(service).len() < 2 {
+        if may_name_network || attached_network_keys(service).len() < 2 {
             continue;
         }
 
-        let message =
-            format!("Traefik does not know which network of {} to use", code(&service.name.value));
+        let message = format!(
+            "Traefik does not know which network of {} to use",
+            backticked(&service.name.value)
+        );
         let finding = context
             .draft()
             .assuming_if(!knows_provider, Assumption::Possible)

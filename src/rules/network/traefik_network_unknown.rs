@@ -55,9 +55,9 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::networks::has_key;
 use crate::models::reach::{PeerService, ProxyKind, described_name, is_called};
-use crate::models::services::{network, networks};
+use crate::models::services::{attached_network_keys, network};
 use crate::models::traefik::{is_traefik, labels_of, proxy_of};
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -79,10 +79,10 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let providers =
         proxy_of(service, stack).into_iter().flat_map(|it| it.options.below("providers"));
 
-    for node in of_label.into_iter().chain(providers.filter_map(|it| it.filled("network"))) {
+    for node in of_label.into_iter().chain(providers.filter_map(|it| it.get_non_empty("network"))) {
         let Some(wanted) = node.text() else { continue };
         let place = node.value_at.narrowed(context);
-        let keys = networks(service);
+        let keys = attached_network_keys(service);
         if keys.iter().any(|key| is_called(key, wanted, stack)) {
             continue;
         }
@@ -90,10 +90,11 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         let is_harmless = has_no_choice(service, wanted, stack);
         let message = format!(
             "{} is not on a network with the name {}",
-            code(&service.name.value),
-            code(wanted)
+            backticked(&service.name.value),
+            backticked(wanted)
         );
-        let finding = context.draft().milder_if(is_harmless, Severity::Info).report(place, message);
+        let finding =
+            context.draft().downgrade_if(is_harmless, Severity::Info).report(place, message);
         node.value_at.explain(finding);
         finding.help(node.value_at.advise(help(service, wanted, &keys, stack), stack));
     }
@@ -116,10 +117,10 @@ fn help(service: &Service, wanted: &str, keys: &[&str], stack: &Stack) -> String
 fn has_no_choice(service: &Service, wanted: &str, stack: &Stack) -> bool {
     // A port in the routing mesh adds the network `ingress`.
     let has_one = |service: &Service| {
-        networks(service).len() == 1
+        attached_network_keys(service).len() == 1
             && service.ports.iter().all(|it| text(it.mode.as_ref()) == "host")
     };
-    let [key] = networks(service)[..] else { return false };
+    let [key] = attached_network_keys(service)[..] else { return false };
     if is_traefik(service) {
         // Without such services, the option is for those of other stacks.
         let has_router = |other| labels_of(other, stack).is_some_and(|it| it.router().is_some());

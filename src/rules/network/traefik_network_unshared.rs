@@ -66,9 +66,11 @@ use swarm_plan_core::stack::neighbors::is_certain;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::reach::{PeerService, ProxyKind, add_network_label, is_called};
-use crate::models::services::{named, networks, replicas};
-use crate::models::traefik::{ProxyView, TraefikLabels, TraefikNode, labels_of, table};
-use crate::models::words::{code, listed};
+use crate::models::services::{attached_network_keys, backticked_name, known_replica_count};
+use crate::models::traefik::{
+    ProxyView, TraefikLabels, TraefikNode, labels_of, traefik_routing_table,
+};
+use crate::models::words::{backticked, backticked_sorted_list};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -103,14 +105,14 @@ pub(crate) fn cut_off_from_traefik(stack: &Stack) -> impl Iterator<Item = &str> 
 
 /// Returns each service that none of its proxies can connect to, with the reason.
 fn faults(stack: &Stack) -> Vec<(&Named<Service>, Fault)> {
-    let views = &table(stack).views;
+    let views = &traefik_routing_table(stack).views;
     let peers = PeerService::find(stack, ProxyKind::Traefik);
     if peers.is_empty() {
         return Vec::new();
     }
 
     let mut all = Vec::new();
-    for service in stack.services.iter().filter(|it| replicas(it) != Some(0)) {
+    for service in stack.services.iter().filter(|it| known_replica_count(it) != Some(0)) {
         // Some services only carry labels for another server.
         let Some(labels) = labels_of(service, stack).filter(|it| it.leads_to_tasks()) else {
             continue;
@@ -171,12 +173,12 @@ fn connection_fault(
     stack: &Stack,
 ) -> Option<Fault> {
     let router = labels.router()?.name_at.place;
-    let network_keys = networks(service);
+    let network_keys = attached_network_keys(service);
     let shared: Vec<_> =
         network_keys.iter().copied().filter(|it| proxy.may_be_on(it, stack)).collect();
 
     if shared.is_empty() {
-        let name = named(service);
+        let name = backticked_name(service);
         let message =
             format!("Traefik cannot connect to {name}, because they do not share a network");
         let help = join_help(proxy, provider, service, labels, stack);
@@ -196,7 +198,8 @@ fn may_meet(proxy: &Service, service: &Service, stack: &Stack) -> bool {
     // Services with published ports meet on the ingress network.
     let is_in_mesh =
         |service: &Service| service.ports.iter().any(|it| text(it.mode.as_ref()) != "host");
-    is_in_mesh(service) && is_in_mesh(proxy) || includes(&networks(service), "host", stack)
+    is_in_mesh(service) && is_in_mesh(proxy)
+        || includes(&attached_network_keys(service), "host", stack)
 }
 
 /// Says which network of the proxy the service should join.
@@ -208,7 +211,7 @@ fn join_help(
     stack: &Stack,
 ) -> Help {
     // On any other network than the one that Traefik is told to use, it has to guess.
-    let wanted = labels.setting("network").or_else(|| provider.filled("network"));
+    let wanted = labels.setting("network").or_else(|| provider.get_non_empty("network"));
     let is_wanted = |network: &&str| {
         wanted.and_then(TraefikNode::text).is_some_and(|wanted| match proxy {
             PeerService::Own(_) => is_called(network, wanted, stack),
@@ -220,23 +223,23 @@ fn join_help(
         choices.retain(is_wanted);
     }
 
-    let name = named(service);
+    let name = backticked_name(service);
     let help = if choices.is_empty() {
         format!("add {name} and Traefik to the same external network")
     } else if matches!(proxy, PeerService::Neighbor(_)) {
         format!(
             "add {name} to one of Traefik's networks, with `external: true`: {}",
-            listed(choices)
+            backticked_sorted_list(choices)
         )
     } else {
-        format!("add {name} to one of Traefik's networks: {}", listed(choices))
+        format!("add {name} to one of Traefik's networks: {}", backticked_sorted_list(choices))
     };
     let help = if labels.setting("network").is_some() || provider.has("network") {
         help
     } else {
         format!("{help}; also {}", add_network_label(service, labels, stack))
     };
-    SuggestedAction::JoinNetwork { service, call: None, stack }.in_help(help)
+    SuggestedAction::JoinNetwork { service, call: None, stack }.help_with_caveats(help)
 }
 
 /// Returns the fault if a label names a network of the service that is not one of the `shared` ones.
@@ -247,13 +250,17 @@ fn label_fault(
     stack: &Stack,
 ) -> Option<Fault> {
     let network = label.text()?;
-    if !includes(&networks(service), network, stack) || includes(shared, network, stack) {
+    if !includes(&attached_network_keys(service), network, stack)
+        || includes(shared, network, stack)
+    {
         return None;
     }
 
-    let name = named(service);
-    let message =
-        format!("Traefik is not on the network {}, which it must use for {name}", code(network));
+    let name = backticked_name(service);
+    let message = format!(
+        "Traefik is not on the network {}, which it must use for {name}",
+        backticked(network)
+    );
     let help = "specify a network that both Traefik and this service are on".to_owned();
     Some(Fault {
         place: label.value_at.place,
@@ -276,18 +283,18 @@ fn default_fault(
         return None;
     }
 
-    let network = provider.filled("network")?.text()?;
-    let keys = networks(service);
+    let network = provider.get_non_empty("network")?.text()?;
+    let keys = attached_network_keys(service);
     // `traefik-network-unknown` reports a default that is a key instead of a name.
     let is_key = !includes(&keys, network, stack) && keys.contains(&network);
     if is_key || includes(shared, network, stack) {
         return None;
     }
 
-    let name = named(service);
+    let name = backticked_name(service);
     let message = format!(
         "Traefik might choose the wrong network of {name}, because they do not share {}",
-        code(network)
+        backticked(network)
     );
     Some(Fault {
         place: labels.router()?.name_at.place,

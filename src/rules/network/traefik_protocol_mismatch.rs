@@ -40,11 +40,11 @@
 //! [TCP routers](https://doc.traefik.io/traefik/reference/routing-configuration/tcp/routing/router/).
 
 use swarm_plan_core::image::program::{Program, Protocol};
-use swarm_plan_core::image::{program, serving};
+use swarm_plan_core::image::{program_for_image, serving};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::named;
+use crate::models::services::backticked_name;
 use crate::models::traefik::{self, TraefikSection, labels_of};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -74,10 +74,10 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for balancer in objects(TraefikSection::Services) {
         let Some(port) = balancer.node.get("loadbalancer.server.port") else { continue };
         let Ok(number) = port.written().parse() else { continue };
-        let guess_by_port = || program(serving(number)?.names.first()?);
+        let guess_by_port = || program_for_image(serving(number)?.names.first()?);
         let Some(server) = known.map(|it| it.program()).or_else(guess_by_port) else { continue };
 
-        let target = format!("port {number} of {}", named(service));
+        let target = format!("port {number} of {}", backticked_name(service));
         let scheme = balancer.node.text_at("loadbalancer.server.scheme");
         let sends_plain_http =
             scheme == Some("http") || !balancer.may_have("loadbalancer.server.scheme");

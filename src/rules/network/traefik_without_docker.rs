@@ -57,10 +57,12 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::neighbors::is_certain;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::mounts::{could_mount, holds};
-use crate::models::services::{command_line, has_unknown_variable, image, known, named};
+use crate::models::mounts::{could_mount, path_contains};
+use crate::models::services::{
+    backticked_name, command_line, has_unknown_variable, recognized_image, resolved_image_text,
+};
 use crate::models::traefik::{TraefikNode, TraefikProxy, labels_of, proxy_of};
-use crate::models::words::listed;
+use crate::models::words::backticked_sorted_list;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, FailureScope, Group, Rule, RuleContext, RuleImpact};
@@ -82,7 +84,7 @@ const SOCKET: &str = "/var/run/docker.sock";
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(proxy) = proxy_of(service, stack) else { return };
     let Some(provider) = proxy.provider().or_else(|| proxy.container_provider()) else { return };
-    let Some(endpoint) = provider.filled("endpoint") else {
+    let Some(endpoint) = provider.get_non_empty("endpoint") else {
         return check_socket(SOCKET, proxy, provider, service, context);
     };
 
@@ -98,7 +100,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 fn report_no_scheme(proxy: &TraefikProxy, endpoint: &TraefikNode, context: &mut RuleContext) {
     let message = "Traefik will find no services, because its `endpoint` has no scheme";
     let place = endpoint.value_at.narrowed(context);
-    let draft = context.draft().stopping(FailureScope::Nothing);
+    let draft = context.draft().with_failure_scope(FailureScope::Nothing);
     let finding = draft.assuming_if(!proxy.is_known(), Assumption::Likely).report(place, message);
     endpoint.value_at.explain(finding).help("start it with `unix://` or `tcp://`");
 }
@@ -116,14 +118,14 @@ fn check_socket(
     let paths = [path.replace("/var/run/", "/run/"), format!("/var{path}"), path];
     let has_socket = |socket: &String| {
         could_mount(service, socket)
-            || service.volumes.iter().any(|it| holds(text(it.target.as_ref()), socket))
+            || service.volumes.iter().any(|it| path_contains(text(it.target.as_ref()), socket))
     };
     // Options that we can't see might name another endpoint.
     if proxy.is_open || paths.iter().any(has_socket) {
         return;
     }
 
-    let written = provider.filled("endpoint").map_or(&provider.name_at, |it| &it.value_at);
+    let written = provider.get_non_empty("endpoint").map_or(&provider.name_at, |it| &it.value_at);
     let place = written.narrowed(context);
     let finding = context
         .draft()
@@ -152,7 +154,7 @@ fn needs(proxy: &TraefikProxy) -> &'static [&'static str] {
 
 /// Whether only the variables that we see decide what a socket proxy allows.
 fn is_plain_socket_proxy(service: &Service) -> bool {
-    image(service).is_some_and(|it| is_socket_proxy(it))
+    resolved_image_text(service).is_some_and(|it| is_socket_proxy(it))
         && !has_unknown_variable(service)
         && command_line(service).next().is_none()
         && service.configs.is_empty()
@@ -160,7 +162,7 @@ fn is_plain_socket_proxy(service: &Service) -> bool {
             let target = text(mount.target.as_ref());
             ["/run", "/var/run", "/tmp", "/etc/localtime", "/etc/timezone"]
                 .iter()
-                .any(|it| holds(it, target))
+                .any(|it| path_contains(it, target))
         })
 }
 
@@ -203,15 +205,15 @@ fn check_socket_proxy(
     let is_doubtful = proxy.is_doubtful
         || proxy.is_open
         || needs_no_tasks
-        || known(socket_proxy).is_some_and(|it| it.is_copy())
+        || recognized_image(socket_proxy).is_some_and(|it| it.is_copy())
         || denied.iter().all(|it| deploy_may_change(socket_proxy, it, stack));
 
     let place = endpoint.value_at.narrowed(context);
-    let name = named(socket_proxy);
-    let denied = listed(denied);
+    let name = backticked_name(socket_proxy);
+    let denied = backticked_sorted_list(denied);
     let finding = context
         .draft()
-        .stopping(FailureScope::Nothing)
+        .with_failure_scope(FailureScope::Nothing)
         .assuming_if(is_doubtful, Assumption::Likely)
         .report(place, format!("Traefik will find no services, because {name} denies {denied}"));
     endpoint

@@ -52,7 +52,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::route::RouteFault;
 use crate::models::traefik::{
-    TraefikLabels, TraefikProxy, is_label, is_traefik, labels_of, proxy_of, table,
+    TraefikLabels, TraefikProxy, is_label, is_traefik, labels_of, proxy_of, traefik_routing_table,
 };
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -71,7 +71,12 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(stack: &Stack, context: &mut RuleContext) {
     // Another Traefik may read the labels of services.
-    if table(stack).views.iter().filter_map(|it| it.proxy()).any(TraefikProxy::may_read_services) {
+    if traefik_routing_table(stack)
+        .views
+        .iter()
+        .filter_map(|it| it.proxy())
+        .any(TraefikProxy::may_read_services)
+    {
         return;
     }
     for proxy in stack.services.iter().filter_map(|it| proxy_of(it, stack)) {
@@ -94,7 +99,7 @@ fn check_proxy(proxy: &TraefikProxy, stack: &Stack, context: &mut RuleContext) {
     let is_certain = has_routed_service
         && proxy.is_known()
         && !has_store(proxy)
-        && !table(stack).proxies().any(TraefikProxy::may_read_services);
+        && !traefik_routing_table(stack).proxies().any(TraefikProxy::may_read_services);
 
     let first_option = proxy.options.child("providers").or(proxy.options.children.first());
     let (node, message) = match (proxy.container_provider(), first_option) {

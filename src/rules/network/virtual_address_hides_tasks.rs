@@ -66,10 +66,10 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::calls::{
     Balancing, CallSource, CallTarget, ConfiguredProgram, DnsAnswer, ServiceCall, TASKS,
 };
-use crate::models::services::{may_skip_virtual_ip, named, replicas};
+use crate::models::services::{backticked_name, known_replica_count, may_skip_virtual_ip};
 use crate::models::traefik::{TraefikNode, labels_of};
-use crate::models::words::code;
-use crate::rules::advice::for_call;
+use crate::models::words::backticked;
+use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::node_agent::speaks_for_node;
@@ -97,7 +97,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
 
         let name = call.host.strip_prefix(TASKS).unwrap_or(&call.host);
         if let Some(message) = impact(call, name, service) {
-            context.report_call(call, message).note(why).help(for_call(
+            context.report_call(call, message).note(why).help(with_file_edit_caveat(
                 call,
                 stack,
                 help(call, name),
@@ -126,8 +126,8 @@ fn why_tasks_are_hidden(call: &ServiceCall, target: &CallTarget) -> Option<&'sta
 
 /// Says what goes wrong for the caller of `name`, or returns `None` if any task of `service` will do.
 fn impact(call: &ServiceCall, name: &str, service: &Named<Service>) -> Option<String> {
-    let caller = code(&call.caller.service);
-    let host = code(name);
+    let caller = backticked(&call.caller.service);
+    let host = backticked(name);
     let is_of_agent = || {
         call.is_connection()
             && call.own_service().is_none()
@@ -146,7 +146,7 @@ fn impact(call: &ServiceCall, name: &str, service: &Named<Service>) -> Option<St
 }
 
 fn help(call: &ServiceCall, name: &str) -> String {
-    let tasks = code(&format!("{TASKS}{name}"));
+    let tasks = backticked(&format!("{TASKS}{name}"));
     match call.source {
         _ if call.balancing == Balancing::Any => {
             format!(
@@ -186,7 +186,8 @@ fn check_labels(service: &Named<Service>, stack: &Stack, context: &mut RuleConte
     let is_on = |it: &TraefikNode| it.text().is_some();
     let Some(sticky) = sections.find(|it| it.all().into_iter().any(is_on)) else { return };
 
-    let message = format!("Traefik cannot keep a client on one task of {}", named(service));
+    let message =
+        format!("Traefik cannot keep a client on one task of {}", backticked_name(service));
     context
         .report(switch.name_at.place, message)
         .related(sticky.name_at.place.span, "the sticky sessions")
@@ -194,6 +195,7 @@ fn check_labels(service: &Named<Service>, stack: &Stack, context: &mut RuleConte
 }
 
 fn has_several_tasks(service: &Named<Service>, stack: &Stack) -> bool {
-    replicas(service).is_some_and(|it| it > 1)
-        || service.is_global() && stack.surroundings.nodes.let_move(service) == HoldsOnNodes::Yes
+    known_replica_count(service).is_some_and(|it| it > 1)
+        || service.is_global()
+            && stack.context.nodes.has_several_nodes_for(service) == HoldsOnNodes::Yes
 }

@@ -37,7 +37,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::constraint::{Key, Operator};
 
 use crate::models::constraints::parsed_constraints;
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
@@ -53,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    if stack.surroundings.nodes.are_several() == HoldsOnNodes::No {
+    if stack.context.nodes.are_several() == HoldsOnNodes::No {
         return;
     }
     for parsed in parsed_constraints(service) {
@@ -61,7 +61,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         if names_node && parsed.constraint.operator == Operator::Equal {
             let message = format!(
                 "{} will stay down if its node fails, because no other node can run it",
-                code(&service.name.value)
+                backticked(&service.name.value)
             );
             context
                 .report(parsed.text, message)

@@ -38,20 +38,20 @@
 //!
 //! Docker Engine, `daemon/daemon_unix.go`: the limit is checked when the container is created.
 
-use swarm_plan_core::amount::cpus_named;
+use swarm_plan_core::amount::format_cpus_with_unit;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::Text;
 
 use crate::models::constraints::has_unknown_constraint;
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
-use crate::rules::placement::placing::{eligible, first_obstacle};
-use crate::rules::shared::amounts::nodes_named;
+use crate::rules::placement::placing::{first_obstacle, nodes_matching_constraints};
+use crate::rules::shared::amounts::format_node_list;
 
 pub(crate) const RULE: Rule = Rule {
     id: "cpu-limit-exceeds-node",
@@ -94,7 +94,7 @@ fn small_nodes<'a>(
     }
 
     let reserved = resources.reservations.as_ref().map_or(0, |it| it.nano_cpus);
-    let mut nodes = eligible(service, deployment.cluster);
+    let mut nodes = nodes_matching_constraints(service, deployment.cluster);
     nodes.retain(|node| node.nano_cpus.as_ref().is_none_or(|cpus| cpus.value >= reserved));
     let candidates = nodes.len();
 
@@ -114,13 +114,13 @@ fn report(
     deployment: &StackOnCluster,
     context: &mut RuleContext,
 ) {
-    let names = nodes_named(small.names.iter().copied());
+    let names = format_node_list(small.names.iter().copied());
     let have = if small.names.len() == 1 { "has" } else { "have" };
-    let most = cpus_named(small.most);
+    let most = format_cpus_with_unit(small.most);
     let message = format!(
         "{names} {have} only {most}, but the limit of {} is {}",
-        code(&service.name.value),
-        cpus_named(small.limit)
+        backticked(&service.name.value),
+        format_cpus_with_unit(small.limit)
     );
 
     let finding = context
@@ -134,6 +134,6 @@ fn report(
         )
         .help(
             SuggestedAction::Move(Workload::of(service, deployment.stack))
-                .in_help("use a lower limit, or add a constraint for larger nodes"),
+                .help_with_caveats("use a lower limit, or add a constraint for larger nodes"),
         );
 }

@@ -58,13 +58,15 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::release::Version;
 
 use crate::models::execution;
-use crate::models::services::{has_unknown_variable, head, known, named};
-use crate::models::traefik::options;
+use crate::models::services::{
+    backticked_name, has_unknown_variable, recognized_image, service_report_location,
+};
+use crate::models::traefik::effective_startup_options;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
-use crate::rules::placement::placing::eligible;
-use crate::rules::shared::engines::{self, described};
+use crate::rules::placement::placing::nodes_matching_constraints;
+use crate::rules::shared::engines::{self, describe_node_engine};
 use crate::rules::shared::inventory_facts::managers;
 
 pub(crate) const RULE: Rule = Rule {
@@ -100,7 +102,8 @@ impl Request {
     fn of(service: &Named<Service>, stack: &Stack) -> Option<Self> {
         let variable = service.environment.iter().find(|it| it.name.value == VARIABLE);
         let may_be_set = || variable.is_some() || has_unknown_variable(service);
-        let fixed = known(service).and_then(|known| Some((known, known.program().api(known.tag)?)));
+        let fixed = recognized_image(service)
+            .and_then(|known| Some((known, known.program().api(known.tag)?)));
         if let Some((known, api)) = fixed
             && (!api.is_default || !may_be_set())
         {
@@ -113,7 +116,7 @@ impl Request {
                 Some(release) => update_help(&known, release),
                 None => format!("set `{VARIABLE}` to `1.44`, which needs Docker 25"),
             };
-            return Some(Self { version, place: head(service), help });
+            return Some(Self { version, place: service_report_location(service), help });
         }
 
         let FieldValue::Known(value) = FieldValue::of(&variable?.value) else { return None };
@@ -138,7 +141,7 @@ impl Request {
         let version = self.version;
         let message = format!(
             "{} requests version {version} of the API, which {refuser} rejects",
-            named(service)
+            backticked_name(service)
         );
         context
             .draft()
@@ -170,11 +173,11 @@ fn update_help(known: &RecognizedImage, release: &str) -> String {
 }
 
 fn check_without_nodes(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    if matches!(stack.surroundings.nodes, SwarmNodes::Known { .. }) {
+    if matches!(stack.context.nodes, SwarmNodes::Known { .. }) {
         return;
     }
     let Some(request) = Request::of(service, stack) else { return };
-    match stack.surroundings.engine {
+    match stack.context.engine {
         Some(engine) if request.is_refused_by(engine) => {
             request.report(service, &format!("Docker {engine}"), None, context);
         }
@@ -190,12 +193,16 @@ fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut Ru
     }
     let Some(request) = Request::of(service, deployment.stack) else { return };
 
-    let nodes = if has_socket(service) { eligible(service, cluster) } else { managers(cluster) };
+    let nodes = if has_socket(service) {
+        nodes_matching_constraints(service, cluster)
+    } else {
+        managers(cluster)
+    };
     let refusing = nodes
         .iter()
         .find(|node| engines::version(node).is_some_and(|version| request.is_refused_by(version)));
     if let Some(node) = refusing {
-        request.report(service, &described(node), None, context);
+        request.report(service, &describe_node_engine(node), None, context);
     } else if nodes.iter().all(|it| it.engine.is_none()) {
         request.report_for_any(service, context);
     }
@@ -207,13 +214,13 @@ fn has_socket(service: &Service) -> bool {
 
 /// Whether a service has the socket of Docker, or the address of its API.
 fn uses_docker(service: &Named<Service>, stack: &Stack) -> bool {
-    let words = execution::words(service);
+    let words = execution::command_words(service);
     // This command of Traefik 1 only saves its options.
     if words.iter().any(|it| it.value == "storeconfig") {
         return false;
     }
     has_socket(service)
-        || options(service, stack)
+        || effective_startup_options(service, stack)
             .iter()
             .any(|(it, _)| it.contains("docker.endpoint=") || it.contains("swarm.endpoint="))
         || words.iter().any(|it| it.starts_with("tcp://"))

@@ -57,12 +57,12 @@ use swarm_plan_core::value::constraint::Role;
 use swarm_plan_core::value::release::Version;
 
 use crate::models::constraints::has_unknown_constraint;
-use crate::models::services::head;
-use crate::models::words::{code, listed};
+use crate::models::services::service_report_location;
+use crate::models::words::{backticked, backticked_sorted_list};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
-use crate::rules::placement::placing::eligible;
+use crate::rules::placement::placing::nodes_matching_constraints;
 
 pub(crate) const RULE: Rule = Rule {
     id: "engine-too-old",
@@ -95,12 +95,12 @@ fn check_preferences(
     if let Some(second) = service.deploy.iter().flat_map(|it| &it.placement.preferences).nth(1)
         && let Some((node, version)) = older(managers(deployment), PLACES_NESTED).first()
     {
-        let place = second.as_ref().map_or(head(service), |it| it.place);
-        let node = code(&node.name);
-        let version = code(version);
+        let place = second.as_ref().map_or(service_report_location(service), |it| it.place);
+        let node = backticked(&node.name);
+        let version = backticked(version);
         let message = format!(
             "manager {node} has Docker {version}, which might hang when it chooses a node for {}",
-            code(&service.name.value)
+            backticked(&service.name.value)
         );
         context
             .report(place, message)
@@ -108,7 +108,7 @@ fn check_preferences(
                 "Before Docker 28.3, the search never ends if a service has several preferences \
                  and no suitable node is left.",
             )
-            .help(SuggestedAction::UpdateDocker.in_help(
+            .help(SuggestedAction::UpdateDocker.help_with_caveats(
                 "update Docker on the managers to 28.3 or newer, or keep only 1 `spread`",
             ));
     }
@@ -118,7 +118,7 @@ fn check_preferences(
 fn check_fields(service: &Named<Service>, deployment: &StackOnCluster, context: &mut RuleContext) {
     let Some(spec) = deployment.spec(service) else { return };
     for field in newer::used(spec) {
-        let mut nodes = eligible(service, deployment.cluster);
+        let mut nodes = nodes_matching_constraints(service, deployment.cluster);
         // An unknown constraint may keep the tasks on the newer nodes.
         if has_unknown_constraint(service)
             && older(nodes.iter().copied(), field.since()).len() < nodes.len()
@@ -134,20 +134,22 @@ fn check_fields(service: &Named<Service>, deployment: &StackOnCluster, context: 
 
         let message = format!(
             "node {} has Docker {}, which ignores {}",
-            code(&node.name),
-            code(version),
-            code(field.name)
+            backticked(&node.name),
+            backticked(version),
+            backticked(field.name)
         );
-        let finding = context.report(head(service), message);
+        let finding = context.report(service_report_location(service), message);
         finding.help(
-            SuggestedAction::UpdateDocker
-                .in_help(format!("update Docker on the node to {} or newer", field.docker)),
+            SuggestedAction::UpdateDocker.help_with_caveats(format!(
+                "update Docker on the node to {} or newer",
+                field.docker
+            )),
         );
 
         let others = older.iter().skip(1).map(|(other, _)| other.name.as_str());
         let others: Vec<_> = others.filter(|it| *it != node.name.as_str()).collect();
         if !others.is_empty() {
-            finding.note(format!("This is also true for {}.", listed(others)));
+            finding.note(format!("This is also true for {}.", backticked_sorted_list(others)));
         }
     }
 }

@@ -47,11 +47,11 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 
-use crate::models::words::{code, guess, nearest};
+use crate::models::words::{backticked, closest_spelling, did_you_mean_help};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::placement::placing::{
-    Obstacle, eligible, is_blocked_by, missing_generic_resources,
+    Obstacle, is_blocked_by, missing_generic_resources, nodes_matching_constraints,
 };
 
 pub(crate) const RULE: Rule = Rule {
@@ -70,18 +70,18 @@ fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut Ru
         return;
     }
 
-    let nodes = eligible(service, deployment.cluster);
+    let nodes = nodes_matching_constraints(service, deployment.cluster);
     let known = || nodes.iter().flat_map(|it| &it.generic_resources).map(|it| it.kind.as_str());
     for resource in missing_generic_resources(service, &nodes) {
         let Some(kind) = &resource.kind else { continue };
         let message = format!(
             "no node that can run {} has the resource {}",
-            code(&service.name.value),
-            code(&kind.value)
+            backticked(&service.name.value),
+            backticked(&kind.value)
         );
         let finding = context.report(kind, message);
-        match nearest(&kind.value, known()) {
-            Some(meant) => finding.help(guess(meant)),
+        match closest_spelling(&kind.value, known()) {
+            Some(meant) => finding.help(did_you_mean_help(meant)),
             None => finding.help(format!(
                 "add `\"node-generic-resources\": [\"{}=1\"]` to the `daemon.json` of a node",
                 kind.value

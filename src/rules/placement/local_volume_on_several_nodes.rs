@@ -50,14 +50,14 @@ use swarm_plan_core::stack::Service;
 
 use crate::models::constraints::has_unknown_constraint;
 use crate::models::mounts::{data_mount, is_writable, local_volume};
-use crate::models::services::{known, replicas};
-use crate::models::words::code;
+use crate::models::services::{known_replica_count, recognized_image};
+use crate::models::words::backticked;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
-use crate::rules::placement::placing::eligible;
-use crate::rules::shared::amounts::nodes_named;
+use crate::rules::placement::placing::nodes_matching_constraints;
+use crate::rules::shared::amounts::format_node_list;
 
 pub(crate) const RULE: Rule = Rule {
     id: "local-volume-on-several-nodes",
@@ -76,25 +76,29 @@ pub(crate) const RULE: Rule = Rule {
 /// `node.role == worker` does with two workers.
 fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut RuleContext) {
     // `local-volume-unpinned` reports services without a constraint.
-    if replicas(service) != Some(1) || service.constraints().is_empty() {
+    if known_replica_count(service) != Some(1) || service.constraints().is_empty() {
         return;
     }
 
     // Caches and proxies can create their files again.
-    let known = known(service).filter(|it| !matches!(it.product.kind, Kind::Cache | Kind::Proxy));
+    let known = recognized_image(service)
+        .filter(|it| !matches!(it.product.kind, Kind::Cache | Kind::Proxy));
     let known_data_mount = known.and_then(|it| data_mount(service, &it));
     let writable = service.volumes.iter().filter(|it| is_writable(it));
     let mut mounts = known_data_mount.into_iter().chain(writable);
     let Some(volume) = mounts.find_map(|it| local_volume(it, deployment.stack)) else { return };
 
-    let nodes = eligible(service, deployment.cluster);
+    let nodes = nodes_matching_constraints(service, deployment.cluster);
     if nodes.len() < 2 || has_unknown_constraint(service) {
         return;
     }
 
-    let names = nodes_named(nodes.iter().map(|it| it.name.value.as_str()));
-    let message =
-        format!("{} is a separate volume on each of {} nodes", code(&volume.value), nodes.len());
+    let names = format_node_list(nodes.iter().map(|it| it.name.value.as_str()));
+    let message = format!(
+        "{} is a separate volume on each of {} nodes",
+        backticked(&volume.value),
+        nodes.len()
+    );
     // Only the data directory of a known program is certain to hold something worth keeping.
     let finding = context
         .draft()
@@ -102,6 +106,6 @@ fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut Ru
         .report(volume, message);
     finding.note(format!("The constraints allow {names}.")).help(
         SuggestedAction::Move(Workload::of(service, deployment.stack))
-            .in_help("add a constraint that only the node with the data meets"),
+            .help_with_caveats("add a constraint that only the node with the data meets"),
     );
 }

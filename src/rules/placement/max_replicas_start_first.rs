@@ -48,7 +48,7 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::field::FieldValue;
 
-use crate::models::services::{named, replicas, start_first};
+use crate::models::services::{backticked_name, known_replica_count, start_first_setting};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -81,13 +81,13 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
 
 /// Reports a `start-first` update that probably has no node for its extra task, judging by the assumed nodes.
 fn check_on_assumed_nodes(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let Some(order) = start_first(service) else { return };
+    let Some(order) = start_first_setting(service) else { return };
     let FieldValue::Known(max_per_node) = service.max_replicas_per_node() else { return };
 
-    let nodes = &stack.surroundings.nodes;
+    let nodes = &stack.context.nodes;
     // With at most 2 on each node, 4 replicas fill 2 nodes. With 3 replicas, one node always has room for a new
     // task.
-    let full_nodes = replicas(service)
+    let full_nodes = known_replica_count(service)
         .filter(|it| it.checked_rem(max_per_node.value) == Some(0))
         .map(|it| it / max_per_node.value);
     let assumption = match full_nodes {
@@ -98,9 +98,10 @@ fn check_on_assumed_nodes(service: &Named<Service>, stack: &Stack, context: &mut
 
     let message = format!(
         "the next update of {} cannot finish: no node can run 1 more replica",
-        named(service)
+        backticked_name(service)
     );
-    let help = SuggestedAction::StopFirst(order.place, service).in_help("use `order: stop-first`");
+    let help = SuggestedAction::StopFirst(order.place, service)
+        .help_with_caveats("use `order: stop-first`");
     context
         .draft()
         .assuming(assumption)

@@ -52,14 +52,14 @@ use swarm_plan_core::plan::{Breach, Cause, Plan};
 use swarm_plan_core::stack::Service;
 
 use crate::models::services::{
-    host_port, known, may_be_global, may_have_one_per_node, may_start_first,
+    host_port, may_be_global, may_have_one_per_node, may_start_first, recognized_image,
 };
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, StackOnCluster};
 use crate::rules::framework::rule::{RuleImpact, SimulationView};
 use crate::rules::placement::unknown::has_unknown_count;
-use crate::rules::shared::amounts::count;
+use crate::rules::shared::amounts::format_count;
 
 pub(crate) const RULE: Rule = Rule {
     id: "min-available-policy",
@@ -100,11 +100,11 @@ fn report(plan: &Plan, deployment: &StackOnCluster, context: &mut RuleContext) {
 
         let deploy = service.deploy.as_ref();
         let replicas = deploy.and_then(|it| it.replicas.as_ref()).map(|it| it.place);
-        let name = code(&service.name.value);
+        let name = backticked(&service.name.value);
         let when = occasion(breach, plan);
         let message = format!(
             "{name} will have only {}{when}, but `min-available` is {wanted}",
-            count(*least, "running task")
+            format_count(*least, "running task")
         );
         context.report(replicas.unwrap_or(service.name.place), message).help(help(service, breach));
     }
@@ -124,7 +124,7 @@ fn help(service: &Service, breach: &Breach) -> &'static str {
         && !may_have_one_per_node(service)
         && service.ports.iter().all(|it| host_port(it).is_none());
     match breach {
-        _ if known(service).is_some_and(|it| it.product.single_writer) => {
+        _ if recognized_image(service).is_some_and(|it| it.product.single_writer) => {
             "reduce `min-available` for this service, because two of its tasks cannot share their data"
         }
         Breach::Update { .. } if can_start_first => {

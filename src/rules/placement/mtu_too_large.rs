@@ -50,7 +50,7 @@ use swarm_plan_core::source::Spanned;
 use swarm_plan_core::stack::model::Network;
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
@@ -79,7 +79,7 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     let Some((node, smallest_mtu)) = nodes_with_mtu.min_by_key(|(_, mtu)| mtu.value) else {
         return;
     };
-    let node = code(&node.name.value);
+    let node = backticked(&node.name.value);
     // A deploy does not change an existing network.
     let exists = |name: &str| cluster.networks.iter().flatten().any(|it| it.name.value == name);
     let overlays = || deployment.stack.networks.iter().filter(|it| is_own_overlay(it));
@@ -98,7 +98,7 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     }
 
     // The deploy can also create a default network that the file does not declare.
-    let name = Namespace(deployment.name).name_of("default");
+    let name = Namespace(deployment.name).qualify("default");
     let is_implicit = overlays().all(|it| it.name.value != "default")
         && deployment.specs.networks.contains_key(&name);
     if is_implicit && !exists(&name) && smallest_mtu.value < DEFAULT_MTU {
@@ -116,7 +116,7 @@ fn is_own_overlay(network: &Network) -> bool {
 fn message(network: &str, sent: u32, node: &str, accepted: u32) -> String {
     format!(
         "network {} sends packets of up to {sent} bytes, but node {node} accepts only {accepted}",
-        code(network)
+        backticked(network)
     )
 }
 
@@ -127,7 +127,7 @@ fn add_advice(finding: &mut Finding, least: &Spanned<u32>) {
         .note(format!(
             "Containers then use an MTU of {overlay}, or {encrypted} if the network is encrypted."
         ))
-        .help(SuggestedAction::EditNetwork.in_help(format!(
+        .help(SuggestedAction::EditNetwork.help_with_caveats(format!(
             "set `driver_opts: {{{MTU_OPTION}: \"{}\"}}` for the network",
             least.value
         )));

@@ -52,13 +52,13 @@ use swarm_plan_core::value::keyword::ServiceMode;
 
 use crate::models::constraints::parsed_constraints;
 use crate::models::reach::{PeerService, ProxyKind};
-use crate::models::services::named;
-use crate::models::words::code;
+use crate::models::services::backticked_name;
+use crate::models::words::backticked;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::StackOnCluster;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
-use crate::rules::placement::placing::eligible;
+use crate::rules::placement::placing::nodes_matching_constraints;
 
 pub(crate) const RULE: Rule = Rule {
     id: "nginx-proxy-on-other-node",
@@ -86,7 +86,7 @@ fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut Ru
         return;
     }
 
-    let nodes = eligible(service, deployment.cluster);
+    let nodes = nodes_matching_constraints(service, deployment.cluster);
     if nodes.is_empty() {
         return;
     }
@@ -96,13 +96,13 @@ fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut Ru
         || service.mode().may_be(|it| ServiceMode::parse(it) == Some(ServiceMode::Global));
     let surely_has_task =
         |name: &str| uses_every_eligible_node && nodes.iter().any(|it| it.name.value == name);
-    let proxy_nodes = eligible(proxy, deployment.cluster);
+    let proxy_nodes = nodes_matching_constraints(proxy, deployment.cluster);
     if let Some(node) = proxy_nodes.iter().find(|it| !surely_has_task(&it.name.value)) {
-        let node = code(&node.name.value);
-        let name = named(service);
+        let node = backticked(&node.name.value);
+        let name = backticked_name(service);
         let message = format!("nginx-proxy on node {node} does not see {name} on other nodes");
         context.report(&host.name, message).help(
-            SuggestedAction::Move(Workload::of(service, deployment.stack)).in_help(
+            SuggestedAction::Move(Workload::of(service, deployment.stack)).help_with_caveats(
                 "use a proxy that reads services, such as Traefik, or run both on the same node",
             ),
         );

@@ -46,8 +46,8 @@
 
 use swarm_plan_core::plan::{Lost, Plan};
 
-use crate::models::services::{has_one_node, head};
-use crate::models::words::code;
+use crate::models::services::{has_one_node, service_report_location};
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::SimulationView;
 use crate::rules::framework::rule::{
@@ -93,13 +93,13 @@ fn report(plan: &Plan, deployment: &StackOnCluster, context: &mut RuleContext) {
                 .filter(|it| !has_one_node(it) && !has_unknown_placement(it));
             let Some(service) = service else { continue };
 
-            let node = code(plan.node(node));
+            let node = backticked(plan.node(node));
             context
                 .report(
-                    head(service),
+                    service_report_location(service),
                     format!(
                         "if {node} fails or is drained, a task of {} will stay pending",
-                        code(key)
+                        backticked(key)
                     ),
                 )
                 .help("reserve less, or add a node");

@@ -36,9 +36,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::mounts::{bind_source, holds};
-use crate::models::services::{host_port, image, may_be_global};
-use crate::models::words::code;
+use crate::models::mounts::{bind_source, path_contains};
+use crate::models::services::{host_port, may_be_global, resolved_image_text};
+use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
@@ -61,16 +61,16 @@ const LOGS: &[&str] = &["/var/lib/docker", "/var/log", "/run/log/journal"];
 
 /// Reports an agent that only observes its own node, such as an exporter of node metrics, but is not global.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let Some(image) = image(service) else { return };
+    let Some(image) = resolved_image_text(service) else { return };
     let mut sources = service.volumes.iter().filter_map(bind_source);
     // A collector also uses the socket to find services.
     let reads_node = node_mounts(service).any(|it| !it.ends_with("/docker.sock"))
-        || sources.any(|source| LOGS.iter().any(|it| holds(it, source)));
+        || sources.any(|source| LOGS.iter().any(|it| path_contains(it, source)));
     if may_be_global(service) || !is_node_agent(&image.value, reads_node) {
         return;
     }
 
-    let can_move = stack.surroundings.nodes.let_move(service);
+    let can_move = stack.context.nodes.has_several_nodes_for(service);
     // Next to a global agent, a single one with a config of its own has another job.
     let first_config = |it: &Service| Some(it.configs.first()?.source.as_ref()?.value.clone());
     let is_global_twin = |other: &Named<Service>| {
@@ -82,9 +82,9 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         return;
     }
 
-    let name = code(&service.name.value);
+    let name = backticked(&service.name.value);
     context
-        .given(can_move)
+        .draft_assuming_nodes(can_move)
         .report(image, format!("{name} only sees its own node, and does not run on every node"))
         .help(help(service));
 }
@@ -97,9 +97,9 @@ fn help(service: &Named<Service>) -> Help {
         "add `mode: global` under `deploy`"
     };
     if service.ports.iter().all(|it| host_port(it).is_some()) {
-        SuggestedAction::RunEverywhere(service).in_help(mode)
+        SuggestedAction::RunEverywhere(service).help_with_caveats(mode)
     } else {
         SuggestedAction::UseHostPorts(service)
-            .in_help(format!("{mode}, and publish its ports with `mode: host`"))
+            .help_with_caveats(format!("{mode}, and publish its ports with `mode: host`"))
     }
 }

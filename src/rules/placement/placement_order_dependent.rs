@@ -69,11 +69,11 @@ use std::collections::BTreeMap;
 use swarm_plan_core::plan::Cause;
 use swarm_plan_core::plan::Shortage;
 
-use crate::models::words::{code, together};
+use crate::models::words::{backticked, backticked_short_list};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::placement::tried_help::tried_help;
-use crate::rules::shared::amounts::count;
+use crate::rules::shared::amounts::format_count;
 
 pub(crate) const RULE: Rule = Rule {
     id: "placement-order-dependent",
@@ -112,7 +112,7 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
         return;
     };
 
-    let name = code(&service.name.value);
+    let name = backticked(&service.name.value);
     let reason = if unlucky.depends_on_ties {
         "the nodes that Swarm chooses for other tasks"
     } else {
@@ -131,8 +131,8 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     if !earlier.is_empty() {
         finding.essential_note(format!(
             "If {name} is deployed after {}, there might be no room for {}.",
-            together(earlier),
-            count(unlucky.tasks as u64, "task")
+            backticked_short_list(earlier),
+            format_count(unlucky.tasks as u64, "task")
         ));
     }
     finding.help(help.unwrap_or_else(|| format!(

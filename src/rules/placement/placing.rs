@@ -4,7 +4,7 @@
 //! also leaves no room for any replica. The placement rules therefore share [`first_obstacle`],
 //! and a rule that asks for one obstacle is silent if an earlier one applies.
 
-use swarm_plan_core::amount::{cpus_named, memory_next_to};
+use swarm_plan_core::amount::{format_cpus_with_unit, memory_next_to};
 use swarm_plan_core::cluster::{Amount, Cluster, Node};
 use swarm_plan_core::scheduler::{Scheduled, TaskDisposition};
 use swarm_plan_core::source::{Named, ValueLocation};
@@ -15,7 +15,7 @@ use swarm_plan_core::swarm::spec::Mode;
 use swarm_plan_core::value::constraint::{Key, Operator};
 
 use crate::models::constraints::{ParsedConstraint, parsed_constraints};
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::rule::StackOnCluster;
 use crate::rules::image::image_platform_unsupported::excludes_all_nodes;
 use crate::rules::placement::constraint_unsatisfiable::has_static_error;
@@ -72,7 +72,7 @@ pub(super) fn first_obstacle(
         return Some(Obstacle::IncompleteInventory);
     }
 
-    let nodes = eligible(service, cluster);
+    let nodes = nodes_matching_constraints(service, cluster);
     if nodes.is_empty() {
         return Some(constraint_obstacle(&constraints, cluster));
     }
@@ -116,7 +116,10 @@ pub(super) fn ready_nodes(cluster: &Cluster) -> impl Iterator<Item = &Named<Node
 }
 
 /// Returns the ready nodes that match every parsed constraint of a service.
-pub(crate) fn eligible<'a>(service: &Named<Service>, cluster: &'a Cluster) -> Vec<&'a Named<Node>> {
+pub(crate) fn nodes_matching_constraints<'a>(
+    service: &Named<Service>,
+    cluster: &'a Cluster,
+) -> Vec<&'a Named<Node>> {
     let constraints = parsed_constraints(service);
     if constraints.is_empty() {
         return ready_nodes(cluster).collect();
@@ -248,8 +251,8 @@ pub(super) fn oversized_reservation<'a>(
     if let Some((capacity, node)) = largest_if_too_small(nodes, reserved.nano_cpus, cpu_capacity) {
         return Some(OversizedReservation {
             place: declared.and_then(|it| it.cpus.as_ref()).map(|it| it.place),
-            reserved: cpus_named(reserved.nano_cpus),
-            capacity: cpus_named(capacity),
+            reserved: format_cpus_with_unit(reserved.nano_cpus),
+            capacity: format_cpus_with_unit(capacity),
             node,
         });
     }
@@ -277,7 +280,7 @@ fn oversized_generic<'a>(
     let FieldValue::Known(amount) = FieldValue::of(&resource.value) else { return None };
     let (capacity, node) =
         largest_if_too_small(nodes, amount.value, |node| generic_capacity(node, kind))?;
-    let with_unit = |count: i64| format!("{count} of {}", code(&kind.value));
+    let with_unit = |count: i64| format!("{count} of {}", backticked(&kind.value));
     Some(OversizedReservation {
         place: Some(amount.place),
         reserved: with_unit(amount.value),

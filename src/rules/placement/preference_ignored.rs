@@ -41,7 +41,7 @@ use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Mark, Rule, RuleContext, RuleImpact};
@@ -77,23 +77,23 @@ fn is_label(key: &str) -> bool {
 }
 
 fn report_comparison(spread: &Text, label: &str, context: &mut RuleContext) {
-    let patch = context.site(spread.span()).and_then(|it| it.replace(label));
+    let patch = context.editable_entry_at(spread.span()).and_then(|it| it.replace(label));
     context
         .report(spread, "`spread` takes the name of a label, not a comparison")
         .note("Swarm looks for a label with this whole text as its name, so nothing is spread.")
-        .help(format!("write {}, or move the comparison to `constraints`", code(label)))
+        .help(format!("write {}, or move the comparison to `constraints`", backticked(label)))
         .fix(Patch::risky(patch, "spread over the label"));
 }
 
 fn report_other_key(spread: &Text, key: &str, context: &mut RuleContext) {
-    let patch = context.site(spread.span()).and_then(|it| it.up()?.remove());
+    let patch = context.editable_entry_at(spread.span()).and_then(|it| it.up()?.remove());
     // Swarm spreads tasks over nodes anyway, so this preference is harmless.
     let is_harmless = matches!(key, "node.id" | "node.hostname");
 
-    let finding = context
-        .draft()
-        .milder_if(is_harmless, Severity::Info)
-        .report(spread, format!("Swarm ignores {}", code(&format!("spread: {}", spread.value))));
+    let finding = context.draft().downgrade_if(is_harmless, Severity::Info).report(
+        spread,
+        format!("Swarm ignores {}", backticked(&format!("spread: {}", spread.value))),
+    );
     finding
         .note("Swarm always spreads tasks over nodes. A preference can only use a label.")
         .help("remove the preference, or use a node label, such as `node.labels.zone`")

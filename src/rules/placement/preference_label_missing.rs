@@ -47,7 +47,7 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::known_items;
 
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::words::{code, did_you_mean};
+use crate::models::words::{backticked, did_you_mean};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::placement::placing::label_in_other_case;
@@ -76,7 +76,7 @@ fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut Ru
         let (Preference::NodeLabel(name) | Preference::EngineLabel(name)) = preference;
         let help = help(&text.value, preference, deployment, context);
         context
-            .report(text, format!("no node has the label {}", code(name)))
+            .report(text, format!("no node has the label {}", backticked(name)))
             .note("Without this label the preference has no effect.")
             .help(help);
     }
@@ -93,7 +93,7 @@ fn help(
     let is_engine = matches!(preference, Preference::EngineLabel(_));
     if let Some(label) = label_in_other_case(name, is_engine, deployment.cluster) {
         let prefix = written.strip_suffix(name).unwrap_or_default();
-        let label = code(&format!("{prefix}{label}"));
+        let label = backticked(&format!("{prefix}{label}"));
         return format!("use {label}; label names are case-sensitive").into();
     }
 
@@ -104,7 +104,7 @@ fn help(
         return guess;
     }
 
-    let update = SuggestedCommand::docker(&context.swarm(), "node update")
+    let update = SuggestedCommand::docker(&context.swarm_selection(), "node update")
         .option("--label-add", &format!("{name}=VALUE"));
     format!("run `{update} NODE` for each node").into()
 }

@@ -42,10 +42,12 @@ use swarm_plan_core::plan::Shortage;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
-use crate::rules::placement::placing::{Obstacle, eligible, is_blocked_by, oversized_reservation};
+use crate::rules::placement::placing::{
+    Obstacle, is_blocked_by, nodes_matching_constraints, oversized_reservation,
+};
 use crate::rules::placement::tried_help::tried_help;
 
 pub(crate) const RULE: Rule = Rule {
@@ -62,14 +64,14 @@ fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut Ru
     if !is_blocked_by(service, deployment, Obstacle::OversizedReservation) {
         return;
     }
-    let nodes = eligible(service, deployment.cluster);
+    let nodes = nodes_matching_constraints(service, deployment.cluster);
     let Some(oversized) = oversized_reservation(service, deployment, &nodes) else { return };
 
     let message = format!(
         "a task of {} needs {}, but the largest node, {}, has only {}",
-        code(&service.name.value),
+        backticked(&service.name.value),
         oversized.reserved,
-        code(oversized.node),
+        backticked(oversized.node),
         oversized.capacity
     );
     let help = tried_help(Shortage::Now, service, deployment, context);

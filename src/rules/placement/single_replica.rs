@@ -36,8 +36,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::is_true;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{head, host_port, known, replicas};
-use crate::models::words::code;
+use crate::models::services::{
+    host_port, known_replica_count, recognized_image, service_report_location,
+};
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
@@ -55,16 +57,20 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let routed = service.ports.iter().any(|it| host_port(it).is_none());
-    let stateful = known(service).is_some_and(|it| it.product.single_writer || it.is_stateful())
+    let stateful = recognized_image(service)
+        .is_some_and(|it| it.product.single_writer || it.is_stateful())
         || !service.volumes.iter().all(|it| is_true(&it.read_only));
-    if replicas(service) == Some(1) && routed && !stateful {
+    if known_replica_count(service) == Some(1) && routed && !stateful {
         let replicas = service.deploy.as_ref().and_then(|it| it.replicas.as_ref());
         let message = format!(
             "if its node fails, {} will be down until Swarm starts a new task",
-            code(&service.name.value)
+            backticked(&service.name.value)
         );
         context
-            .report(replicas.map_or_else(|| head(service), |it| it.place), message)
+            .report(
+                replicas.map_or_else(|| service_report_location(service), |it| it.place),
+                message,
+            )
             .help("run 2 replicas, if the application supports it");
     }
 }

@@ -60,7 +60,7 @@ use swarm_plan_core::stack::neighborhood::NeighborKey;
 use swarm_plan_core::stack::neighbors::NeighborStack;
 use swarm_plan_core::stack::neighbors::SameSwarmEvidence;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
@@ -105,7 +105,10 @@ fn conflicts(deployment: &StackOnCluster, all: &[DeclaredSubnet]) -> Conflicts {
             if rank(one) > rank(other) { (one, &all[other]) } else { (other, &all[one]) };
         // The deploy cannot change networks that both exist.
         if all[at].network != with.network && all[at].is_new {
-            conflicts.entry(at).or_default().push((code(&with.network), Some(with.place.span)));
+            conflicts
+                .entry(at)
+                .or_default()
+                .push((backticked(&with.network), Some(with.place.span)));
         }
     }
     conflicts
@@ -118,9 +121,10 @@ fn report_conflicts(all: &[DeclaredSubnet], conflicts: Conflicts, context: &mut 
             1 => format!("the subnet of {first}"),
             count => format!("the subnets of {first} and {} more", count - 1),
         };
-        let message = format!("the subnet of {} overlaps {which}", code(&all[at].network));
-        let finding =
-            context.report(all[at].place, message).help(SuggestedAction::EditNetwork.in_help(HELP));
+        let message = format!("the subnet of {} overlaps {which}", backticked(&all[at].network));
+        let finding = context
+            .report(all[at].place, message)
+            .help(SuggestedAction::EditNetwork.help_with_caveats(HELP));
         if let Some(span) = span {
             finding.related(*span, "the other subnet");
         }
@@ -137,15 +141,15 @@ fn check_node_addresses(
         let Some(node) = node_in(declared.subnet, deployment.cluster) else { continue };
         let message = format!(
             "the subnet of {} contains the address of node {}",
-            code(&declared.network),
-            code(&node.name.value)
+            backticked(&declared.network),
+            backticked(&node.name.value)
         );
         context
             .draft()
-            .milder(Severity::Warning)
+            .downgrade_to(Severity::Warning)
             .report(declared.place, message)
             .related(node.address.place.span, "the address of the node")
-            .help(SuggestedAction::EditNetwork.in_help(HELP));
+            .help(SuggestedAction::EditNetwork.help_with_caveats(HELP));
     }
 }
 
@@ -194,7 +198,7 @@ fn overlapping_networks(
         for (network, other) in &stack.subnets {
             let overlaps = Subnet::read(other).is_some_and(|it| it.overlaps(subnet));
             if overlaps && declared.iter().all(|it| it.network != *network) {
-                names.push(format!("{} of {}", code(network), code(&stack.file)));
+                names.push(format!("{} of {}", backticked(network), backticked(&stack.file)));
             }
         }
     }

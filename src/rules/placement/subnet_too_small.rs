@@ -62,14 +62,14 @@ use swarm_plan_core::stack::model::{is_true, text};
 use swarm_plan_core::stack::nodes::SwarmNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{may_skip_virtual_ip, replicas};
-use crate::models::words::code;
+use crate::models::services::{known_replica_count, may_skip_virtual_ip};
+use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::SimulationView;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
-use crate::rules::shared::amounts::count;
+use crate::rules::shared::amounts::format_count;
 use crate::rules::shared::inventory_facts::real_name;
 
 pub(crate) const RULE: Rule = Rule {
@@ -84,7 +84,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports the subnets that are too small for the fewest addresses that their services can need.
 fn check_on_any_swarm(stack: &Stack, context: &mut RuleContext) {
-    if matches!(stack.surroundings.nodes, SwarmNodes::Known { .. }) {
+    if matches!(stack.context.nodes, SwarmNodes::Known { .. }) {
         return;
     }
 
@@ -98,7 +98,7 @@ fn check_on_any_swarm(stack: &Stack, context: &mut RuleContext) {
         if is_overlay && !is_true(&network.external) && needs.used() > size {
             let message = format!(
                 "network {} has {}, but needs at least {}",
-                code(&network.name),
+                backticked(&network.name),
                 addresses(size),
                 needs.used()
             );
@@ -116,7 +116,7 @@ fn fewest_addresses(network: &str, stack: &Stack) -> Addresses {
 
     let mut needs = Addresses::default();
     for service in stack.services.iter().filter(joins) {
-        let tasks = replicas(service).unwrap_or(u64::from(service.is_global()));
+        let tasks = known_replica_count(service).unwrap_or(u64::from(service.is_global()));
         needs.tasks += tasks.min(u32::MAX.into());
         needs.services_with_address += u64::from(!may_skip_virtual_ip(service));
     }
@@ -141,12 +141,12 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
 
         let message = format!(
             "network {} has {}, but needs {wanted}{when}",
-            code(&network.name),
+            backticked(&network.name),
             addresses(size)
         );
         let finding = context
             .draft()
-            .milder_if(!network.is_exhausted(), Severity::of(Cause::AddressesInUpdate))
+            .downgrade_if(!network.is_exhausted(), Severity::of(Cause::AddressesInUpdate))
             .report(place, message);
         explain(finding, network);
     }
@@ -160,11 +160,11 @@ fn addresses(size: u64) -> String {
 fn explain(finding: &mut Finding, needs: &Addresses) {
     finding.note(format!(
         "It needs 1 IP address for each of {}, {} and {}.",
-        count(needs.tasks, "task"),
-        count(needs.services_with_address, "service"),
-        count(needs.nodes, "node")
+        format_count(needs.tasks, "task"),
+        format_count(needs.services_with_address, "service"),
+        format_count(needs.nodes, "node")
     ));
-    finding.help(SuggestedAction::EditNetwork.in_help("use a larger subnet"));
+    finding.help(SuggestedAction::EditNetwork.help_with_caveats("use a larger subnet"));
 }
 
 /// Returns the location of the network's subnet or declaration, or else of the first service that

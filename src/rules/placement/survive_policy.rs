@@ -57,7 +57,7 @@ use swarm_plan_core::plan::{DisplacedTask, reserves};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, StackOnCluster};
 use crate::rules::framework::rule::{RuleImpact, SimulationView};
@@ -102,14 +102,14 @@ fn report(plan: &Plan, deployment: &StackOnCluster, context: &mut RuleContext) {
             let message = format!(
                 "if {} fails, a task of {} {why}",
                 lost(plan, failure),
-                code(planned.short_name())
+                backticked(planned.short_name())
             );
             let finding = context.report(service.name.place, message);
             finding.service = Some(service.name.value.clone());
-            finding.note(format!("The setting `survive` contains {}.", code(policy)));
+            finding.note(format!("The setting `survive` contains {}.", backticked(policy)));
             finding.help(format!(
                 "let the task run on another node\nor remove {} from `survive`",
-                code(policy)
+                backticked(policy)
             ));
             if let Some(message) = moved.outcome.message() {
                 context.quote_docker(message);
@@ -153,8 +153,8 @@ fn responsible_service<'a>(
 
 fn lost(plan: &Plan, failure: &Failure) -> String {
     if let Lost::Zone(zone) = &failure.lost {
-        return format!("zone {}", code(zone));
+        return format!("zone {}", backticked(zone));
     }
-    let names = failure.nodes.iter().map(|it| code(plan.node(*it)));
+    let names = failure.nodes.iter().map(|it| backticked(plan.node(*it)));
     names.collect::<Vec<_>>().join(" and ")
 }

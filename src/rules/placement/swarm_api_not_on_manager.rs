@@ -31,7 +31,7 @@
 //! The manuals of the programs; Docker Engine: `This node is not a swarm manager`.
 
 use swarm_plan_core::image::program::Role;
-use swarm_plan_core::image::{has_role, repository};
+use swarm_plan_core::image::{has_role, image_repository_name};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
@@ -40,8 +40,8 @@ use swarm_plan_core::value::constraint::{Constraint, Key, Operator};
 
 use crate::models::constraints::parsed_constraints;
 use crate::models::execution;
-use crate::models::services::{has_unknown_option, head, image};
-use crate::models::words::code;
+use crate::models::services::{has_unknown_option, resolved_image_text, service_report_location};
+use crate::models::words::backticked;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
@@ -63,11 +63,13 @@ const MANAGER_ENDPOINTS: &[&str] = &["NODES", "SERVICES", "SWARM", "TASKS"];
 
 /// Returns whether a service asks the Docker socket of its node for something that only a manager knows.
 pub(crate) fn needs_manager(service: &Named<Service>) -> bool {
-    let Some(name) = image(service).map(|it| repository(&it.value)) else { return false };
+    let Some(name) = resolved_image_text(service).map(|it| image_repository_name(&it.value)) else {
+        return false;
+    };
     let socket = |it: &str| it.ends_with("/docker.sock");
     let mounted = service.volumes.iter().any(|it| socket(text(it.source.as_ref())));
 
-    let words = execution::words(service);
+    let words = execution::command_words(service);
     let asks_swarm = words.iter().any(|word| {
         let option = word.value.to_lowercase();
         option.starts_with("--providers.swarm") || option.contains("docker.swarmmode=true")
@@ -81,7 +83,9 @@ pub(crate) fn needs_manager(service: &Named<Service>) -> bool {
 
 /// Reports a program that needs the Swarm API, which only managers serve, but that must or might run on a worker.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let Some(name) = image(service).map(|it| repository(&it.value)) else { return };
+    let Some(name) = resolved_image_text(service).map(|it| image_repository_name(&it.value)) else {
+        return;
+    };
     if !needs_manager(service) {
         return;
     }
@@ -89,30 +93,33 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let to_manager = SuggestedAction::Move(Workload::of(service, stack).without_clients());
     let constraints = parsed_constraints(service);
     if let Some(constraint) = constraints.iter().find(|it| excludes_managers(it.constraint)) {
-        let message = format!("{} works only on a manager, but must run on a worker", code(name));
+        let message =
+            format!("{} works only on a manager, but must run on a worker", backticked(name));
         context
             .report(constraint.text, message)
-            .help(to_manager.in_help("use the constraint `node.role == manager`"));
+            .help(to_manager.help_with_caveats("use the constraint `node.role == manager`"));
         return;
     }
 
     // A label can also keep the service on managers.
-    let has_worker = stack.surroundings.nodes.have_worker();
+    let has_worker = stack.context.nodes.have_worker();
     if has_worker == HoldsOnNodes::No || !service.constraints().is_empty() {
         return;
     }
 
-    let site = context.site(service.name.span());
+    let site = context.editable_entry_at(service.name.span());
     let constraint = YamlFragment::List(vec![YamlFragment::text("node.role == manager")]);
     let patch = site.and_then(|it| it.insert(&["deploy", "placement", "constraints"], constraint));
-    let message =
-        format!("{} works only on a manager, but Swarm might start it on a worker", code(name));
+    let message = format!(
+        "{} works only on a manager, but Swarm might start it on a worker",
+        backticked(name)
+    );
     context
-        .given(has_worker)
-        .report(head(service), message)
-        .help(to_manager.in_help("add the constraint `node.role == manager`"))
+        .draft_assuming_nodes(has_worker)
+        .report(service_report_location(service), message)
+        .help(to_manager.help_with_caveats("add the constraint `node.role == manager`"))
         .fix(Patch::risky(
-            to_manager.offer(patch).flatten(),
+            to_manager.if_harmless(patch).flatten(),
             "add the constraint `node.role == manager`",
         ));
 }

@@ -28,5 +28,6 @@ pub(super) fn tried_help(
     if has_unknown_constraint(service) {
         remedies.retain(|it| !matches!(it.fix, Fix::Label { .. }));
     }
-    RemedyWriter { plan, swarm: &context.swarm(), service: &plan.services[index] }.help(&remedies)
+    RemedyWriter { plan, swarm: &context.swarm_selection(), service: &plan.services[index] }
+        .help(&remedies)
 }

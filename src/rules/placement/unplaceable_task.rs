@@ -44,7 +44,7 @@
 //!
 //! SwarmKit, `manager/scheduler/filter.go`.
 
-use swarm_plan_core::amount::{cpus_named, memory_next_to};
+use swarm_plan_core::amount::{format_cpus_with_unit, memory_next_to};
 use swarm_plan_core::plan::Shortage;
 use swarm_plan_core::plan::{Cause, Reason, grouped};
 use swarm_plan_core::scheduler::{
@@ -55,7 +55,7 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::model::{Port, Resource};
 
-use crate::models::words::{code, listed, tried_orders};
+use crate::models::words::{backticked, backticked_sorted_list, tried_orders};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::SimulationView;
@@ -65,7 +65,7 @@ use crate::rules::placement::tried_help::tried_help;
 use crate::rules::placement::unknown::{
     disturbs_others, has_unknown_count, has_unknown_generic_resource,
 };
-use crate::rules::shared::amounts::{count, nodes_named};
+use crate::rules::shared::amounts::{format_count, format_node_list};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(crate) const RULE: Rule = Rule {
@@ -150,7 +150,7 @@ fn report(
     let finding = context
         .draft()
         .of_every_restart_if(is_old_shortage)
-        .milder_if(only_waits, Severity::Info)
+        .downgrade_if(only_waits, Severity::Info)
         .with_caveat(coverage.filter(|_| !only_waits).map(tried_orders))
         .report(blame.place, format!("{tasks}{common_reason}"));
     if only_waits {
@@ -172,7 +172,7 @@ fn pending_tasks(service: &Named<Service>, scheduled: &Scheduled) -> String {
     };
     let all = scheduled.tasks.iter().filter(|it| is_wanted(&it.fate)).count();
 
-    let name = code(&service.name.value);
+    let name = backticked(&service.name.value);
     match (pending, all) {
         (_, 1) => format!("the task of {name} will stay pending"),
         (1, _) => format!("1 of {all} tasks of {name} will stay pending"),
@@ -195,10 +195,10 @@ fn note_reasons(finding: &mut Finding, verdicts: &[Reason], deployment: &StackOn
     {
         nodes.sort_unstable();
         let name = |it: &u32| deployment.cluster.nodes[*it as usize].name.value.as_str();
-        finding.essential_note(format!("{}: {reason}", nodes_named(nodes.iter().map(name))));
+        finding.essential_note(format!("{}: {reason}", format_node_list(nodes.iter().map(name))));
     }
     if more > 0 {
-        finding.note(format!("and {}", count(more as u64, "other reason")));
+        finding.note(format!("and {}", format_count(more as u64, "other reason")));
     }
 }
 
@@ -282,7 +282,7 @@ fn only_lack(verdict: &Reason, node: &str) -> Option<String> {
     let lacks: Vec<_> = verdict.refusals.iter().flat_map(|it| &it.lacks).collect();
     match lacks[..] {
         [UnmetNodeRequirement::Cpus { wanted, .. }] => {
-            Some(format!("{node} has {} free", cpus_named(*wanted)))
+            Some(format!("{node} has {} free", format_cpus_with_unit(*wanted)))
         }
         [UnmetNodeRequirement::Memory { wanted, free }] => {
             Some(format!("{node} has {} of free memory", memory_next_to(*wanted, *free)))
@@ -301,7 +301,11 @@ fn describe_lack(lack: &UnmetNodeRequirement) -> String {
         UnmetNodeRequirement::Active { availability: "drain" } => "drained".to_owned(),
         UnmetNodeRequirement::Active { .. } => "paused".to_owned(),
         UnmetNodeRequirement::Cpus { wanted, free } => {
-            format!("{} free, {} needed", cpus_named(*free), cpus_named(*wanted))
+            format!(
+                "{} free, {} needed",
+                format_cpus_with_unit(*free),
+                format_cpus_with_unit(*wanted)
+            )
         }
         UnmetNodeRequirement::Memory { wanted, free } => {
             format!(
@@ -311,26 +315,29 @@ fn describe_lack(lack: &UnmetNodeRequirement) -> String {
             )
         }
         UnmetNodeRequirement::Generic { kind, wanted: Some(wanted), free } => {
-            format!("{free} {} free, {wanted} needed", code(kind))
+            format!("{free} {} free, {wanted} needed", backticked(kind))
         }
         UnmetNodeRequirement::Generic { kind, wanted: None, .. } => {
-            format!("{} cannot be reserved by name", code(kind))
+            format!("{} cannot be reserved by name", backticked(kind))
         }
         UnmetNodeRequirement::Plugin { kind, name } => {
-            format!("no {} plugin {}", kind.to_lowercase(), code(name))
+            format!("no {} plugin {}", kind.to_lowercase(), backticked(name))
         }
-        UnmetNodeRequirement::Constraint { text } => format!("does not match {}", code(text)),
+        UnmetNodeRequirement::Constraint { text } => format!("does not match {}", backticked(text)),
         UnmetNodeRequirement::Platform { os, arch } => {
-            format!("the image does not support {}", code(&format!("{os}/{arch}")))
+            format!("the image does not support {}", backticked(&format!("{os}/{arch}")))
         }
         UnmetNodeRequirement::HostPort(it) => {
             format!("port {}/{} is in use", it.port, it.transport)
         }
         UnmetNodeRequirement::MaxReplicas { limit } => {
-            format!("already runs the maximum of {}", count(*limit, "replica"))
+            format!("already runs the maximum of {}", format_count(*limit, "replica"))
         }
         UnmetNodeRequirement::Volumes { sources } => {
-            format!("cannot use the volume {}", listed(sources.iter().map(String::as_str)))
+            format!(
+                "cannot use the volume {}",
+                backticked_sorted_list(sources.iter().map(String::as_str))
+            )
         }
     }
 }

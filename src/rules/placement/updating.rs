@@ -12,7 +12,7 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::swarm::spec::Mode;
 use swarm_plan_core::value::keyword::UpdateOrder;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::Help;
@@ -57,7 +57,10 @@ pub(super) fn report_blocked(
             };
             // A help from the simulation already says what `stop-first` costs.
             let help = tried.map_or_else(
-                || SuggestedAction::StopFirst(order.place, service).in_help(fallback_help),
+                || {
+                    SuggestedAction::StopFirst(order.place, service)
+                        .help_with_caveats(fallback_help)
+                },
                 Help::from,
             );
             report(service, order, &end, why, help, context);
@@ -115,12 +118,13 @@ fn report(
     help: Help,
     context: &mut RuleContext,
 ) {
-    let patch =
-        context.site(order.span()).and_then(|it| it.replace(UpdateOrder::StopFirst.as_str()));
+    let patch = context
+        .editable_entry_at(order.span())
+        .and_then(|it| it.replace(UpdateOrder::StopFirst.as_str()));
     let fix = Patch::risky(patch, "use `stop-first`");
     let finding = context.report(
         order,
-        format!("the next update of {} cannot finish: {why}", code(&service.name.value)),
+        format!("the next update of {} cannot finish: {why}", backticked(&service.name.value)),
     );
     finding.service = Some(service.name.value.clone());
     finding.help(help).fix(fix).note(

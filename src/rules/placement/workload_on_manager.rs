@@ -36,7 +36,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::constraint::{Key, Operator};
 
 use crate::models::constraints::parsed_constraints;
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
@@ -64,14 +64,14 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         if requires_role && parsed.constraint.value.text.eq_ignore_ascii_case("manager") {
             let message = format!(
                 "{} runs only on managers, although it does not use the Docker socket",
-                code(&service.name.value)
+                backticked(&service.name.value)
             );
             context
                 .report(parsed.text, message)
                 .note("If it uses all memory of a manager, the whole swarm is affected.")
                 .help(
                     SuggestedAction::Move(Workload::of(service, stack))
-                        .in_help("use the constraint `node.role == worker`"),
+                        .help_with_caveats("use the constraint `node.role == worker`"),
                 );
         }
     }

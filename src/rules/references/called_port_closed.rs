@@ -67,9 +67,9 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::swarm::spec::PortConfig;
 
 use crate::models::calls::published::{PortNeed, PublishedPort};
-use crate::models::services::{networks, services_key};
+use crate::models::services::{attached_network_keys, services_key_span};
 use crate::models::subject::FindingSubject;
-use crate::models::words::{code, together};
+use crate::models::words::{backticked, backticked_short_list};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
@@ -91,7 +91,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         let service = name.get(diff.name.len() + 1..).and_then(|it| stack.service(it));
         // A service that has only left the file keeps its ports.
         if diff.left.iter().any(|it| it.name == name)
-            || service.is_some_and(|it| networks(it).contains(&"host"))
+            || service.is_some_and(|it| attached_network_keys(it).contains(&"host"))
         {
             continue;
         }
@@ -129,17 +129,19 @@ fn check_closed_port(
     }
 
     let in_service = service.map(|it| it.key("ports").unwrap_or(it.name.place).span);
-    let Some(span) = in_service.or_else(|| services_key(stack)) else { return };
+    let Some(span) = in_service.or_else(|| services_key_span(stack)) else { return };
     // The message and the help are about one kind of use, such as sending logs, so only those users are named.
     let names: Vec<_> =
         users.iter().filter(|it| it.purpose == purpose).map(|it| it.service.full_name()).collect();
     let usage = usage(purpose, &names);
 
-    let draft =
-        context.draft().giving_up([published]).about(FindingSubject::named(&published.to_string()));
+    let draft = context
+        .draft()
+        .with_acceptance_keys([published])
+        .with_subject(FindingSubject::named(&published.to_string()));
     let finding = draft
         .of_removed(service.is_none().then_some(name))
-        .report(span, format!("port {published} of {} will close, but {usage}", code(name)));
+        .report(span, format!("port {published} of {} will close, but {usage}", backticked(name)));
     finding.service = service.map(|it| it.name.value.clone());
     finding.help(match purpose {
         PortNeed::Logs | PortNeed::Image => {
@@ -151,7 +153,7 @@ fn check_closed_port(
 
 /// Says what the services with these names use a port for.
 fn usage(purpose: PortNeed, names: &[String]) -> String {
-    let callers = together(names.iter().map(String::as_str));
+    let callers = backticked_short_list(names.iter().map(String::as_str));
     let s = if names.len() == 1 { "s" } else { "" };
     match purpose {
         PortNeed::Logs => format!("the logs of {callers} go there"),

@@ -72,8 +72,8 @@ use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
 use crate::models::calls::broken::{LostName, lost_names};
 use crate::models::calls::{AddressRole, ServiceCall, incoming};
-use crate::models::services::services_key;
-use crate::models::words::code;
+use crate::models::services::services_key_span;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
@@ -115,17 +115,19 @@ fn check_lost_names(diff: &Diff, stack: &Stack, context: &mut RuleContext) {
         };
         let Some(loss) = Loss::of(name, diff, stack) else { continue };
 
-        let host = code(&call.host);
-        let caller = code(&call.caller.full_name());
+        let host = backticked(&call.host);
+        let caller = backticked(&call.caller.full_name());
         let message = format!("{caller} still calls {host}{}, but {}", origin(call), loss.clause);
         let is_kept = diff.specs.services.values().any(|it| it.name == name.service);
-        let draft =
-            context.draft().giving_up([&call.host]).of_removed((!is_kept).then_some(name.service));
+        let draft = context
+            .draft()
+            .with_acceptance_keys([&call.host])
+            .of_removed((!is_kept).then_some(name.service));
 
         // A call from another stack has no place in these files, so point at the service, once for each caller.
         let finding = if is_own_call {
             draft.report_call(call, message)
-        } else if let Some(span) = loss.span.or_else(|| services_key(stack))
+        } else if let Some(span) = loss.span.or_else(|| services_key_span(stack))
             && reported.insert((&call.caller, name.service))
         {
             draft.report(span, message)
@@ -162,12 +164,12 @@ fn check_stopped(diff: &Diff, stack: &Stack, context: &mut RuleContext) {
             continue;
         };
 
-        let name = code(key);
-        let caller = code(&call.caller.full_name());
+        let name = backticked(key);
+        let caller = backticked(&call.caller.full_name());
         let message = format!("{name} will stop, but {caller} still calls it{}", origin(call));
         let finding = context
             .draft()
-            .giving_up([&spec.name])
+            .with_acceptance_keys([&spec.name])
             .report(service.key("deploy").unwrap_or(service.name.place), message);
         finding.service = Some(key.clone());
         finding.help("stop or change the caller too, or keep a task");
@@ -197,7 +199,7 @@ fn origin(call: &ServiceCall) -> String {
     match call.setting.as_str() {
         _ if call.source.is_health_check() => " in its health check".to_owned(),
         setting if setting.is_empty() || call.file.is_some() => String::new(),
-        setting => format!(" in {}", code(setting)),
+        setting => format!(" in {}", backticked(setting)),
     }
 }
 
@@ -216,7 +218,7 @@ impl Loss {
     ///
     /// Returns `None` if the service is only missing because of an error in the stack file.
     fn of(name: &LostName, diff: &Diff, stack: &Stack) -> Option<Self> {
-        let service = code(name.service);
+        let service = backticked(name.service);
         let runs_on =
             diff.left.iter().any(|it| it.object == Object::Service && it.name == name.service);
         let changes = || diff.changes().filter(|it| it.object == Object::Service);
@@ -224,7 +226,7 @@ impl Loss {
         let is_renamed =
             |it: &Remark| matches!(it, Remark::RenamedFrom { old, .. } if old == name.service);
         if let Some(new) = changes().find(|it| it.remarks.iter().any(is_renamed)) {
-            let clause = format!("{service} is renamed to {}", code(&new.name));
+            let clause = format!("{service} is renamed to {}", backticked(&new.name));
             let help = "use the new name\nor add the old one to the `aliases` of the service";
             return Some(Self { clause, help, span: new.span, runs_on });
         }
@@ -245,7 +247,7 @@ impl Loss {
         let (clause, help) = if stays_on_network {
             (format!("{service} will lose that name"), "change the caller, or keep the name")
         } else {
-            let clause = format!("{service} will leave {}", code(name.network));
+            let clause = format!("{service} will leave {}", backticked(name.network));
             (clause, "keep both services on a common network")
         };
         Some(Self { clause, help, span: stack.service(key).map(|it| it.name.span()), runs_on })

@@ -44,11 +44,11 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::execution::commands;
 use crate::models::files::{config_path, secret_path};
-use crate::models::services::image;
-use crate::models::words::path;
+use crate::models::services::resolved_image_text;
+use crate::models::words::backticked_path;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
-use crate::rules::shared::built::unchanged_copy;
+use crate::rules::shared::built::unmodified_image_assumption;
 
 pub(crate) const RULE: Rule = Rule {
     id: "config-must-be-writable",
@@ -63,7 +63,7 @@ pub(crate) const RULE: Rule = Rule {
 /// Reports a config or a secret that is passed to a program which writes to its configuration file, as in
 /// `redis-sentinel /etc/redis/sentinel.conf`. Docker mounts both read-only.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
-    let Some(image) = image(service) else { return };
+    let Some(image) = resolved_image_text(service) else { return };
     let line = commands(service);
     let writes = |command: &&ProgramInvocation| {
         !command.takes_text()
@@ -77,11 +77,13 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let secrets = service.secrets.iter().map(|it| (it, secret_path(it)));
     for (reference, target) in configs.chain(secrets) {
         if command.words.iter().any(|it| it.text == target) {
-            let message =
-                format!("the application cannot write {}, so it will not start", path(&target));
+            let message = format!(
+                "the application cannot write {}, so it will not start",
+                backticked_path(&target)
+            );
             context
                 .draft()
-                .assuming(unchanged_copy(service))
+                .assuming(unmodified_image_assumption(service))
                 .report(reference.place, message)
                 .note("Docker mounts configs and secrets read-only.")
                 .help("copy the file to a directory such as `/tmp` before the application starts");

@@ -46,11 +46,11 @@ use swarm_plan_core::stack::model::{FileReference, Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::files::{config_path, secret_path};
-use crate::models::mounts::{data_mount, ending, has_unknown_target, holds};
-use crate::models::services::{command_line, image, known};
-use crate::models::words::path;
+use crate::models::mounts::{data_mount, file_extension, has_unknown_target, path_contains};
+use crate::models::services::{command_line, recognized_image, resolved_image_text};
+use crate::models::words::backticked_path;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::edit::{Patch, YamlFragment, quoted};
+use crate::rules::framework::edit::{Patch, YamlFragment, to_yaml_scalar};
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -65,7 +65,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let Some(image) = image(service) else { return };
+    let Some(image) = resolved_image_text(service) else { return };
     let configs = service.configs.iter().map(|it| (it, config_path(it)));
     let secrets = service.secrets.iter().map(|it| (it, secret_path(it)));
     for (reference, target) in configs.chain(secrets) {
@@ -93,7 +93,7 @@ fn check_default_target(service: &Named<Service>, stack: &Stack, context: &mut R
     if service.configs.is_empty() {
         return;
     }
-    let Some(image) = image(service) else { return };
+    let Some(image) = resolved_image_text(service) else { return };
     let Some(usual_location) = config_location(&image.value) else { return };
     // A file that the program does read can name the others.
     if has_other_files(service, stack)
@@ -112,11 +112,11 @@ fn check_default_target(service: &Named<Service>, stack: &Stack, context: &mut R
         }
 
         let help = match usual_location {
-            "" => format!("add the path to the command: {}", path(&target)),
+            "" => format!("add the path to the command: {}", backticked_path(&target)),
             _ => format!("add `target`; the image reads `{usual_location}`"),
         };
         context
-            .report(source, format!("the image does not read {}", path(&target)))
+            .report(source, format!("the image does not read {}", backticked_path(&target)))
             .note("A config without `target` is mounted in `/`.")
             .help(help);
     }
@@ -131,7 +131,7 @@ fn has_other_files(service: &Named<Service>, stack: &Stack) -> bool {
     let has_target = |config: &FileReference| {
         config.target.as_ref().is_some_and(|it| is_unknown(it, stack) || !it.value.is_empty())
     };
-    let data = known(service).and_then(|config| data_mount(service, &config));
+    let data = recognized_image(service).and_then(|config| data_mount(service, &config));
 
     service.configs.iter().any(has_target)
         || service.secrets.iter().any(|it| text(it.target.as_ref()).starts_with('/'))
@@ -181,8 +181,7 @@ fn may_be_included(service: &Service, target: &str, reason: Unread, stack: &Stac
         Unread::Command => others.any(|it| is_settings_in_command(&it, service)),
         Unread::End(_) => {
             let (directory, name) = target.rsplit_once('/').unwrap_or_default();
-            let is_mentioned =
-                stack.surroundings.config_contents.values().any(|it| it.contains(name));
+            let is_mentioned = stack.context.config_contents.values().any(|it| it.contains(name));
             is_mentioned || others.any(|other| may_load(&other, directory, name))
         }
     }
@@ -190,7 +189,7 @@ fn may_be_included(service: &Service, target: &str, reason: Unread, stack: &Stac
 
 /// Whether `path` is a file of settings that the command names.
 fn is_settings_in_command(path: &str, service: &Service) -> bool {
-    let is_settings = matches!(ending(path), Some("cfg" | "conf" | "yaml" | "yml"))
+    let is_settings = matches!(file_extension(path), Some("cfg" | "conf" | "yaml" | "yml"))
         || path.ends_with("Caddyfile");
     is_settings && command_line(service).any(|it| it.value.contains(path))
 }
@@ -199,7 +198,7 @@ fn is_settings_in_command(path: &str, service: &Service) -> bool {
 fn holds_settings(directory: &str, service: &Service) -> bool {
     command_line(service)
         .filter_map(|it| it.strip_prefix("--config")?.split_once('='))
-        .any(|(_, file)| holds(directory, file))
+        .any(|(_, file)| path_contains(directory, file))
 }
 
 /// Whether the file at `other` may load the file `name` in `directory`.
@@ -210,9 +209,9 @@ fn may_load(other: &str, directory: &str, name: &str) -> bool {
     }
 
     // Scripts for the first start load data, or copy settings into the data directory.
-    match ending(name) {
-        Some("backup" | "csv" | "dump" | "json" | "tsv") => holds(directory, other),
-        Some("conf") => ending(other) == Some("sh") && holds(directory, other),
+    match file_extension(name) {
+        Some("backup" | "csv" | "dump" | "json" | "tsv") => path_contains(directory, other),
+        Some("conf") => file_extension(other) == Some("sh") && path_contains(directory, other),
         _ => false,
     }
 }
@@ -220,11 +219,13 @@ fn may_load(other: &str, directory: &str, name: &str) -> bool {
 /// Returns a patch that sets the `target` of a config or secret.
 fn moved(reference: &FileReference, target: &str, context: &RuleContext) -> Option<Patch> {
     if let Some(written) = &reference.target {
-        return context.site(written.span())?.replace(target);
+        return context.editable_entry_at(written.span())?.replace(target);
     }
-    let site = context.site(reference.place.span)?;
+    let site = context.editable_entry_at(reference.place.span)?;
     match site.node().as_text() {
-        Some(name) => site.write(&format!("{{source: {}, target: {target}}}", quoted(name))),
+        Some(name) => {
+            site.write(&format!("{{source: {}, target: {target}}}", to_yaml_scalar(name)))
+        }
         None => site.insert(&["target"], YamlFragment::text(target)),
     }
 }
@@ -237,12 +238,12 @@ fn report<'f>(
 ) -> &'f mut Finding {
     let help = match reason {
         Unread::Path(usual) => format!("use the path `{usual}`"),
-        Unread::Command => format!("add the path to the command: {}", path(target)),
+        Unread::Command => format!("add the path to the command: {}", backticked_path(target)),
         // The image would run any file with this ending, and stop if that fails.
         Unread::End(".sh") => {
             "give a script a file extension such as `.sh`; mount other files elsewhere".to_owned()
         }
         Unread::End(end) => format!("use a name that ends in `{end}`"),
     };
-    context.report(at, format!("the image does not read {}", path(target))).help(help)
+    context.report(at, format!("the image does not read {}", backticked_path(target))).help(help)
 }

@@ -43,7 +43,7 @@
 use swarm_plan_core::shell::deploy::{CommandRefusal, option_names};
 use swarm_plan_core::stack::Stack;
 
-use crate::models::words::{code, nearest};
+use crate::models::words::{backticked, closest_spelling};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -58,11 +58,11 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(stack: &Stack, context: &mut RuleContext) {
-    for (span, refusal) in &stack.surroundings.refused_commands {
+    for (span, refusal) in &stack.context.refused_commands {
         let (reason, help) = describe(refusal, stack);
         context
             .draft()
-            .milder_if(stack.surroundings.has_working_command, Severity::Warning)
+            .downgrade_if(stack.context.has_working_command, Severity::Warning)
             .report_known_part(*span, format!("Docker will reject this command, because {reason}"))
             .help(help);
     }
@@ -72,25 +72,25 @@ fn check(stack: &Stack, context: &mut RuleContext) {
 fn describe(refusal: &CommandRefusal, stack: &Stack) -> (String, String) {
     match refusal {
         CommandRefusal::UnknownOption(option) => {
-            (format!("it has no option {}", code(option)), help_for_option(option, stack))
+            (format!("it has no option {}", backticked(option)), help_for_option(option, stack))
         }
         CommandRefusal::MissingValue(option) => {
-            (format!("{} has no value", code(option)), format!("add {}", values_of(option)))
+            (format!("{} has no value", backticked(option)), format!("add {}", values_of(option)))
         }
         CommandRefusal::InvalidValue(option) => (
-            format!("the value of {} is invalid", code(option)),
+            format!("the value of {} is invalid", backticked(option)),
             format!("use {}", values_of(option)),
         ),
         CommandRefusal::SeparateValue(option) => (
-            format!("it takes the word after {} for a stack name", code(option)),
-            format!("replace the space after {} with `=`", code(option)),
+            format!("it takes the word after {} for a stack name", backticked(option)),
+            format!("replace the space after {} with `=`", backticked(option)),
         ),
         CommandRefusal::FileWithoutOption(file) => (
-            format!("it takes {} for a stack name", code(file)),
+            format!("it takes {} for a stack name", backticked(file)),
             "add `-c` before each stack file".to_owned(),
         ),
         CommandRefusal::SecondName(name) => (
-            format!("{} is a second stack name", code(name)),
+            format!("{} is a second stack name", backticked(name)),
             "pass one stack name; the command always deploys all services of its files".to_owned(),
         ),
         CommandRefusal::NoName => {
@@ -110,9 +110,9 @@ fn values_of(option: &str) -> &'static str {
 
 /// Says how to get the effect of an option that the command does not have. Most are those of Compose.
 fn help_for_option(option: &str, stack: &Stack) -> String {
-    let name = code(option);
+    let name = backticked(option);
     match option {
-        "--env-file" if stack.surroundings.is_deployed_by_powershell => {
+        "--env-file" if stack.context.is_deployed_by_powershell => {
             "remove the option, and set the variables of that file in `$env:` first".to_owned()
         }
         "--env-file" => {
@@ -131,8 +131,8 @@ fn help_for_option(option: &str, stack: &Stack) -> String {
         "-H" | "--host" | "--context" | "--config" | "-D" | "--debug" | "--log-level" => {
             format!("move {name} between `docker` and `stack`")
         }
-        _ => match nearest(option, option_names()) {
-            Some(known) => format!("replace {name} with {}", code(known)),
+        _ => match closest_spelling(option, option_names()) {
+            Some(known) => format!("replace {name} with {}", backticked(known)),
             None => format!("remove {name}"),
         },
     }

@@ -54,9 +54,9 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::Span;
 
 use crate::models::files::mention;
-use crate::models::services::services_key;
+use crate::models::services::services_key_span;
 use crate::models::subject::FindingSubject;
-use crate::models::words::{code, path, together};
+use crate::models::words::{backticked, backticked_path, backticked_short_list};
 use crate::rules::framework::change::LostInput;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::Finding;
@@ -79,7 +79,7 @@ pub(crate) const RULE: Rule = Rule {
 /// Reports what a change takes away from the deploy: a file that it needs, its command, or variables that it used
 /// to set. The variables share one finding.
 fn check(_: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
-    let change = context.change();
+    let change = context.change_facts();
     let stack = deployment.stack;
     let mut lost_variables = Vec::new();
 
@@ -91,26 +91,32 @@ fn check(_: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             }
             LostInput::File(file) | LostInput::RequiredFile(file) => (
                 file,
-                format!("the deploy needs {}, which is missing", path(file)),
+                format!("the deploy needs {}, which is missing", backticked_path(file)),
                 "restore the file, or update the reference to it",
             ),
             LostInput::Untracked(file) => (
                 file,
-                format!("the deploy needs the untracked file {}", path(file)),
+                format!("the deploy needs the untracked file {}", backticked_path(file)),
                 "add it with `git add`\nor ignore it if it is secret",
             ),
             LostInput::Command(script) => (
                 script,
-                format!("{} no longer deploys {}", path(script), code(deployment.name)),
+                format!(
+                    "{} no longer deploys {}",
+                    backticked_path(script),
+                    backticked(deployment.name)
+                ),
                 "restore the command\nor list the stack under `[[stacks]]`",
             ),
         };
-        let Some(span) = mention(file, stack).or_else(|| services_key(stack)) else { continue };
+        let Some(span) = mention(file, stack).or_else(|| services_key_span(stack)) else {
+            continue;
+        };
 
-        let draft = context.draft().about(FindingSubject::named(file));
+        let draft = context.draft().with_subject(FindingSubject::named(file));
         if matches!(input, LostInput::RequiredFile(_)) {
             draft
-                .stopping(FailureScope::Deploy)
+                .with_failure_scope(FailureScope::Deploy)
                 .report_known_part(span, message)
                 .help(help)
                 .at_least(Severity::Error);
@@ -122,7 +128,8 @@ fn check(_: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     if let Some(first) =
         stack.variables.iter().find(|it| lost_variables.contains(&it.name.as_str()))
     {
-        let message = format!("the deploy no longer sets {}", together(lost_variables));
+        let message =
+            format!("the deploy no longer sets {}", backticked_short_list(lost_variables));
         context
             .report_known_part(first.place, message)
             .help("set it again\nor list it under `given` in the settings");
@@ -131,8 +138,10 @@ fn check(_: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
 
 /// Returns the finding for a command in `script` that deploys a missing `file`. It may have a `new_name`.
 pub(crate) fn of_command(script: &str, file: &str, new_name: Option<&str>) -> Finding {
-    let fate = new_name.map_or_else(|| "missing".to_owned(), |it| format!("now {}", path(it)));
-    let message = format!("{} deploys {}, which is {fate}", path(script), path(file));
+    let fate =
+        new_name.map_or_else(|| "missing".to_owned(), |it| format!("now {}", backticked_path(it)));
+    let message =
+        format!("{} deploys {}, which is {fate}", backticked_path(script), backticked_path(file));
     let mut finding =
         Finding::new(Diagnostic::new(RULE.id, RULE.severity, Span::default(), message));
     finding.help("change or remove the command\nor restore the file");

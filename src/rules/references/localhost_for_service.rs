@@ -41,9 +41,11 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::{AddressRole, CallSource, HostResolution, ServiceCall};
-use crate::models::services::{known, named, networks, program};
-use crate::models::words::code;
-use crate::rules::advice::for_call;
+use crate::models::services::{
+    attached_network_keys, backticked_name, image_basename, recognized_image,
+};
+use crate::models::words::backticked;
+use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -67,22 +69,29 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             continue;
         }
 
-        let is_server = |it: &Service| known(it).is_some_and(|known| serves(&known, it, call));
+        let is_server =
+            |it: &Service| recognized_image(it).is_some_and(|known| serves(&known, it, call));
         if is_server(service) || service.network_mode.is_some() {
             continue;
         }
         let Some(server) = stack.services.iter().find(|it| is_server(it)) else { continue };
 
-        let host = code(&call.host);
-        let name = named(server);
+        let host = backticked(&call.host);
+        let name = backticked_name(server);
         let mut help = format!("replace {host} with {name}");
-        if !networks(service).iter().any(|it| networks(server).contains(it)) {
+        if !attached_network_keys(service)
+            .iter()
+            .any(|it| attached_network_keys(server).contains(it))
+        {
             help.push_str(", and give both a common network");
         }
         context
-            .report_call(call, format!("{host} is the container of {}, not {name}", named(service)))
+            .report_call(
+                call,
+                format!("{host} is the container of {}, not {name}", backticked_name(service)),
+            )
             .related(server.name.span(), "the other service")
-            .help(for_call(call, stack, help));
+            .help(with_file_edit_caveat(call, stack, help));
     }
 }
 
@@ -115,6 +124,6 @@ fn serves(known: &RecognizedImage, service: &Service, call: &ServiceCall) -> boo
     call.scheme.is_empty()
         && !product.ports.is_empty()
         && (is_named(product.speaks)
-            || program(service).is_some_and(is_named)
+            || image_basename(service).is_some_and(is_named)
             || is_sql && matches!(&*call.setting, "DB_HOST" | "DATABASE_HOST"))
 }

@@ -59,10 +59,10 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     let help = if stack.configs.is_empty() {
         help.into()
     } else {
-        SuggestedAction::EditConfig.in_help(help)
+        SuggestedAction::EditConfig.help_with_caveats(help)
     };
 
-    for marker in &stack.surroundings.conflicts {
+    for marker in &stack.context.conflicts {
         context
             .report_known_part(*marker, "the file has an unresolved merge conflict")
             .help(help.clone());

@@ -49,7 +49,7 @@
 use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::problem::{Object, Problem};
 
-use crate::models::words::{code, did_you_mean};
+use crate::models::words::{backticked, did_you_mean};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -70,8 +70,10 @@ fn check(problem: &Problem, context: &mut RuleContext) {
     else {
         return;
     };
-    let finding = context
-        .report(problem, format!("the external volume {} is not in the inventory", code(name)));
+    let finding = context.report(
+        problem,
+        format!("the external volume {} is not in the inventory", backticked(name)),
+    );
     finding.note("Docker does not check this. A node without the volume creates an empty one.");
     finding
         .note("If the service has already run with this name, copy the data that it has written.")

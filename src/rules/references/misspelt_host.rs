@@ -42,9 +42,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::{AddressRole, HostResolution, ServiceCall};
-use crate::models::services::{known, program};
-use crate::models::words::{code, guess, typos};
-use crate::rules::advice::for_call;
+use crate::models::services::{image_basename, recognized_image};
+use crate::models::words::{backticked, did_you_mean_help, edit_distance_within};
+use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -98,8 +98,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         context
             .draft()
             .assuming_if(may_exist, Assumption::Possible)
-            .report_call(call, format!("there is no service {} in this stack", code(host)))
-            .help(for_call(call, stack, guess(&meant.name.value)));
+            .report_call(call, format!("there is no service {} in this stack", backticked(host)))
+            .help(with_file_edit_caveat(call, stack, did_you_mean_help(&meant.name.value)));
     }
 }
 
@@ -109,7 +109,7 @@ fn is_other_spelling(host: &str, service: &Named<Service>, stack: &Stack) -> boo
     let plain = |name: &str| name.replace(['-', '_'], "").to_ascii_lowercase();
     let host_letters = plain(host);
     let name = plain(&service.name.value);
-    let full_name = plain(&stack.surroundings.stack_name) + &name;
+    let full_name = plain(&stack.context.stack_name) + &name;
     host_letters == name
         || host_letters == full_name
         || host_letters.strip_suffix('1') == Some(&full_name)
@@ -125,15 +125,15 @@ fn is_typo(host: &str, name: &str) -> bool {
         && host.len().abs_diff(name.len()) <= 1
         && digits(host) == digits(name)
         && stem(name).is_none()
-        && typos(host, name, 1) == Some(1)
+        && edit_distance_within(host, name, 1) == Some(1)
 }
 
 /// Whether the host is the name of the server that a service runs, such as `postgres`.
 fn runs(call: &ServiceCall, service: &Service) -> bool {
-    known(service).is_some_and(|known| {
+    recognized_image(service).is_some_and(|known| {
         let product = known.product;
-        let is_named =
-            program(service) == Some(&call.host) || product.speaks.eq_ignore_ascii_case(&call.host);
+        let is_named = image_basename(service) == Some(&call.host)
+            || product.speaks.eq_ignore_ascii_case(&call.host);
         is_named && !product.ports.is_empty()
     })
 }

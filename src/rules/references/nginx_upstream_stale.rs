@@ -62,9 +62,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::{CallTarget, DnsAnswer, ServiceCall};
-use crate::models::services::{command_line, may_skip_virtual_ip, named};
-use crate::models::words::code;
-use crate::rules::advice::for_call;
+use crate::models::services::{backticked_name, command_line, may_skip_virtual_ip};
+use crate::models::words::backticked;
+use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -95,27 +95,27 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 
         let message = format!(
             "{} resolves {} only once, and will lose it when its tasks are replaced",
-            named(service),
-            code(&call.host)
+            backticked_name(service),
+            backticked(&call.host)
         );
 
         let reloads = command_line(service).any(|it| it.contains("reload"));
         context
             .draft()
-            .milder_if(reloads, Severity::Info)
+            .downgrade_if(reloads, Severity::Info)
             .report_call(call, message)
             .note(
                 "The name resolves to the IP addresses of tasks. After an update, nginx will \
                  return 502 until it is reloaded.",
             )
-            .help(for_call(call, stack, help(call, target, stack)));
+            .help(with_file_edit_caveat(call, stack, help(call, target, stack)));
     }
 }
 
 /// Says how nginx gets an address that lasts, or resolves the name again.
 fn help(call: &ServiceCall, target: &CallTarget, stack: &Stack) -> String {
     let may_lack_virtual_ip = target.service.find(stack).is_none_or(|it| may_skip_virtual_ip(it));
-    let name = code(call.host.trim_start_matches("tasks."));
+    let name = backticked(call.host.trim_start_matches("tasks."));
     let virtual_address =
         if may_lack_virtual_ip { format!("{name} with `endpoint_mode: vip`") } else { name };
     let again = if call.setting == "server" {

@@ -72,9 +72,11 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::{CallSource, ConfiguredProgram, HostResolution, ServiceCall};
 use crate::models::files::config_path;
-use crate::models::services::{command_line, image, named, replicas};
-use crate::models::words::code;
-use crate::rules::advice::{SuggestedAction, for_call};
+use crate::models::services::{
+    backticked_name, command_line, known_replica_count, resolved_image_text,
+};
+use crate::models::words::backticked;
+use crate::rules::advice::{SuggestedAction, with_file_edit_caveat};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -108,7 +110,7 @@ const HAPROXY: Wording = Wording {
 };
 
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let runs = |role| image(service).is_some_and(|it| has_role(it, role));
+    let runs = |role| resolved_image_text(service).is_some_and(|it| has_role(it, role));
     if runs(Role::Nginx) {
         for call in context.calls_of(service).iter().filter(|it| it.stops_nginx()) {
             check_upstream(call, &NGINX, service, stack, context);
@@ -131,11 +133,11 @@ fn check_upstream(
 ) {
     let only_target = call.target().filter(|it| !it.is_in_other_stack && it.others.is_empty());
     let upstream = only_target.and_then(|it| stack.service(&it.service.service));
-    let is_stopped = upstream.is_some_and(|it| replicas(it) == Some(0));
+    let is_stopped = upstream.is_some_and(|it| known_replica_count(it) == Some(0));
 
     let Wording { exit, later } = *wording;
-    let name = named(service);
-    let host = code(&call.host);
+    let name = backticked_name(service);
+    let host = backticked(&call.host);
     let because = |reason| format!("{name} cannot start, because its upstream {host} {reason}");
     let (message, help) = match &call.resolution {
         _ if is_stopped => {
@@ -144,14 +146,14 @@ fn check_upstream(
         HostResolution::Service(target) if target.shares_network == Some(false) => (
             because("is on another network"),
             SuggestedAction::JoinNetwork { service, call: Some(call), stack }
-                .in_help("add both services to the same network"),
+                .help_with_caveats("add both services to the same network"),
         ),
         HostResolution::Missing if call.setting == "server" || !has_unread_file(service, stack) => {
             (
                 format!(
                     "{name} cannot start unless the node resolves {host}, which is not a service of this stack"
                 ),
-                for_call(call, stack, "correct the name in the config"),
+                with_file_edit_caveat(call, stack, "correct the name in the config"),
             )
         }
         _ => return,
@@ -162,7 +164,7 @@ fn check_upstream(
 
 /// Whether `haproxy` exits if the host of a call does not resolve.
 fn stops_haproxy(call: &ServiceCall, service: &Service, stack: &Stack) -> bool {
-    let mut contents = stack.surroundings.config_contents.values();
+    let mut contents = stack.context.config_contents.values();
     call.source == CallSource::Config(ConfiguredProgram::HaProxy)
         && call.setting == "server"
         && !command_line(service).any(|it| it.contains("-dr") || it.place.is_unset())
@@ -171,7 +173,7 @@ fn stops_haproxy(call: &ServiceCall, service: &Service, stack: &Stack) -> bool {
 
 /// Whether a mount or a config that was not read can define more `upstream` blocks.
 fn has_unread_file(service: &Service, stack: &Stack) -> bool {
-    let is_read = |path: Option<&Text>| stack.surroundings.config_contents.contains_key(text(path));
+    let is_read = |path: Option<&Text>| stack.context.config_contents.contains_key(text(path));
     let mut mounts = service.volumes.iter().map(|it| (text(it.target.as_ref()), &it.source));
     let mut configs =
         service.configs.iter().filter(|it| config_path(it).starts_with("/etc/nginx/"));

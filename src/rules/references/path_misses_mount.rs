@@ -44,9 +44,9 @@ use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::files::{config_path, may_exist};
-use crate::models::mounts::{bind_source, ending, holds};
-use crate::models::services::{command_line, named};
-use crate::models::words::path;
+use crate::models::mounts::{bind_source, file_extension, path_contains};
+use crate::models::services::{backticked_name, command_line};
+use crate::models::words::backticked_path;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -102,16 +102,22 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for (written, wanted) in
         named_paths.take(MOST).filter(|(_, wanted)| !may_exist(service, wanted))
     {
-        let name = named(service);
+        let name = backticked_name(service);
         if let Some((source, target)) = of_node(service, wanted) {
-            let message =
-                format!("{} is a path on the node, which {name} does not see", path(wanted));
+            let message = format!(
+                "{} is a path on the node, which {name} does not see",
+                backticked_path(wanted)
+            );
             context
                 .report(written, message)
                 .related(source.span(), "the mount")
-                .help(format!("use a path in {}", path(target)));
+                .help(format!("use a path in {}", backticked_path(target)));
         } else if let Some(meant) = near_file(service, wanted) {
-            let message = format!("{name} uses {}, but its file is {}", path(wanted), path(&meant));
+            let message = format!(
+                "{name} uses {}, but its file is {}",
+                backticked_path(wanted),
+                backticked_path(&meant)
+            );
             context.report(written, message).help("use the same path in both places");
         }
     }
@@ -133,23 +139,23 @@ fn of_node<'a>(service: &'a Service, wanted: &str) -> Option<(&'a Text, &'a str)
         service.volumes.iter().filter_map(|it| Some((bind_source(it)?, text(it.target.as_ref()))))
     };
     // A program that starts containers needs the paths of the node.
-    let has_socket = binds().any(|(source, _)| ending(source) == Some("sock"));
-    if has_socket || OF_SYSTEM.iter().any(|it| holds(it, wanted)) {
+    let has_socket = binds().any(|(source, _)| file_extension(source) == Some("sock"));
+    if has_socket || OF_SYSTEM.iter().any(|it| path_contains(it, wanted)) {
         return None;
     }
 
     // A top-level directory, or one with the target of a mount, may exist in the container too.
     let is_specific = |directory: &str| {
         directory.trim_end_matches('/').matches('/').count() > 1
-            && !service.volumes.iter().any(|it| holds(directory, text(it.target.as_ref())))
+            && !service.volumes.iter().any(|it| path_contains(directory, text(it.target.as_ref())))
     };
-    let is_data = matches!(ending(wanted), Some("db" | "sqlite" | "sqlite3"));
+    let is_data = matches!(file_extension(wanted), Some("db" | "sqlite" | "sqlite3"));
     let is_beside = |source: &str| {
         is_data && directory(source) == directory(wanted) && is_specific(directory(source))
     };
 
     binds()
-        .find(|(source, _)| holds(source, wanted) && is_specific(source))
+        .find(|(source, _)| path_contains(source, wanted) && is_specific(source))
         .or_else(|| binds().find(|(source, _)| is_beside(source)))
 }
 
@@ -158,7 +164,7 @@ fn near_file(service: &Service, wanted: &str) -> Option<String> {
     let values = service.environment.iter().flat_map(|it| &it.value);
     let test = service.healthcheck.iter().flat_map(|it| &it.test);
     let texts: Vec<&Text> = values.chain(command_line(service)).chain(test).collect();
-    if ending(wanted).is_none() || has_unknown(command_line(service)) {
+    if file_extension(wanted).is_none() || has_unknown(command_line(service)) {
         return None;
     }
 
@@ -169,7 +175,7 @@ fn near_file(service: &Service, wanted: &str) -> Option<String> {
     };
     files.find(|file| {
         is_near(file, wanted)
-            && ending(file).is_some_and(|it| !TEMPLATES.contains(&it))
+            && file_extension(file).is_some_and(|it| !TEMPLATES.contains(&it))
             && !is_named(file)
     })
 }
@@ -188,9 +194,9 @@ fn is_near(file: &str, wanted: &str) -> bool {
 /// Whether two names with one stem mean the same file. `site.crt` and `site.key` do not.
 fn is_same_kind(one: &str, other: &str) -> bool {
     let is_settings = |file: &str| {
-        ending(stem(file)).is_some()
+        file_extension(stem(file)).is_some()
             || matches!(
-                ending(file),
+                file_extension(file),
                 Some("cfg" | "conf" | "config" | "ini" | "json" | "toml" | "yaml" | "yml")
             )
     };
@@ -207,5 +213,5 @@ fn directory(path: &str) -> &str {
 
 /// Returns a path without its last extension.
 fn stem(path: &str) -> &str {
-    ending(path).map_or(path, |it| &path[..path.len() - it.len() - 1])
+    file_extension(path).map_or(path, |it| &path[..path.len() - it.len() - 1])
 }

@@ -44,8 +44,8 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::execution::{ExecutedFile, programs};
 use crate::models::files::{config_path, secret_path};
-use crate::models::services::image;
-use crate::models::words::path;
+use crate::models::services::resolved_image_text;
+use crate::models::words::backticked_path;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
@@ -78,17 +78,19 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
 
         let program = started.iter().find(|it| it.word.value == target);
         let message = if program.is_some() {
-            format!("the container cannot execute {}", path(&target))
-        } else if image(service).is_some_and(|it| wants_executable(&it.value, &target)) {
-            format!("the image ignores {}, which is not executable", path(&target))
+            format!("the container cannot execute {}", backticked_path(&target))
+        } else if resolved_image_text(service)
+            .is_some_and(|it| wants_executable(&it.value, &target))
+        {
+            format!("the image ignores {}, which is not executable", backticked_path(&target))
         } else {
             continue;
         };
 
         let place = reference.mode.as_ref().map_or(reference.place, |it| it.place);
-        let site = context.site(reference.place.span);
+        let site = context.editable_entry_at(reference.place.span);
         let patch = match &reference.mode {
-            Some(mode) => context.site(mode.span()).and_then(|it| it.write("0555")),
+            Some(mode) => context.editable_entry_at(mode.span()).and_then(|it| it.write("0555")),
             None => {
                 site.and_then(|it| it.insert(&["mode"], YamlFragment::Inline("0555".to_owned())))
             }

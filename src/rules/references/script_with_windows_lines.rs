@@ -55,9 +55,9 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::calls::config::marked_for_nginx;
 use crate::models::execution::runs_file;
 use crate::models::files::config_path;
-use crate::models::mounts::ending;
-use crate::models::services::image;
-use crate::models::words::path;
+use crate::models::mounts::file_extension;
+use crate::models::services::resolved_image_text;
+use crate::models::words::backticked_path;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -83,11 +83,12 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             continue;
         }
 
-        let message = format!("the container cannot run {} with CRLF line endings", path(&target));
+        let message =
+            format!("the container cannot run {} with CRLF line endings", backticked_path(&target));
         context
             .report(file, message)
             .note("The file has Windows line endings. Linux uses LF.")
-            .help(SuggestedAction::EditConfig.in_help(
+            .help(SuggestedAction::EditConfig.help_with_caveats(
                 "save the file with LF line endings, and add `*.sh text eol=lf` to \
                  `.gitattributes`",
             ));
@@ -95,7 +96,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 }
 
 fn check_mark(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    if !image(service).is_some_and(|it| has_role(it, Role::Nginx)) {
+    if !resolved_image_text(service).is_some_and(|it| has_role(it, Role::Nginx)) {
         return;
     }
     for place in marked_for_nginx(service, stack) {
@@ -105,14 +106,16 @@ fn check_mark(service: &Named<Service>, stack: &Stack, context: &mut RuleContext
             .assuming(Assumption::Likely)
             .report(place, "nginx cannot read a file that starts with a byte order mark")
             .note("nginx exits with \"unknown directive\".")
-            .help(SuggestedAction::EditConfig.in_help("save the file as UTF-8 without BOM"));
+            .help(
+                SuggestedAction::EditConfig.help_with_caveats("save the file as UTF-8 without BOM"),
+            );
     }
 }
 
 /// Whether the container runs a file as a script.
 fn is_run(service: &Service, target: &str) -> bool {
     let in_text = |script: &str| {
-        ending(target) == Some("sh")
+        file_extension(target) == Some("sh")
             && script
                 .split(|c: char| c.is_whitespace() || ";&|\"'".contains(c))
                 .any(|it| it == target)
@@ -120,5 +123,5 @@ fn is_run(service: &Service, target: &str) -> bool {
     let mut texts = [&service.entrypoint, &service.command].into_iter().flatten().flatten();
     runs_file(service, target)
         || texts.any(|it| it.value.contains(' ') && in_text(&it.value))
-        || image(service).is_some_and(|it| wants_executable(&it.value, target))
+        || resolved_image_text(service).is_some_and(|it| wants_executable(&it.value, target))
 }

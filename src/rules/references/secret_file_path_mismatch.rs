@@ -45,16 +45,16 @@
 
 use std::collections::BTreeSet;
 
-use swarm_plan_core::image::{known, reads_file};
+use swarm_plan_core::image::{reads_file, recognize_image};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::{FieldValue, has_unknown, known_items};
 use swarm_plan_core::stack::model::{Text, Variable, text};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::files::{is_same_secret, may_exist, secret_path};
-use crate::models::mounts::holds;
-use crate::models::services::{command_line, image, is_official, named};
-use crate::models::words::code;
+use crate::models::mounts::path_contains;
+use crate::models::services::{backticked_name, command_line, is_official, resolved_image_text};
+use crate::models::words::backticked;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
@@ -139,8 +139,11 @@ fn report_without_value(
     value: &Text,
     context: &mut RuleContext,
 ) {
-    let message =
-        format!("{} finds no file under the name in {}", named(service), code(&variable.name));
+    let message = format!(
+        "{} finds no file under the name in {}",
+        backticked_name(service),
+        backticked(&variable.name)
+    );
     context
         .draft()
         .assuming(Assumption::Likely)
@@ -163,10 +166,10 @@ fn report(
 
     let may_be_unread =
         !is_secret_path(path) || !variable.name.value.to_lowercase().ends_with("file");
-    let finding = context
-        .draft()
-        .assuming_if(may_be_unread, Assumption::Likely)
-        .report(value, format!("{} does not have the secret file {}", named(service), code(path)));
+    let finding = context.draft().assuming_if(may_be_unread, Assumption::Likely).report(
+        value,
+        format!("{} does not have the secret file {}", backticked_name(service), backticked(path)),
+    );
     finding
         .help(help(meant.as_deref(), is_declared))
         .fix(Patch::risky(renamed, "use the path of the secret that the service has"));
@@ -184,7 +187,7 @@ fn meant_path(path: &str, is_declared: bool, service: &Service, stack: &Stack) -
     let files = service.environment.iter().filter(|it| it.name.ends_with("_FILE"));
     let is_only_pair = service.secrets.len() == 1
         && files.count() == 1
-        && image(service).is_some_and(|it| known(it).is_some());
+        && resolved_image_text(service).is_some_and(|it| recognize_image(it).is_some());
     let is_of_same_kind = |it: &str| it.rsplit(['_', '-']).next() == path.rsplit(['_', '-']).next();
 
     service.secrets.iter().map(secret_path).find(|own| {
@@ -214,7 +217,8 @@ fn check_commands(service: &Named<Service>, stack: &Stack, context: &mut RuleCon
     let paths =
         paths.filter(|(_, path)| is_secret_path(path) || has_wrong_directory(path, service));
     for (word, path) in paths.take(MAX_PATHS) {
-        let may_be_there = may_exist(service, path) || mounted.iter().any(|it| holds(path, it));
+        let may_be_there =
+            may_exist(service, path) || mounted.iter().any(|it| path_contains(path, it));
         if may_be_there || !reported.insert(path) || is_optional(path, &script) {
             continue;
         }
@@ -228,7 +232,11 @@ fn check_commands(service: &Named<Service>, stack: &Stack, context: &mut RuleCon
             text(secret.source.as_ref()) == name || is_misspelled
         });
 
-        let message = format!("{} does not have the secret file {}", named(service), code(path));
+        let message = format!(
+            "{} does not have the secret file {}",
+            backticked_name(service),
+            backticked(path)
+        );
         context
             .draft()
             .assuming(Assumption::Likely)
@@ -274,7 +282,7 @@ fn is_optional(path: &str, script: &str) -> bool {
 
 fn help(meant: Option<&str>, is_declared: bool) -> String {
     match meant {
-        Some(path) => format!("use {}", code(path)),
+        Some(path) => format!("use {}", backticked(path)),
         None if is_declared => "add the secret to `secrets` of the service".to_owned(),
         None => {
             "add the secret to `secrets` of the service, and declare it at the top level".to_owned()
@@ -314,10 +322,12 @@ const BUILT_IN: &[&str] = &["/dev/", "/etc/hostname", "/etc/ssl/", "/proc/"];
 
 /// Whether a public image reads the file that a variable names, and has no other way to get it.
 fn is_unmounted(variable: &str, path: &str, service: &Service, stack: &Stack) -> bool {
-    let Some(image) = image(service).filter(|it| reads_file(it, variable)) else { return false };
+    let Some(image) = resolved_image_text(service).filter(|it| reads_file(it, variable)) else {
+        return false;
+    };
     let name = path.rsplit('/').next().unwrap_or(path);
     let may_be_added = stack.images.is_built(service)
-        || known(image).is_some_and(|it| it.is_copy())
+        || recognize_image(image).is_some_and(|it| it.is_copy())
         || service.entrypoint.is_some()
         || command_line(service).any(|it| it.contains(name) || FieldValue::of(it).is_unknown());
     if may_be_added || name.is_empty() || !is_plain_path(path, image, service) {
@@ -352,5 +362,5 @@ fn is_plain_path(path: &str, image: &Text, service: &Service) -> bool {
     }
 
     // A database has no files of the user in its working directory.
-    path.starts_with("~/") || known(image).is_some_and(|it| it.is_stateful())
+    path.starts_with("~/") || recognize_image(image).is_some_and(|it| it.is_stateful())
 }

@@ -42,8 +42,8 @@
 use swarm_plan_core::stack::Stack;
 
 use crate::models::calls::{AddressRole, HostResolution, TASKS};
-use crate::models::words::{code, guess, nearest};
-use crate::rules::advice::for_call;
+use crate::models::words::{backticked, closest_spelling, did_you_mean_help};
+use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -78,16 +78,16 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         let Some(name) = call.host.strip_prefix(TASKS) else { continue };
 
         let keys = || stack.services.iter().map(|it| it.name.as_str());
-        let meant = nearest(name, keys()).or_else(|| keys().find(|it| it.contains(name)));
+        let meant = closest_spelling(name, keys()).or_else(|| keys().find(|it| it.contains(name)));
         let message = format!(
             "{} does not resolve, because there is no service {}",
-            code(&call.host),
-            code(name)
+            backticked(&call.host),
+            backticked(name)
         );
         let help = match meant {
-            Some(key) => guess(&format!("{TASKS}{key}")),
+            Some(key) => did_you_mean_help(&format!("{TASKS}{key}")),
             None => HELP.into(),
         };
-        context.report_call(call, message).help(for_call(call, stack, help));
+        context.report_call(call, message).help(with_file_edit_caveat(call, stack, help));
     }
 }

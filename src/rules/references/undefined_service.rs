@@ -37,7 +37,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::words::{code, did_you_mean};
+use crate::models::words::{backticked, did_you_mean};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
@@ -62,8 +62,11 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         }
 
         let names = stack.services.iter().map(|it| it.name.value.as_str());
-        context.report(entry, format!("there is no service {} in this stack", code(name))).help(
-            did_you_mean(name, names).unwrap_or_else(|| format!("remove {}", code(name)).into()),
-        );
+        context
+            .report(entry, format!("there is no service {} in this stack", backticked(name)))
+            .help(
+                did_you_mean(name, names)
+                    .unwrap_or_else(|| format!("remove {}", backticked(name)).into()),
+            );
     }
 }

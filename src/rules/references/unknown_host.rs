@@ -44,8 +44,8 @@ use swarm_plan_core::stack::Stack;
 
 use crate::models::calls::{HostResolution, ServiceCall};
 use crate::models::subject::FindingSubject;
-use crate::models::words::code;
-use crate::rules::advice::for_call;
+use crate::models::words::backticked;
+use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -87,16 +87,16 @@ fn check(stack: &Stack, context: &mut RuleContext) {
 
         let message = format!(
             "{} calls {}, but no known service has that name",
-            code(&call.caller.service),
-            code(&call.host)
+            backticked(&call.caller.service),
+            backticked(&call.host)
         );
         context
             .draft()
-            .about(FindingSubject::named(&call.host))
+            .with_subject(FindingSubject::named(&call.host))
             .mild_unless_added()
             .assuming_if(call.resolution == HostResolution::Unseen, Assumption::Possible)
             .report_call(call, message)
-            .help(for_call(
+            .help(with_file_edit_caveat(
                 call,
                 stack,
                 "use a service name or a fully qualified hostname, or remove the hostname if \

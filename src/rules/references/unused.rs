@@ -10,7 +10,7 @@ use swarm_plan_core::stack::{Stack, StackProblemDetails};
 use swarm_plan_core::value::name::is_in;
 use swarm_plan_core::yaml::Node;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
@@ -51,7 +51,7 @@ fn possible_uses<'a>(object: Object, stack: &Stack, context: &RuleContext<'a>) -
     let unknown_keys = refused.filter(|problem| {
         matches!(&problem.fact, StackProblemDetails::Shape(it) if matches!(it.kind, ViolationKind::UnknownKey { .. }))
     });
-    for site in unknown_keys.filter_map(|it| context.seen(it.span)) {
+    for site in unknown_keys.filter_map(|it| context.readonly_entry_at(it.span)) {
         mentions.push(site.as_written());
         let parent = site.up().and_then(|it| it.key()).map(|it| it.text.as_str());
         mentions.extend(parent.filter(|it| ROOT.key(it).is_some()));
@@ -75,14 +75,14 @@ fn report_one(
     context: &mut RuleContext,
 ) {
     let word = object.word();
-    let shown = code(&name.value);
+    let shown = backticked(&name.value);
     let note = match object {
         _ if is_external => "Docker does not check whether it exists.",
         Object::Network | Object::Volume => "Docker does not create it.",
         Object::Secret | Object::Config => "Docker creates it anyway.",
     };
 
-    let site = context.site(name.span());
+    let site = context.editable_entry_at(name.span());
     // Docker refuses an empty section.
     let siblings = site.as_ref().and_then(|it| it.container()?.as_map());
     let is_alone = siblings.is_some_and(|it| it.entries.len() == 1);
@@ -94,7 +94,7 @@ fn report_one(
     // Nobody has asked about this stack, and it works as it is.
     let finding = context
         .draft()
-        .milder_if(stack.unknown.variables, Severity::Info)
+        .downgrade_if(stack.unknown.variables, Severity::Info)
         .report(name.place, format!("no service uses the {word} {shown}"));
     finding.note(note);
     finding.help(format!("remove {shown}{also}{unless}\nor add it to the service that needs it"));

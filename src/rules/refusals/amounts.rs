@@ -2,7 +2,7 @@
 
 use swarm_plan_core::source::Span;
 
-use crate::models::words::change_to;
+use crate::models::words::spelling_fix_title;
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
@@ -21,9 +21,12 @@ pub(super) fn fix(
         .find(|it| text.get(*it..).is_some_and(|it| it.starts_with(written)))?;
 
     let quote = usize::from(text[..start].ends_with(['"', '\'']));
-    let site =
-        context.site(Span::new(span.source, start - quote, start + written.len() + quote))?;
-    Patch::risky(site.replace(&meant), change_to(Some(&meant)))
+    let site = context.editable_entry_at(Span::new(
+        span.source,
+        start - quote,
+        start + written.len() + quote,
+    ))?;
+    Patch::risky(site.replace(&meant), spelling_fix_title(Some(&meant)))
 }
 
 /// Returns the amount of memory that a value such as `512Mi`, `1,5G` or `2 gigs` means.

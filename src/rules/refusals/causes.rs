@@ -5,7 +5,7 @@ use swarm_plan_core::stack::keys::SERVICE;
 use swarm_plan_core::stack::model::{is_true, text};
 use swarm_plan_core::stack::{Problem, Stack, StackProblemDetails};
 
-use crate::models::words::{nearest, nearest_object};
+use crate::models::words::{closest_spelling, nearest_object};
 use crate::rules::refusals::{is_compose_only, meant_key, specification};
 
 /// Whether a problem is the misspelling of a known key or of a declared name.
@@ -19,7 +19,7 @@ pub(crate) fn is_typo(problem: &Problem) -> bool {
         },
         StackProblemDetails::Undefined { name, known, .. } => nearest_object(name, known).is_some(),
         StackProblemDetails::UnknownMode { mode } => {
-            nearest(mode, ["global", "replicated"]).is_some()
+            closest_spelling(mode, ["global", "replicated"]).is_some()
         }
         _ => false,
     }

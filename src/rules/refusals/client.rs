@@ -14,7 +14,9 @@ use swarm_plan_core::yaml::Correction;
 
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::subject::FindingSubject;
-use crate::models::words::{advice, change_to, code, did_you_mean, nearest};
+use crate::models::words::{
+    backticked, backticked_snippet, closest_spelling, did_you_mean, spelling_fix_title,
+};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::{Edit, Fix};
 use crate::rules::framework::edit::Patch;
@@ -61,7 +63,7 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
         StackProblemDetails::KeyNotText { .. } => {
             reporter.emit_with(&table::NON_TEXT_KEY, |context| {
                 words(
-                    format!("key {} is not a string", code(context.text(span))),
+                    format!("key {} is not a string", backticked(context.text(span))),
                     "put the key in quotes",
                 )
                 .fix(Patch::safe(in_quotes(span, context), "put the key in quotes"))
@@ -84,7 +86,10 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
         StackProblemDetails::UnsupportedVersion { found: version } => {
             reporter.emit_with(&table::VERSION_UNSUPPORTED, |context| {
                 words(
-                    format!("`docker stack deploy` does not support version {}", code(version)),
+                    format!(
+                        "`docker stack deploy` does not support version {}",
+                        backticked(version)
+                    ),
                     "remove `version`; Docker then uses the latest format",
                 )
                 .fix(Patch::safe(drop_version(context), "remove `version`"))
@@ -95,8 +100,8 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                 words(
                     format!(
                         "the files of the stack have different versions: {} and {}",
-                        code(first),
-                        code(version)
+                        backticked(first),
+                        backticked(version)
                     ),
                     "remove `version` from all files",
                 )
@@ -149,7 +154,7 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                     env_file::Reason::NotUtf8 { .. } => "save the file as UTF-8",
                     _ => "write `NAME=VALUE`, without `export`, spaces and quotes",
                 };
-                words(format!("line {line} of {}: {}", code(path), plain(reason)), help)
+                words(format!("line {line} of {}: {}", backticked(path), plain(reason)), help)
             });
         }
         StackProblemDetails::ExternalConflict { object, key } => {
@@ -210,11 +215,11 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
         }
         StackProblemDetails::ReplicasWithoutReplicated { mode } => {
             reporter.emit_with(&table::GLOBAL_WITH_REPLICAS, |context| {
-                let patch = context.site(span).and_then(|it| it.remove());
+                let patch = context.editable_entry_at(span).and_then(|it| it.remove());
                 words(
                     format!(
                         "Docker rejects `replicas` together with {}",
-                        code(&format!("mode: {mode}"))
+                        backticked(&format!("mode: {mode}"))
                     ),
                     "remove `replicas`, or use `mode: replicated`",
                 )
@@ -242,7 +247,7 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
         StackProblemDetails::InvalidStackName { name } => {
             reporter.emit_with(&table::STACK_NAME_INVALID, |_| {
                 words(
-                    format!("{} is not a valid stack name", code(name)),
+                    format!("{} is not a valid stack name", backticked(name)),
                     "choose another name with `-s NAME`; use letters, digits, `-` and `_`",
                 )
             })
@@ -283,7 +288,7 @@ fn empty_file(object: Object) -> FindingWording {
         _ => "write the secret into the file and keep that out of Git\nor remove the secret",
     };
 
-    words(message, SuggestedAction::EditContent(object).in_help(help))
+    words(message, SuggestedAction::EditContent(object).help_with_caveats(help))
 }
 
 /// Reports an external object that is not among those `known` in the swarm.
@@ -296,7 +301,8 @@ fn missing_external(reporter: &mut ProblemReporter, object: Object, name: &str, 
         Object::Volume => return,
     };
 
-    reporter.emit_with(rule, |context| files::absent(&context.swarm(), object, name, known));
+    reporter
+        .emit_with(rule, |context| files::absent(&context.swarm_selection(), object, name, known));
 }
 
 /// Describes a key that is repeated at `again`. Only the user can choose between different values.
@@ -304,7 +310,7 @@ fn duplicate_key(key: &str, first: Span, again: Span, context: &RuleContext) -> 
     // Duplicates leave the rest of the tree intact, but a syntax error does not.
     let is_parsed = context.stack().is_some_and(|stack| !stack.is_broken());
     let original = if is_parsed && !has_repeat_between(first, again, context) {
-        context.seen(first)
+        context.readonly_entry_at(first)
     } else {
         None
     };
@@ -315,7 +321,7 @@ fn duplicate_key(key: &str, first: Span, again: Span, context: &RuleContext) -> 
         |stack: &Stack| stack.files.iter().all(|it| it.document.root.get(key).is_none());
     let may_be_section = ROOT.key(key).is_some() && context.stack().is_some_and(lacks_section);
 
-    let key = code(key);
+    let key = backticked(key);
     let remove = format!("remove the second {key}");
     let help = if patch.is_some() {
         remove.clone()
@@ -362,7 +368,7 @@ fn wrong_variable(
     is_empty: bool,
     context: &RuleContext,
 ) -> FindingWording {
-    let name = code(variable);
+    let name = backticked(variable);
     let message = if is_empty {
         format!("{name} is empty or not set, but Docker needs {wanted}")
     } else {
@@ -386,9 +392,9 @@ fn is_set(variable: &str, context: &RuleContext) -> bool {
 
 fn out_of_range(number: &str) -> FindingWording {
     if number.starts_with('-') {
-        words(format!("{} is negative", code(number)), "write 0 or a larger number")
+        words(format!("{} is negative", backticked(number)), "write 0 or a larger number")
     } else {
-        words(format!("{} is too large for this key", code(number)), "write a smaller number")
+        words(format!("{} is too large for this key", backticked(number)), "write a smaller number")
     }
 }
 
@@ -404,15 +410,15 @@ fn external_with_option(
         return words(format!("the {object} has both `name` and the old `external.name`"), help);
     }
 
-    let patch = context.site(span).and_then(|it| it.remove());
+    let patch = context.editable_entry_at(span).and_then(|it| it.remove());
     words(format!("an external {object} cannot have `{key}`"), help)
         .fix(Patch::risky(patch, format!("remove `{key}`")))
 }
 
 fn same_target(object: Object, name: &str) -> FindingWording {
     words(
-        format!("a second {} has the same target as {}", object.word(), code(name)),
-        SuggestedAction::EditContent(object).in_help(
+        format!("a second {} has the same target as {}", object.word(), backticked(name)),
+        SuggestedAction::EditContent(object).help_with_caveats(
             "keep one of them\nor use different targets\n\
              to replace one from an earlier stack file, override its top-level `file`",
         ),
@@ -420,9 +426,13 @@ fn same_target(object: Object, name: &str) -> FindingWording {
 }
 
 fn local_network(name: &str, scope: &str, context: &RuleContext) -> FindingWording {
-    let create = SuggestedCommand::create(&context.swarm(), Object::Network);
+    let create = SuggestedCommand::create(&context.swarm_selection(), Object::Network);
     words(
-        format!("network {} has the scope {}, but services need `swarm`", code(name), code(scope)),
+        format!(
+            "network {} has the scope {}, but services need `swarm`",
+            backticked(name),
+            backticked(scope)
+        ),
         format!("run `{create} NAME`, and use this network"),
     )
 }
@@ -437,7 +447,7 @@ fn report_invalid_value(reporter: &mut ProblemReporter, text: &str, reason: &Mis
         }
         Misread::Size(_) => reporter.emit_with(&table::INVALID_BYTE_SIZE, |context| {
             words(
-                format!("{} is not a valid amount of memory", code(text)),
+                format!("{} is not a valid amount of memory", backticked(text)),
                 "write a number and a unit, such as `512M` or `2G`",
             )
             .spelling_fix(amounts::fix(span, text, amounts::size(text), context))
@@ -474,23 +484,26 @@ fn invalid_cpus(
         cpus::Reason::Number { .. } => "is not a valid number of CPUs",
     };
 
-    words(format!("{} {what}", code(text)), "write a decimal number in quotes, such as `\"0.5\"`")
-        .spelling_fix(amounts::fix(
-            span,
-            text,
-            amounts::cpus(text).filter(|it| it != text),
-            context,
-        ))
+    words(
+        format!("{} {what}", backticked(text)),
+        "write a decimal number in quotes, such as `\"0.5\"`",
+    )
+    .spelling_fix(amounts::fix(
+        span,
+        text,
+        amounts::cpus(text).filter(|it| it != text),
+        context,
+    ))
 }
 
 fn invalid_mount(text: &str, reason: &mount::Reason) -> FindingWording {
     let message = match reason {
         mount::Reason::Empty => "the mount is empty".to_owned(),
         mount::Reason::TooManyColons { .. } => {
-            format!("mount {} has more than 3 parts", code(text))
+            format!("mount {} has more than 3 parts", backticked(text))
         }
         mount::Reason::EmptySection { .. } => {
-            format!("mount {} has an empty part between two colons", code(text))
+            format!("mount {} has an empty part between two colons", backticked(text))
         }
     };
     words(message, "write `SOURCE:TARGET[:OPTIONS]`, or use the long form")
@@ -519,14 +532,15 @@ fn invalid_restart(text: &str, span: Span, context: &RuleContext) -> FindingWord
     let name = text.split(':').next().unwrap_or_default();
     let policies = ["no", "always", "unless-stopped", "on-failure"];
     let help = did_you_mean(name, policies);
-    let near = nearest(name, policies);
-    let patch = near.and_then(|near| context.site(span)?.replace(&text.replacen(name, near, 1)));
+    let near = closest_spelling(name, policies);
+    let patch = near
+        .and_then(|near| context.editable_entry_at(span)?.replace(&text.replacen(name, near, 1)));
 
     words(
-        format!("{} is not a valid restart policy", code(text)),
+        format!("{} is not a valid restart policy", backticked(text)),
         help.unwrap_or_else(|| "use `deploy.restart_policy` instead".into()),
     )
-    .spelling_fix(Patch::risky(patch, change_to(near)))
+    .spelling_fix(Patch::risky(patch, spelling_fix_title(near)))
 }
 
 /// Converts the parser's suggested repair to a fix. It is unsafe because the repair is a guess.
@@ -547,13 +561,13 @@ fn in_quotes(span: Span, context: &RuleContext) -> Option<Patch> {
 /// the file.
 fn required(name: &str, context: &RuleContext) -> FindingWording {
     if is_set(name, context) {
-        let name = code(name);
+        let name = backticked(name);
         return words(format!("required variable {name} is empty"), format!("give {name} a value"));
     }
 
     words(
-        format!("required variable {} is not set", code(name)),
-        format!("run {} before the deploy", advice(&format!("export {name}=VALUE"))),
+        format!("required variable {} is not set", backticked(name)),
+        format!("run {} before the deploy", backticked_snippet(&format!("export {name}=VALUE"))),
     )
     .note(
         "`docker stack deploy` does not read `.env`. If the deploy sets the variable, add it to `given` in \
@@ -565,8 +579,8 @@ fn required(name: &str, context: &RuleContext) -> FindingWording {
 fn set_or_default(name: &str) -> String {
     format!(
         "run {} before the deploy, or write {}",
-        advice(&format!("export {name}=VALUE")),
-        advice(&format!("${{{name}:-VALUE}}"))
+        backticked_snippet(&format!("export {name}=VALUE")),
+        backticked_snippet(&format!("${{{name}:-VALUE}}"))
     )
 }
 
@@ -577,10 +591,10 @@ fn mount_fault(fault: &MountFault) -> FindingWording {
             words("a mount of type `tmpfs` cannot have a `source`", "remove `source`")
         }
         MountFault::NoSource { kind } => {
-            words(format!("a mount of type {} needs a `source`", code(kind)), "add `source`")
+            words(format!("a mount of type {} needs a `source`", backticked(kind)), "add `source`")
         }
         MountFault::Options { options, kind } => words(
-            format!("a mount of type {} cannot have {options} options", code(kind)),
+            format!("a mount of type {} cannot have {options} options", backticked(kind)),
             format!("remove `{options}`, or change `type`"),
         ),
         MountFault::Type => words(

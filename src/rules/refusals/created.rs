@@ -6,13 +6,13 @@ use swarm_plan_core::stack::model::{FileObject, Text, is_true};
 use swarm_plan_core::stack::nodes::SwarmNodes;
 use swarm_plan_core::stack::{Object, Stack};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::refusals::table;
 
 pub(super) fn check_without_swarm(stack: &Stack, context: &mut RuleContext) {
-    if !matches!(stack.surroundings.nodes, SwarmNodes::Known { .. }) {
+    if !matches!(stack.context.nodes, SwarmNodes::Known { .. }) {
         report(stack, context);
     }
 }
@@ -45,7 +45,7 @@ fn report(stack: &Stack, context: &mut RuleContext) {
     let object = object(context);
     let declared = if object == Object::Secret { &stack.secrets } else { &stack.configs };
     let created = stack
-        .surroundings
+        .context
         .builds
         .created
         .iter()
@@ -68,8 +68,8 @@ fn report(stack: &Stack, context: &mut RuleContext) {
         let message = format!(
             "a script creates the {} {}, but not {}",
             object.word(),
-            code(similar_name),
-            code(wanted)
+            backticked(similar_name),
+            backticked(wanted)
         );
         context
             .draft()

@@ -2,16 +2,16 @@
 
 use swarm_plan_core::source::Span;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::{FindingWording, words};
 
 pub(super) fn duration(span: Span, context: &RuleContext) -> FindingWording {
     let text = context.text(span).trim_matches(['"', '\'']);
-    let site = context.site(span);
+    let site = context.editable_entry_at(span);
     let patch = meant(text).and_then(|meant| site?.replace(&meant));
-    words(format!("{} is not a valid duration", code(text)), help(text))
+    words(format!("{} is not a valid duration", backticked(text)), help(text))
         .fix(Patch::safe(patch, "correct the unit"))
 }
 

@@ -7,7 +7,8 @@ use swarm_plan_core::yaml::{Node, Value};
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::models::files::is_same_secret;
 use crate::models::words::{
-    self as word, change_to, code, did_you_mean_of_swarm, guess, nearest_object, unreadable,
+    self as word, backticked, did_you_mean_help, did_you_mean_of_swarm, nearest_object,
+    spelling_fix_title, unreadable,
 };
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::edit::Patch;
@@ -28,7 +29,7 @@ pub(super) fn env_file(
         return words("the path of the env file is empty", "write a path, or remove the entry");
     }
 
-    let message = format!("env file {} {}", word::path(path), unreadable(reason));
+    let message = format!("env file {} {}", word::backticked_path(path), unreadable(reason));
     let words =
         words(message, help_for_missing_file(span, reason, is_ignored, context)).mild(is_ignored);
     if path.trim_start_matches(['.', '/']) == "stack.env" {
@@ -52,12 +53,12 @@ fn help_for_missing_file(
     }
 
     let written = context.text(span).trim_start_matches(['"', '\'']);
-    let in_parent = context.stack().and_then(|it| it.surroundings.files_in_parents.get(&span));
+    let in_parent = context.stack().and_then(|it| it.context.files_in_parents.get(&span));
     // The path that was found has the values of variables, which the file should keep using.
     if let Some(path) = in_parent.filter(|_| !written.starts_with('/') && !written.contains('$')) {
         return format!(
             "write {}, because the path is relative to the directory of the first stack file",
-            word::path(path)
+            word::backticked_path(path)
         );
     }
 
@@ -100,7 +101,7 @@ pub(super) fn content(
     let object = object.word();
 
     // Without a path, the finding points at the name of the object, and Docker reads the working directory.
-    let site = context.seen(span);
+    let site = context.readonly_entry_at(span);
     let definition = site.as_ref().filter(|site| site.key().is_some_and(|key| key.span == span));
     if definition.is_some_and(|it| !only_lacks_file(it.node())) {
         return None;
@@ -118,7 +119,7 @@ pub(super) fn content(
     // Docker makes the path absolute, but only for the machine that runs this check.
     let written = site.as_ref().and_then(|it| it.node().as_text());
     let path = written.filter(|it| !it.contains('$')).unwrap_or(path);
-    let message = format!("{object} file {} {}", word::path(path), unreadable(reason));
+    let message = format!("{object} file {} {}", word::backticked_path(path), unreadable(reason));
     let help = help_for_missing_file(span, reason, is_ignored, context);
     let caution = if object == Object::Secret.word() && !is_ignored && !reason.is_locked() {
         "\nkeep the file out of Git, unless it is encrypted"
@@ -154,7 +155,7 @@ pub(super) fn undeclared(
         // The name comes from a variable, which can have another value in the next deploy.
         None
     } else if let Some(meant) = meant {
-        Patch::risky(context.corrected(span, name, meant), change_to(Some(meant)))
+        Patch::risky(context.corrected(span, name, meant), spelling_fix_title(Some(meant)))
     } else {
         let patch = declare(context, span.source, &section, name);
         let title = if is_shared {
@@ -166,19 +167,21 @@ pub(super) fn undeclared(
     };
 
     let help = if let Some(meant) = meant {
-        guess(meant)
+        did_you_mean_help(meant)
     } else if is_shared {
-        format!("add {} with `external: true` under the top-level `networks`, to join the shared network", code(name)).into()
+        format!("add {} with `external: true` under the top-level `networks`, to join the shared network", backticked(name)).into()
     } else {
         let shared = if object == Object::Network {
             "\nif another stack creates it, declare it with `external: true`"
         } else {
             ""
         };
-        format!("add {} under the top-level `{section}`{shared}", code(name)).into()
+        format!("add {} under the top-level `{section}`{shared}", backticked(name)).into()
     };
-    let words =
-        words(format!("{} {} is not declared in this stack", object.word(), code(name)), help);
+    let words = words(
+        format!("{} {} is not declared in this stack", object.word(), backticked(name)),
+        help,
+    );
     if meant.is_some() { words.spelling_fix(fix) } else { words.fix(fix) }
 }
 
@@ -194,7 +197,7 @@ pub(super) fn absent(
 
     let object = object.word();
     let help = did_you_mean_of_swarm(name, known).unwrap_or_else(|| format!("run `{how}`").into());
-    words(format!("{object} {} does not exist in the swarm", code(name)), help)
+    words(format!("{object} {} does not exist in the swarm", backticked(name)), help)
 }
 
 /// Describes a secret or config file that is too large, or returns `None` if it is within the
@@ -208,7 +211,7 @@ pub(super) fn size(object: Object, size: u64) -> Option<FindingWording> {
         }
         _ => (SECRET_LIMIT, "make the file smaller\nor split it"),
     };
-    let help = || SuggestedAction::EditContent(object).in_help(help);
+    let help = || SuggestedAction::EditContent(object).help_with_caveats(help);
 
     if size >= limit {
         // Rounded sizes would look equal just above the limit.

@@ -5,7 +5,7 @@ use std::ptr;
 use swarm_plan_core::stack::check::ViolationKind;
 use swarm_plan_core::stack::{Problem, StackProblemDetails};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::compose::not_a_stack_file::{PASS_STACK_FILE, program_of};
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::is_compose_only;
@@ -38,8 +38,11 @@ impl<'a> ForeignFile<'a> {
     /// Reports the file, if `problem` is its first one.
     pub(super) fn report(self, problem: &Problem, context: &mut RuleContext) {
         if ptr::eq(problem, self.first_problem) {
-            let message =
-                format!("unknown key {}: this is a file for {}", code(self.key), self.program);
+            let message = format!(
+                "unknown key {}: this is a file for {}",
+                backticked(self.key),
+                self.program
+            );
             context.report(problem, message).help(PASS_STACK_FILE);
         }
     }

@@ -3,7 +3,7 @@
 use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::value::image::Reason;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::{FindingWording, words};
@@ -16,13 +16,13 @@ pub(super) fn reference(
 ) -> FindingWording {
     let span = problem.span;
     let image = match &problem.service {
-        Some(service) => format!("the image of {}", code(service)),
+        Some(service) => format!("the image of {}", backticked(service)),
         None => "the image".to_owned(),
     };
 
     match reason {
         Reason::Uppercase { .. } => {
-            let site = context.site(span);
+            let site = context.editable_entry_at(span);
             let patch = site.and_then(|it| it.replace(&lower(it.node().as_text()?)?));
             words(
                 format!("{image} has upper-case letters in its name"),

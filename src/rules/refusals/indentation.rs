@@ -12,7 +12,7 @@ use swarm_plan_core::stack::keys::{NEWEST, Record, SERVICE, places};
 use swarm_plan_core::stack::{Problem, StackProblemDetails};
 use swarm_plan_core::yaml::{Entry, Node};
 
-use crate::models::words::{code, listed};
+use crate::models::words::{backticked, backticked_sorted_list};
 use crate::rules::framework::edit::{Patch, YamlCursor};
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::expected::{Keys, has_mostly_keys_of, path_of, resembles};
@@ -67,15 +67,15 @@ impl<'a> OverindentedEntries<'a> {
         if !self.first_problem(context).is_some_and(|it| ptr::eq(it, problem)) {
             return;
         }
-        let Some(neighbor) = self.neighbor.key().map(|it| code(&it.text)) else { return };
+        let Some(neighbor) = self.neighbor.key().map(|it| backticked(&it.text)) else { return };
 
         let first = &self.entries[0].key;
-        let names = listed(self.entries.iter().map(|it| it.key.text.as_str()));
+        let names = backticked_sorted_list(self.entries.iter().map(|it| it.key.text.as_str()));
         // Moving a key to a mapping that already has it would create a duplicate.
         let has_key = |key: &str| self.neighbor.container().is_some_and(|it| it.get(key).is_some());
         let repeated = self.entries.iter().find(|it| has_key(&it.key.text));
         let (help, patch) = if let Some(entry) = repeated {
-            let key = code(&entry.key.text);
+            let key = backticked(&entry.key.text);
             (format!("merge it into the {key} that is at the level of {neighbor}"), None)
         } else {
             let patch = self.neighbor.release(self.entries, self.container.node());
@@ -87,7 +87,7 @@ impl<'a> OverindentedEntries<'a> {
             (help, patch)
         };
 
-        let message = format!("{} is under {neighbor}, not next to it", code(&first.text));
+        let message = format!("{} is under {neighbor}, not next to it", backticked(&first.text));
         let finding = context.report(first.span, message);
         if self.neighbor.depth() == 1 {
             // Docker took the name of a section for that of a service.
@@ -103,7 +103,7 @@ impl<'a> OverindentedEntries<'a> {
 
     /// Returns the outermost entries that contain `span` and are indented too far.
     fn around(span: Span, context: &RuleContext<'a>) -> Option<Self> {
-        let sites: Vec<_> = successors(context.site(span), YamlCursor::up).collect();
+        let sites: Vec<_> = successors(context.editable_entry_at(span), YamlCursor::up).collect();
         let cause = sites.iter().rev().find_map(Self::including)?;
 
         // A finding about a key that a template fills in would be discarded.

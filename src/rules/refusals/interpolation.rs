@@ -2,7 +2,7 @@
 
 use swarm_plan_core::source::Span;
 
-use crate::models::words::{advice, code};
+use crate::models::words::{backticked, backticked_snippet};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::{FindingWording, words};
@@ -21,8 +21,8 @@ pub(super) fn expression(span: Span, expression: &str, context: &RuleContext) ->
     if let Some(name) = unclosed(span, context) {
         let end = span.start() + "${".len() + name.len();
         let end = Span::new(span.source, end, end);
-        let message = format!("{} has no closing `}}`", code(&format!("${{{name}")));
-        return words(message, format!("write {}", advice(&format!("${{{name}}}"))))
+        let message = format!("{} has no closing `}}`", backticked(&format!("${{{name}")));
+        return words(message, format!("write {}", backticked_snippet(&format!("${{{name}}}"))))
             .fix(Patch::risky(Some(Patch::raw(end, "}")), "add the missing `}`"));
     }
 

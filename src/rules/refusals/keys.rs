@@ -7,7 +7,7 @@ use swarm_plan_core::yaml::Node;
 
 use crate::deploy_tools::convert::{CPU_PERIOD, MOVED_KEYS};
 use crate::models::subject::FindingSubject;
-use crate::models::words::{code, guess};
+use crate::models::words::{backticked, did_you_mean_help};
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment};
 use crate::rules::framework::rule::RuleContext;
@@ -24,19 +24,19 @@ pub(super) fn of_compose(
     instead: UnsupportedKeyAdvice,
     context: &RuleContext,
 ) -> FindingWording {
-    let fix = context.site(span).and_then(|site| match instead {
+    let fix = context.editable_entry_at(span).and_then(|site| match instead {
         UnsupportedKeyAdvice::Write(_) => moved(&site, key),
         UnsupportedKeyAdvice::Lose(_) if site.node().as_bool() != Some(false) => None,
-        _ => Patch::risky(site.remove(), format!("remove {}", code(key))),
+        _ => Patch::risky(site.remove(), format!("remove {}", backticked(key))),
     });
 
     let help = match instead {
         UnsupportedKeyAdvice::Remove(why) | UnsupportedKeyAdvice::Lose(why) => {
-            format!("remove {}; {why}", code(key))
+            format!("remove {}; {why}", backticked(key))
         }
         UnsupportedKeyAdvice::Write(what) => what.to_owned(),
     };
-    words(format!("`docker stack deploy` does not support {}", code(key)), help).fix(fix)
+    words(format!("`docker stack deploy` does not support {}", backticked(key)), help).fix(fix)
 }
 
 /// Returns a fix that moves the value of a service's key to the path where it means the same.
@@ -68,9 +68,12 @@ pub(super) fn forbidden(
     advice: &str,
     context: &RuleContext,
 ) -> FindingWording {
-    let fix = context.site(span).and_then(|it| moved(&it, key));
-    words(format!("Docker rejects {} in a stack file", code(key)), instead(key).unwrap_or(advice))
-        .fix(fix)
+    let fix = context.editable_entry_at(span).and_then(|it| moved(&it, key));
+    words(
+        format!("Docker rejects {} in a stack file", backticked(key)),
+        instead(key).unwrap_or(advice),
+    )
+    .fix(fix)
 }
 
 fn instead(key: &str) -> Option<&'static str> {
@@ -94,13 +97,15 @@ pub(super) fn has_misspelled_source(span: Span, context: &RuleContext) -> bool {
     let has_key = |site: &YamlCursor| {
         site.node().as_map().is_some_and(|it| it.entries.iter().any(|it| is_meant(&it.key.text)))
     };
-    context.seen(span).is_some_and(|it| has_key(&it) || it.up().is_some_and(|it| has_key(&it)))
+    context
+        .readonly_entry_at(span)
+        .is_some_and(|it| has_key(&it) || it.up().is_some_and(|it| has_key(&it)))
 }
 
 /// Describes a service without an image. Returns `None` if it has a misspelled `image` key or a
 /// value of the wrong type, which other rules report.
 pub(super) fn no_image(problem: &Problem, context: &RuleContext) -> Option<FindingWording> {
-    if context.site(problem.span).is_some_and(|it| has_faulty_image_key(it.node())) {
+    if context.editable_entry_at(problem.span).is_some_and(|it| has_faulty_image_key(it.node())) {
         return None;
     }
 
@@ -113,7 +118,7 @@ pub(super) fn no_image(problem: &Problem, context: &RuleContext) -> Option<Findi
     }
 
     let service = problem.service.as_deref().unwrap_or_default();
-    let message = format!("service {} has no `image`", code(service));
+    let message = format!("service {} has no `image`", backticked(service));
 
     // It may be meant to override a service of another file.
     let sections = context.tops().filter_map(|it| it.node().get("services")?.as_map());
@@ -122,7 +127,7 @@ pub(super) fn no_image(problem: &Problem, context: &RuleContext) -> Option<Findi
         .filter(|it| it.node.get("image").is_some() && it.key.span.source != problem.span.source)
         .map(|it| it.key.text.as_str());
     if let Some(meant) = near(service, in_other_files) {
-        return Some(words(message, guess(meant)));
+        return Some(words(message, did_you_mean_help(meant)));
     }
 
     Some(words(

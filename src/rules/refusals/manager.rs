@@ -11,7 +11,7 @@ use swarm_plan_core::value::constraint::{self, Reason};
 use swarm_plan_core::value::image;
 
 use crate::models::constraints::{RESERVE, is_resource};
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::client::credentials;
@@ -30,7 +30,7 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
     match reason {
         Refused::ServiceName(NameFault::TooLong) => {
             reporter.emit_with(&table::SERVICE_NAME_TOO_LONG, |_| {
-                let name = code(problem.service.as_deref().unwrap_or_default());
+                let name = backticked(problem.service.as_deref().unwrap_or_default());
                 words(
                     format!("the service name {name} is too long with the stack name as a prefix"),
                     "use at most 63 characters for both names together",
@@ -82,7 +82,7 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
         ),
         Refused::Memory { .. } => reporter.emit_with(&table::RESOURCE_BELOW_MINIMUM, |context| {
             // The problem is at the whole mapping, which can start with `cpus`.
-            let memory = context.seen(problem.span).and_then(|it| it.child("memory"));
+            let memory = context.readonly_entry_at(problem.span).and_then(|it| it.child("memory"));
             let words = words(
                 "the amount of memory is smaller than 4 MiB, the minimum of Swarm",
                 "write a larger amount with its unit, such as `512M`",
@@ -97,7 +97,7 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
             );
         }
         Refused::JobUpdate => reporter.emit_with(&table::JOB_UPDATE_CONFIG, |context| {
-            let patch = context.site(problem.span).and_then(|it| it.remove());
+            let patch = context.editable_entry_at(problem.span).and_then(|it| it.remove());
             words("a job cannot have `update_config`", "remove `update_config`")
                 .fix(Patch::safe(patch, "remove `update_config`"))
         }),
@@ -113,7 +113,7 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
         Refused::MountTaken { target } => {
             reporter.emit_with(&table::DUPLICATE_MOUNT_TARGET, |_| {
                 words(
-                    format!("2 mounts have the target {}", code(target)),
+                    format!("2 mounts have the target {}", backticked(target)),
                     "use a different target for each mount",
                 )
             });
@@ -165,7 +165,7 @@ fn invalid_stack_name(reporter: &mut ProblemReporter, stack: &Stack) {
     }
 
     reporter.emit_with(&table::SERVICE_NAME_INVALID, |_| {
-        let name = code(&stack.surroundings.stack_name);
+        let name = backticked(&stack.context.stack_name);
         words(
             format!("Swarm rejects the services and networks of a stack called {name}"),
             "use only letters, digits, `-` and `_` in the name of the stack",
@@ -180,7 +180,7 @@ fn is_from_stack_name(problem: &Problem, stack: &Stack) -> bool {
         reason,
         Refused::ServiceName(NameFault::Characters) | Refused::ObjectName(_, NameFault::Characters)
     ) && stack
-        .surroundings
+        .context
         .stack_name
         .contains(|it: char| !it.is_ascii_alphanumeric() && !"-_".contains(it))
 }
@@ -189,9 +189,12 @@ fn service_name(problem: &Problem) -> FindingWording {
     let service = problem.service.as_deref().unwrap_or_default();
     let fits = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
     let message = if service.chars().all(fits) && !service.ends_with(['-', '_']) {
-        format!("{} is not a valid service name with the stack name as a prefix", code(service))
+        format!(
+            "{} is not a valid service name with the stack name as a prefix",
+            backticked(service)
+        )
     } else {
-        format!("{} is not a valid service name", code(service))
+        format!("{} is not a valid service name", backticked(service))
     };
     words(message, "use letters, digits, `-` and `_`, and end with a letter or digit")
 }
@@ -204,7 +207,7 @@ fn lacks_network(context: &RuleContext) -> bool {
 }
 
 fn object_name(written: &str, object: Object, fault: NameFault) -> FindingWording {
-    let name = code(written.trim_matches(['"', '\'']));
+    let name = backticked(written.trim_matches(['"', '\'']));
     let what = match fault {
         NameFault::TooLong => "is too long with the stack name as a prefix",
         NameFault::Missing | NameFault::Characters => "is not valid",
@@ -230,7 +233,8 @@ fn name_taken() -> FindingWording {
 fn duplicate_port(span: Span, first: Option<&Other>, context: &RuleContext) -> FindingWording {
     // If the two entries differ, only a person knows which one is meant.
     let is_repeated = first.is_some_and(|it| context.text(it.span) == context.text(span));
-    let patch = if is_repeated { context.site(span).and_then(|it| it.remove()) } else { None };
+    let patch =
+        if is_repeated { context.editable_entry_at(span).and_then(|it| it.remove()) } else { None };
 
     words(
         "the service publishes the same port twice",
@@ -242,7 +246,9 @@ fn duplicate_port(span: Span, first: Option<&Other>, context: &RuleContext) -> F
 /// Describes a constraint that Swarm cannot parse, with a fix if its meaning is clear.
 fn invalid_constraint(span: Span, reason: &Reason, context: &RuleContext) -> FindingWording {
     let text = unquoted(context.text(span));
-    let patch = context.site(span).and_then(|site| site.replace(&meant(site.node().as_text()?)?));
+    let patch = context
+        .editable_entry_at(span)
+        .and_then(|site| site.replace(&meant(site.node().as_text()?)?));
 
     describe_constraint(text, reason).fix(Patch::safe(patch, "correct the constraint"))
 }
@@ -281,12 +287,12 @@ fn describe_constraint(text: &str, reason: &Reason) -> FindingWording {
     } else if matches!(reason, Reason::Operator)
         && let Some(meant) = meant(text)
     {
-        format!("write {}", code(&meant))
+        format!("write {}", backticked(&meant))
     } else {
         usual_help.to_owned()
     };
 
-    words(format!("constraint {} {what}", code(text)), help)
+    words(format!("constraint {} {what}", backticked(text)), help)
 }
 
 /// Removes one pair of matching quotes around `text`, if there is one.
@@ -342,7 +348,7 @@ fn template(fault: &TemplateFault, of: &Templated) -> FindingWording {
 
     let (message, help) = match &fault.kind {
         TemplateFaultKind::NoValue { expression } => (
-            format!("Swarm does not know the template placeholder {}", code(expression)),
+            format!("Swarm does not know the template placeholder {}", backticked(expression)),
             PLACEHOLDERS,
         ),
         TemplateFaultKind::Syntax => (UNREADABLE.to_owned(), PLACEHOLDERS),
@@ -370,16 +376,20 @@ const PLACEHOLDERS: &str =
 fn subnet(reason: &Refused) -> FindingWording {
     let message = match reason {
         Refused::Subnet { subnet, block: Some(block) } => {
-            format!("the subnet {} must start with {}", code(subnet), code(block))
+            format!("the subnet {} must start with {}", backticked(subnet), backticked(block))
         }
         Refused::Subnet { subnet, .. } if !subnet.is_empty() => {
-            format!("{} is not a valid subnet", code(subnet))
+            format!("{} is not a valid subnet", backticked(subnet))
         }
         Refused::Address { subnet, what, address, is_outside: true } => {
-            format!("the {what} {} is not in the subnet {}", code(address), code(subnet))
+            format!(
+                "the {what} {} is not in the subnet {}",
+                backticked(address),
+                backticked(subnet)
+            )
         }
         Refused::Address { what, address, .. } => {
-            format!("{} is not a valid {what}", code(address))
+            format!("{} is not a valid {what}", backticked(address))
         }
         _ => "the subnet is not valid".to_owned(),
     };

@@ -41,7 +41,7 @@ use swarm_plan_core::stack::fact::{Other, StackProblemDetails};
 use swarm_plan_core::stack::problem::Problem;
 
 use crate::models::subject::FindingSubject;
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::finding::Help;
@@ -130,7 +130,7 @@ impl ProblemReporter<'_, '_, '_> {
         let draft = self
             .context
             .draft()
-            .about(words.subject)
+            .with_subject(words.subject)
             .assuming(words.doubt)
             .of_typo_if(words.is_typo);
         let finding = match words.at {
@@ -151,7 +151,7 @@ impl ProblemReporter<'_, '_, '_> {
         };
         let Other { span, service } = other;
         let label = match service {
-            Some(service) => format!("also in service {}", code(service)),
+            Some(service) => format!("also in service {}", backticked(service)),
             None => "the first one".to_owned(),
         };
         finding.related(*span, label);

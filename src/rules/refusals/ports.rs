@@ -2,22 +2,22 @@
 
 use swarm_plan_core::plural;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::refusals::{FindingWording, words};
 
 pub(super) fn port(text: &str) -> FindingWording {
     let Some((published, targets)) = uneven(text) else {
         return words(
-            format!("{} is not a valid port", code(text)),
+            format!("{} is not a valid port", backticked(text)),
             "write `[[ADDRESS:]PUBLISHED:]TARGET[/PROTOCOL]`, such as `8080:80/tcp`",
         );
     };
     words(
         format!(
             "{} has {} for {}",
-            code(text),
-            plural::count(published, "published port"),
-            plural::count(targets, "target port")
+            backticked(text),
+            plural::format_count(published, "published port"),
+            plural::format_count(targets, "target port")
         ),
         "write 2 ranges of the same length",
     )

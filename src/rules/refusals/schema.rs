@@ -6,7 +6,7 @@ use swarm_plan_core::stack::keys::{Names, Type};
 use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::yaml::Node;
 
-use crate::models::words::{change_to, code, did_you_mean, listed};
+use crate::models::words::{backticked, backticked_sorted_list, did_you_mean, spelling_fix_title};
 use crate::rules::framework::edit::{Patch, YamlCursor};
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::near;
@@ -24,7 +24,7 @@ pub(super) fn word(reporter: &mut ProblemReporter, violation: &Violation) {
         ViolationKind::UnknownKey { key, needs: Some(minor), .. } => {
             reporter.emit_with(&table::KEY_NEEDS_NEWER_VERSION, |context| {
                 words(
-                    format!("{} needs version 3.{minor} or newer", code(key)),
+                    format!("{} needs version 3.{minor} or newer", backticked(key)),
                     "remove `version`; Docker then uses the latest format",
                 )
                 .fix(Patch::safe(drop_version(context), "remove `version`"))
@@ -48,8 +48,8 @@ pub(super) fn word(reporter: &mut ProblemReporter, violation: &Violation) {
         }
         ViolationKind::MissingKey { key } => reporter.emit_with(&table::MISSING_KEY, |_| {
             words(
-                format!("the required key {} is missing", code(key)),
-                format!("add {}", code(key)),
+                format!("the required key {} is missing", backticked(key)),
+                format!("add {}", backticked(key)),
             )
         }),
         ViolationKind::DuplicateItem { first, .. } => {
@@ -98,7 +98,7 @@ fn duplicate_item(
         (again, "remove the second item")
     };
 
-    let patch = context.site(redundant).and_then(|it| it.remove());
+    let patch = context.editable_entry_at(redundant).and_then(|it| it.remove());
     words("the list contains the same item twice", action)
         .related(first, "first written here")
         .fix(Patch::safe(patch, action))
@@ -124,7 +124,7 @@ fn name(key: &str, names: Names) -> FindingWording {
     let message = if key.is_empty() {
         "a name is empty".to_owned()
     } else {
-        format!("{} is not a valid name", code(key))
+        format!("{} is not a valid name", backticked(key))
     };
     words(message, help)
 }
@@ -136,15 +136,16 @@ pub(super) fn choice(
     allowed: &[&str],
     context: &RuleContext,
 ) -> FindingWording {
-    let site = context.site(span);
+    let site = context.editable_entry_at(span);
     let meant = near(text, allowed.iter().copied());
     let patch = meant.and_then(|meant| site?.replace(meant));
 
     let help = did_you_mean(text, allowed.iter().copied());
-    let help =
-        help.unwrap_or_else(|| format!("use one of {}", listed(allowed.iter().copied())).into());
-    words(format!("{} is not a valid value", code(text)), help)
-        .spelling_fix(Patch::risky(patch, change_to(meant)))
+    let help = help.unwrap_or_else(|| {
+        format!("use one of {}", backticked_sorted_list(allowed.iter().copied())).into()
+    });
+    words(format!("{} is not a valid value", backticked(text)), help)
+        .spelling_fix(Patch::risky(patch, spelling_fix_title(meant)))
 }
 
 /// Reports a value of the wrong type, with a specific rule if the mistake is a common one.
@@ -159,7 +160,10 @@ fn wrong_type(
         reporter.emit_with(&table::INVALID_DURATION, |context| durations::duration(span, context));
     } else if types::is_long_depends_on(violation) {
         reporter.emit_with(&table::DEPENDS_ON_LONG_FORM, |context| {
-            let patch = context.site(span).filter(is_only_order).and_then(|it| it.keys_to_list());
+            let patch = context
+                .editable_entry_at(span)
+                .filter(is_only_order)
+                .and_then(|it| it.keys_to_list());
             words(
                 "`depends_on` must be a list in a stack file, not a mapping",
                 "remove `depends_on`; Swarm ignores it",
@@ -168,7 +172,7 @@ fn wrong_type(
         });
     } else if types::is_long_env_file(violation) {
         reporter.emit_with(&table::ENV_FILE_LONG_FORM, |context| {
-            let patch = context.site(span).and_then(|it| alone(&it));
+            let patch = context.editable_entry_at(span).and_then(|it| alone(&it));
             words(
                 "`env_file` must be a path in a stack file, not a mapping",
                 "write only the path; the file must exist",
@@ -178,7 +182,7 @@ fn wrong_type(
     } else if actual_type == Type::Bool && expected.contains(&Type::Text) {
         reporter.emit_with(&table::YAML_BOOL_VALUE, |context| {
             let message = match specification::last_key(&violation.path) {
-                Some(key) => format!("{} must be a string, not a boolean", code(key)),
+                Some(key) => format!("{} must be a string, not a boolean", backticked(key)),
                 None => "the value must be a string, not a boolean".to_owned(),
             };
             let fix = types::quoting(span, context.text(span), expected, actual_type);
@@ -248,9 +252,9 @@ fn describe_wrong_type(
 
     let key = match specification::last_key(&violation.path) {
         Some(key) if matches!(violation.path.last(), Some(Segment::Index(_))) => {
-            format!("an item of {}", code(key))
+            format!("an item of {}", backticked(key))
         }
-        Some(key) => code(key),
+        Some(key) => backticked(key),
         None => "the stack file".to_owned(),
     };
 
@@ -264,12 +268,12 @@ fn describe_wrong_type(
     };
 
     let fix = match actual_type {
-        Type::Null => {
-            context.site(span).and_then(|it| type_fixes::empty_key(&it, violation, expected))
-        }
-        Type::Mapping => {
-            context.site(span).and_then(|it| type_fixes::mapping_as_item(&it, violation))
-        }
+        Type::Null => context
+            .editable_entry_at(span)
+            .and_then(|it| type_fixes::empty_key(&it, violation, expected)),
+        Type::Mapping => context
+            .editable_entry_at(span)
+            .and_then(|it| type_fixes::mapping_as_item(&it, violation)),
         _ => types::quoting(span, text, expected, actual_type),
     };
     words(
@@ -292,7 +296,7 @@ fn missing_space(span: Span, text: &str, expected: &[Type]) -> Option<FindingWor
     let (sign, start) =
         if is_list { ("dash", "-") } else { ("colon", text.split_inclusive(':').next()?) };
     let fix = Patch::risky(Some(Patch::raw(span, lines)), format!("add a space after the {sign}"));
-    let help = format!("write {}", code(&format!("{start} VALUE")));
+    let help = format!("write {}", backticked(&format!("{start} VALUE")));
     Some(words(format!("a space is missing after the {sign}"), help).fix(fix))
 }
 
@@ -338,7 +342,7 @@ fn help(violation: &Violation, expected: &[Type], found: Type, text: &str) -> St
         }
         Type::Null => match key {
             Some(key) => {
-                format!("write a value after {}\nor remove the key", code(&format!("{key}:")))
+                format!("write a value after {}\nor remove the key", backticked(&format!("{key}:")))
             }
             None => "write a value".to_owned(),
         },

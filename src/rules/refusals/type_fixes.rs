@@ -3,9 +3,9 @@
 use swarm_plan_core::stack::check::{Segment, Violation};
 use swarm_plan_core::stack::keys::Type;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Fix;
-use crate::rules::framework::edit::{Patch, YamlCursor, quoted};
+use crate::rules::framework::edit::{Patch, YamlCursor, to_yaml_scalar};
 
 /// Returns a fix for a list or mapping without content, such as `labels:` with all items commented out.
 ///
@@ -31,7 +31,7 @@ pub(super) fn empty_key(
         _ => None,
     })?;
     let patch = site.remove_empty_key(brackets)?;
-    let key = code(&site.key()?.text);
+    let key = backticked(&site.key()?.text);
     let removes = patch.edits.iter().all(|edit| edit.replacement.is_empty());
     let title = if removes {
         format!("remove the empty {key}")
@@ -62,5 +62,5 @@ pub(super) fn mapping_as_item(item: &YamlCursor, violation: &Violation) -> Optio
         let value = entry.node.as_text().unwrap_or(item.child(key)?.as_written());
         (format!("{key}={value}"), "write the item as `NAME=VALUE`")
     };
-    Patch::risky(Some(Patch::raw(item.node().span(), quoted(&text))), title)
+    Patch::risky(Some(Patch::raw(item.node().span(), to_yaml_scalar(&text))), title)
 }

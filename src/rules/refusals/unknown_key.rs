@@ -4,7 +4,9 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::check::{Segment, Violation};
 use swarm_plan_core::stack::keys::{self, NEWEST, Record, SERVICE};
 
-use crate::models::words::{change_to, code, guess, listed};
+use crate::models::words::{
+    backticked, backticked_sorted_list, did_you_mean_help, spelling_fix_title,
+};
 use crate::rules::framework::edit::{Patch, YamlCursor};
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::expected::{ANY, has_mostly_keys_of, resembles};
@@ -25,26 +27,27 @@ pub(super) fn describe(
     violation: &Violation,
     context: &RuleContext,
 ) -> FindingWording {
-    let message = format!("unknown key {}{}", code(key), location(violation));
+    let message = format!("unknown key {}{}", backticked(key), location(violation));
 
     if let Some(meant) = nearest(key, record) {
         // The version of another format, such as `apiVersion`, is no version of a stack file.
-        let site =
-            context.site(span).filter(|it| meant != "version" || it.as_written().contains('3'));
+        let site = context
+            .editable_entry_at(span)
+            .filter(|it| meant != "version" || it.as_written().contains('3'));
         let patch = site.and_then(|it| it.rename(meant));
-        return words(message, guess(meant))
-            .spelling_fix(Patch::risky(patch, change_to(Some(meant))));
+        return words(message, did_you_mean_help(meant))
+            .spelling_fix(Patch::risky(patch, spelling_fix_title(Some(meant))));
     }
 
     // A home is a place where the key is valid, such as `deploy` for `replicas`. Only the user can choose among
     // several.
-    let site = context.seen(span);
+    let site = context.readonly_entry_at(span);
     let homes = site.as_ref().map(KeyHome::likeliest).unwrap_or_default();
     if let Some(site) = site.as_ref().filter(|_| !homes.is_empty()) {
         let fix = match &homes[..] {
             [home] => {
-                let patch = context.site(span).and_then(|it| home.patch(&it));
-                Patch::risky(patch, format!("use {}", code(&home.dotted())))
+                let patch = context.editable_entry_at(span).and_then(|it| home.patch(&it));
+                Patch::risky(patch, format!("use {}", backticked(&home.dotted())))
             }
             _ => None,
         };
@@ -53,7 +56,7 @@ pub(super) fn describe(
     }
 
     let help = similar(key, record)
-        .map(|it| guess(it).into())
+        .map(|it| did_you_mean_help(it).into())
         .or_else(|| from_form(key, record, violation, site.as_ref()?))
         .unwrap_or_else(|| without_guess(key, record));
     words(message, help)
@@ -63,18 +66,17 @@ pub(super) fn describe(
 fn location(violation: &Violation) -> String {
     match violation.path.as_slice() {
         [Segment::Key(top), Segment::Key(name)] if top == "services" => {
-            format!(" in service {}", code(name))
+            format!(" in service {}", backticked(name))
         }
-        path => {
-            specification::last_key(path).map_or(String::new(), |it| format!(" in {}", code(it)))
-        }
+        path => specification::last_key(path)
+            .map_or(String::new(), |it| format!(" in {}", backticked(it))),
     }
 }
 
 /// Returns the advice to move the `key` at `site` to its `home`.
 fn move_to(home: &KeyHome, key: &str, site: &YamlCursor) -> String {
-    let key = code(key);
-    let place = code(&home.dotted());
+    let key = backticked(key);
+    let place = backticked(&home.dotted());
     // Without a parent in the path, a new spelling would look like the only change.
     let is_outermost = !home.dotted().contains('.');
     let form = if home.needs_list(site.node()) { ", as an item of a list" } else { "" };
@@ -82,7 +84,7 @@ fn move_to(home: &KeyHome, key: &str, site: &YamlCursor) -> String {
     if home.is_taken() {
         format!("merge {key} into the existing {place}{form}")
     } else if home.is_misspelled() && is_outermost {
-        let parent = site.up().and_then(|it| it.key()).map(|it| code(&it.text));
+        let parent = site.up().and_then(|it| it.key()).map(|it| backticked(&it.text));
         let step = parent.map(|it| format!(", and move it out of {it}")).unwrap_or_default();
         format!("replace {key} with {place}{form}{step}")
     } else if home.is_misspelled() {
@@ -99,7 +101,7 @@ fn from_form(
     violation: &Violation,
     site: &YamlCursor,
 ) -> Option<String> {
-    let name = code(key);
+    let name = backticked(key);
     let value = site.node();
     let is_plain = value.as_map().is_none() && value.as_list().is_none();
     let is_variable = key.starts_with(|it: char| it.is_ascii_uppercase())
@@ -124,7 +126,7 @@ fn from_form(
 
 /// Returns advice for a top-level key that holds an anchor, a service, or a part of an object.
 fn at_top_level(key: &str, site: &YamlCursor) -> Option<String> {
-    let name = code(key);
+    let name = backticked(key);
     let value = site.node();
 
     if site.has_anchor() {
@@ -145,11 +147,14 @@ fn at_top_level(key: &str, site: &YamlCursor) -> Option<String> {
 
 /// Returns advice for a key that resembles no valid one.
 fn without_guess(key: &str, record: &Record) -> String {
-    let name = code(key);
+    let name = backticked(key);
     let valid: Vec<_> = record.known(NEWEST).map(|it| it.name).collect();
 
     if valid.len() <= LISTED {
-        format!("use a key that Docker accepts here: {}\nor remove {name}", listed(valid))
+        format!(
+            "use a key that Docker accepts here: {}\nor remove {name}",
+            backticked_sorted_list(valid)
+        )
     } else if record.is_extension("x-", NEWEST) {
         format!("rename {name} to {} to keep it as a note\nor remove {name}", extension(key))
     } else {
@@ -158,5 +163,5 @@ fn without_guess(key: &str, record: &Record) -> String {
 }
 
 fn extension(key: &str) -> String {
-    code(&format!("x-{}", key.trim_start_matches(['.', '_'])))
+    backticked(&format!("x-{}", key.trim_start_matches(['.', '_'])))
 }

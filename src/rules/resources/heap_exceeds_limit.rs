@@ -36,7 +36,7 @@
 //! The manuals of the options: `java -Xmx`, `node --max-old-space-size`, `GOMEMLIMIT`, `maxmemory`,
 //! `innodb-buffer-pool-size`, `shared_buffers`.
 
-use swarm_plan_core::amount::{memory, memory_next_to};
+use swarm_plan_core::amount::{format_memory, memory_next_to};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::source::Spanned;
 use swarm_plan_core::stack::field::FieldValue;
@@ -44,7 +44,7 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::execution;
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -89,7 +89,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         report(value, heap, limit, context);
     }
 
-    let words = execution::words(service);
+    let words = execution::command_words(service);
     for (index, word) in words.iter().enumerate().filter(|(_, word)| is_size_option(word)) {
         // The size can be a word of its own after the option.
         let next = words.get(index + 1).map_or("", |it| it.value.as_str());
@@ -102,7 +102,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
 fn report(at: &Text, size: Option<i64>, limit: &Spanned<i64>, context: &mut RuleContext) {
     let Some(size) = size.filter(|it| *it >= limit.value) else { return };
     let message = if size == limit.value {
-        format!("the heap or cache might use the whole memory limit of {}", memory(size))
+        format!("the heap or cache might use the whole memory limit of {}", format_memory(size))
     } else {
         format!(
             "the heap or cache can use {}, but the memory limit is {}",
@@ -118,9 +118,9 @@ fn report(at: &Text, size: Option<i64>, limit: &Spanned<i64>, context: &mut Rule
         .help(format!(
             "increase the memory limit to about {}\n\
              or reduce {} to about {}",
-            memory(size.saturating_add(size / 2)),
+            format_memory(size.saturating_add(size / 2)),
             setting(at),
-            memory(limit.value / 4 * 3)
+            format_memory(limit.value / 4 * 3)
         ));
 }
 
@@ -129,7 +129,7 @@ fn setting(text: &str) -> String {
     match OPTIONS.iter().map(|(option, _)| *option).find(|it| text.contains(it)) {
         // Java does not start if the initial size is above the maximum.
         Some("-Xmx") => "`-Xmx` and any `-Xms`".to_owned(),
-        option => code(option.unwrap_or("GOMEMLIMIT")),
+        option => backticked(option.unwrap_or("GOMEMLIMIT")),
     }
 }
 

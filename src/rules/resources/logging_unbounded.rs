@@ -34,8 +34,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::head;
-use crate::models::words::code;
+use crate::models::services::service_report_location;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
@@ -58,9 +58,11 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let rotates = options.is_some_and(|it| it.iter().any(|it| it.name.value == "max-size"));
 
     if matches!(driver, "" | "json-file") && !rotates {
-        let at = logging.map_or_else(|| head(service), |it| it.place);
-        let message =
-            format!("the log of {} might fill the disk of its node", code(&service.name.value));
+        let at = logging.map_or_else(|| service_report_location(service), |it| it.place);
+        let message = format!(
+            "the log of {} might fill the disk of its node",
+            backticked(&service.name.value)
+        );
         context.report(at, message).help(
             "add `logging: {options: {max-size: 10m}}`\n\
              or set `log-opts` in `daemon.json` on each node",

@@ -43,7 +43,7 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::execution;
-use crate::models::services::{named, variable};
+use crate::models::services::{backticked_name, known_env_value};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -70,8 +70,8 @@ const VARIABLES: &[&str] = &[
 const SMALLEST_HEAP: i64 = 128 << 20;
 
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
-    let mut values = VARIABLES.iter().filter_map(|it| variable(service, it));
-    let words = execution::words(service);
+    let mut values = VARIABLES.iter().filter_map(|it| known_env_value(service, it));
+    let words = execution::command_words(service);
     let option = || words.iter().find(|it| it.value.ends_with("bootstrap.memory_lock=true"));
     let Some(setting) = values.find(|it| matches!(&*it.value, "true" | "yes")).or_else(option)
     else {
@@ -82,12 +82,14 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         return;
     }
 
-    let is_single_node = text(variable(service, "discovery.type")) == "single-node";
-    let message =
-        format!("{} cannot lock its memory, because `memlock` is limited", named(service));
+    let is_single_node = text(known_env_value(service, "discovery.type")) == "single-node";
+    let message = format!(
+        "{} cannot lock its memory, because `memlock` is limited",
+        backticked_name(service)
+    );
     context
         .draft()
-        .milder_if(is_single_node, Severity::Info)
+        .downgrade_if(is_single_node, Severity::Info)
         .report(setting, message)
         .help("add `memlock: {soft: -1, hard: -1}` under `ulimits`");
 }

@@ -34,8 +34,8 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::head;
-use crate::models::words::code;
+use crate::models::services::service_report_location;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
@@ -53,7 +53,9 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     if service.cpu_limit().is_absent() {
-        let message = format!("{} can use all CPUs of its node", code(&service.name.value));
-        context.report(head(service), message).help("add `deploy.resources.limits.cpus: \"1\"`");
+        let message = format!("{} can use all CPUs of its node", backticked(&service.name.value));
+        context
+            .report(service_report_location(service), message)
+            .help("add `deploy.resources.limits.cpus: \"1\"`");
     }
 }

@@ -54,8 +54,8 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{head, may_be_job};
-use crate::models::words::code;
+use crate::models::services::{may_be_job, service_report_location};
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -87,10 +87,10 @@ pub(super) fn report<'f>(
 ) -> &'f mut Finding {
     let message = format!(
         "{} has no memory limit and might use all memory of its node",
-        code(&service.name.value)
+        backticked(&service.name.value)
     );
     context
-        .report(head(service), message)
+        .report(service_report_location(service), message)
         .note("If the memory runs out, the kernel stops other processes, possibly Docker itself.")
         .help("set `deploy.resources.limits.memory` above its peak use; a task that needs more is killed")
 }

@@ -33,8 +33,8 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::head;
-use crate::models::words::code;
+use crate::models::services::service_report_location;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
@@ -55,10 +55,10 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         return;
     }
 
-    let name = code(&service.name.value);
+    let name = backticked(&service.name.value);
     context
         .report(
-            head(service),
+            service_report_location(service),
             format!("Swarm might place {name} on a node that has no free memory"),
         )
         .note("Swarm compares reservations, not the memory that is in use.")

@@ -33,8 +33,8 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::head;
-use crate::models::words::code;
+use crate::models::services::service_report_location;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
@@ -53,10 +53,12 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let limits = service.deploy.as_ref().and_then(|it| it.resources.limits.as_ref());
     if limits.is_none_or(|it| it.pids.is_none()) {
-        let message =
-            format!("{} can start an unlimited number of processes", code(&service.name.value));
+        let message = format!(
+            "{} can start an unlimited number of processes",
+            backticked(&service.name.value)
+        );
         context
-            .report(head(service), message)
+            .report(service_report_location(service), message)
             .note("If it does, no other application on the node can start a process.")
             .help("add `deploy.resources.limits.pids: 200`");
     }

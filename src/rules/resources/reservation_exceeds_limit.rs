@@ -36,13 +36,13 @@
 //! The Engine sends only the limits to the container
 //! (`daemon/cluster/executor/container/container.go`).
 
-use swarm_plan_core::amount::{cpus_named, memory, memory_next_to};
+use swarm_plan_core::amount::{format_cpus_with_unit, format_memory, memory_next_to};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::cpus;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -68,14 +68,14 @@ fn check_memory(service: &Named<Service>, context: &mut RuleContext) {
         return;
     }
 
-    let name = code(&service.name.value);
+    let name = backticked(&service.name.value);
     let reserved = memory_next_to(reservation.value, limit.value);
     let most = memory_next_to(limit.value, reservation.value);
     let message = format!("{name} reserves {reserved} of memory, but its limit is {most}");
     context
         .report(reservation, message)
         .related(limit.span(), "the limit")
-        .note(waste_note(&name, &memory(reservation.value - limit.value)))
+        .note(waste_note(&name, &format_memory(reservation.value - limit.value)))
         .help(help(&reserved, &most));
 }
 
@@ -88,13 +88,13 @@ fn check_cpus(service: &Named<Service>, context: &mut RuleContext) {
         return;
     }
 
-    let name = code(&service.name.value);
-    let reserved = cpus_named(reserved_nanos);
-    let most = cpus_named(limit_nanos);
+    let name = backticked(&service.name.value);
+    let reserved = format_cpus_with_unit(reserved_nanos);
+    let most = format_cpus_with_unit(limit_nanos);
     context
         .report(reservation, format!("{name} reserves {reserved}, but its limit is {most}"))
         .related(limit.span(), "the limit")
-        .note(waste_note(&name, &cpus_named(reserved_nanos - limit_nanos)))
+        .note(waste_note(&name, &format_cpus_with_unit(reserved_nanos - limit_nanos)))
         .help(help(&reserved, &most));
 }
 

@@ -35,7 +35,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -59,7 +59,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
             let hard = words(limit.hard);
             let message = format!(
                 "the soft limit of {} is {soft}, but its hard limit is only {hard}",
-                code(&limit.name.value)
+                backticked(&limit.name.value)
             );
             context
                 .report(limit.name.place, message)

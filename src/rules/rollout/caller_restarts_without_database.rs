@@ -88,9 +88,10 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::services::{
-    command_line, is_checked, may_be_job, named, rolls_back, start_first, update,
+    backticked_name, command_line, has_known_healthcheck, may_be_job, rolls_back,
+    start_first_setting, update_config_of,
 };
-use crate::models::words::{code, listed};
+use crate::models::words::{backticked, backticked_sorted_list};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::rollout::partial_release::PartialRelease;
@@ -151,8 +152,8 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             .filter_map(|it| Some((it.service, lasting_impact(it, outage, stack)?)));
         let Some((caller, impact)) = harmed.next() else { continue };
 
-        let name = named(caller);
-        let database = code(Namespace(diff.name).strip(database));
+        let name = backticked_name(caller);
+        let database = backticked(Namespace(diff.name).strip(database));
         let partial_release =
             (outage == Outage::Lasting).then(|| PartialRelease::of(diff, stack, context));
         let message =
@@ -170,7 +171,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
 
         let other_callers: Vec<&str> = harmed.map(|(it, _)| it.name.value.as_str()).collect();
         if !other_callers.is_empty() {
-            finding.note(format!("This also affects {}.", listed(other_callers)));
+            finding.note(format!("This also affects {}.", backticked_sorted_list(other_callers)));
         }
     }
 }
@@ -224,7 +225,7 @@ fn lasting_impact(
         return None;
     }
 
-    let ratio = update(service).and_then(|it| it.max_failure_ratio.as_ref());
+    let ratio = update_config_of(service).and_then(|it| it.max_failure_ratio.as_ref());
     let ignores_failures = may_be_job(service)
         || service.failure_action().may_be(|it| it == "continue")
         || ratio.is_some_and(|it| it.place.is_unset() || it.value >= 1.0);
@@ -232,7 +233,8 @@ fn lasting_impact(
     let has_more_rounds = restart.tasks().is_some()
         && !restart.has_one_round()
         && !service.update_parallelism().is_unknown();
-    let waits_for_health = start_first(service).is_some() && is_checked(service, stack);
+    let waits_for_health =
+        start_first_setting(service).is_some() && has_known_healthcheck(service, stack);
     let keeps_old_task = has_more_rounds || waits_for_health;
 
     if !ignores_failures && rolls_back(service) {

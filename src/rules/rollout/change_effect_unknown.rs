@@ -64,9 +64,9 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Stack;
 
 use crate::models::files::mention;
-use crate::models::services::services_key;
+use crate::models::services::services_key_span;
 use crate::models::subject::FindingSubject;
-use crate::models::words::{code, path, together};
+use crate::models::words::{backticked, backticked_path, backticked_short_list};
 use crate::rules::framework::change::{ChangeDoubt, LostInput, ScriptError, UncheckedFile};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::Finding;
@@ -88,9 +88,9 @@ pub(crate) const RULE: Rule = Rule {
 const BY_HAND: &str = "check by hand which services need it";
 
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
-    let change = context.change();
+    let change = context.change_facts();
     let stack = deployment.stack;
-    let top = services_key(stack).or_else(|| diff.changes().find_map(|it| it.span));
+    let top = services_key_span(stack).or_else(|| diff.changes().find_map(|it| it.span));
     let Some(top) = top else { return };
     if !change.is_asked {
         return;
@@ -111,7 +111,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
 /// An example is a changed file that the deploy script uses in a way that we can't follow. A finding without a
 /// place of its own is at `fallback_span`.
 fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, context: &mut RuleContext) {
-    let change = context.change();
+    let change = context.change_facts();
 
     // Another rule reports a file that the deploy has lost.
     let is_lost = |path: &String| {
@@ -121,7 +121,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, context: &mut R
     let unfollowed: Vec<_> =
         change.unfollowed.iter().filter(|it| !is_lost(&it.path)).cloned().collect();
     if let [first, ..] = &unfollowed[..] {
-        let draft = context.draft().about(FindingSubject::named(&first.path));
+        let draft = context.draft().with_subject(FindingSubject::named(&first.path));
         draft
             .with_doubt(ChangeDoubt::UncheckedFiles(unfollowed.clone()))
             .report_known_part(
@@ -133,10 +133,10 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, context: &mut R
 
     if let Some(moved) = change.destination.as_ref().filter(|it| !it.is_known) {
         let [old, new] = [&moved.old, &moved.new]
-            .map(|it| it.as_deref().map_or_else(|| "the default".to_owned(), code));
+            .map(|it| it.as_deref().map_or_else(|| "the default".to_owned(), backticked));
         context
             .draft()
-            .about(FindingSubject::named(&moved.script))
+            .with_subject(FindingSubject::named(&moved.script))
             .report(fallback_span, format!("{new} might not be the same swarm as {old}"))
             .help("check where the deploy goes");
     }
@@ -144,10 +144,10 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, context: &mut R
     if let Some(old) = &change.earlier_name {
         let message = format!(
             "the stack's inferred name has changed from {} to {}",
-            code(old),
-            code(diff.name)
+            backticked(old),
+            backticked(diff.name)
         );
-        context.draft().about(FindingSubject::named(old)).report(fallback_span, message).help(
+        context.draft().with_subject(FindingSubject::named(old)).report(fallback_span, message).help(
             "keep deploying under the same name, because a new one gives the stack empty volumes",
         );
     }
@@ -155,9 +155,9 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, context: &mut R
     for used in &change.overridden {
         let message = format!(
             "the edit of {} is not checked, because your own value overrides it",
-            code(&used.name)
+            backticked(&used.name)
         );
-        let draft = context.draft().about(FindingSubject::named(&used.name));
+        let draft = context.draft().with_subject(FindingSubject::named(&used.name));
         draft
             .report_known_part(used.span, message)
             .help("run again without that variable in the shell or in `--env-file`");
@@ -174,16 +174,16 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, context: &mut R
 
 /// Reports the env files outside the repository that the deploy starts or stops loading.
 fn check_env_files(top: Span, context: &mut RuleContext) {
-    let change = context.change();
+    let change = context.change_facts();
     for file in &change.unread_env_files {
         let verb = if file.is_loaded_now { "now loads" } else { "no longer loads" };
         let message = format!(
             "the deploy {verb} {}, whose values are not in the repository",
-            path(&file.path)
+            backticked_path(&file.path)
         );
         context
             .draft()
-            .about(FindingSubject::named(&file.path))
+            .with_subject(FindingSubject::named(&file.path))
             .report(top, message)
             .help("check which of the stack's variables that file sets");
     }
@@ -191,16 +191,16 @@ fn check_env_files(top: Span, context: &mut RuleContext) {
 
 /// Reports the first edit of the stack files that could not be interpreted.
 fn check_uninterpreted_edits(top: Span, context: &mut RuleContext) {
-    let change = context.change();
+    let change = context.change_facts();
     let Some(first) = change.unshown_edits.iter().find(|it| it.variables.is_empty()) else {
         return;
     };
 
     // The edited line itself might be one that the parser has skipped, and findings there are hidden.
-    let message = format!("{} has an edit whose effect is not known", path(&first.file));
+    let message = format!("{} has an edit whose effect is not known", backticked_path(&first.file));
     context
         .draft()
-        .about(FindingSubject::named(&first.file))
+        .with_subject(FindingSubject::named(&first.file))
         .with_doubt(ChangeDoubt::ShownInRows)
         .report_known_part(top, message)
         .help("review the edit, or compare the rendered files with `swarm-plan diff OLD NEW`");
@@ -215,10 +215,13 @@ fn check_unknown_values(diff: &Diff, stack: &Stack, top: Span, context: &mut Rul
         .collect();
     let [first, ..] = open[..] else { return };
 
-    let names = together(open.iter().map(|it| it.name.as_str()));
+    let names = backticked_short_list(open.iter().map(|it| it.name.as_str()));
     let variables: BTreeSet<_> =
         open.iter().flat_map(|it| &it.depends_on).map(String::as_str).collect();
-    let message = format!("the effect on {names} depends on the value of {}", together(variables));
+    let message = format!(
+        "the effect on {names} depends on the value of {}",
+        backticked_short_list(variables)
+    );
     let draft = context
         .draft()
         .with_doubt(ChangeDoubt::ShownInRows)
@@ -229,7 +232,7 @@ fn check_unknown_values(diff: &Diff, stack: &Stack, top: Span, context: &mut Rul
 /// Reports the first object about which the swarm has shown too little.
 fn check_unseen_objects(diff: &Diff, top: Span, context: &mut RuleContext) {
     if let Some((first, reason)) = diff.changes().find_map(|it| Some((it, unseen(it)?))) {
-        let message = format!("the effect on {} is not known: {reason}", code(&first.name));
+        let message = format!("the effect on {} is not known: {reason}", backticked(&first.name));
         let draft = context.draft().of_every_restart_if(true);
         draft
             .report(first.span.unwrap_or(top), message)
@@ -250,7 +253,7 @@ fn only_settles_values(change: &Change, stack: &Stack) -> bool {
     };
     change.depends_on.is_disjoint(&stack.unknown_variables)
         && change.fields.iter().filter(|it| it.outcome == Outcome::Unknown).all(is_harmless)
-        && stack.unknown.marks.is_empty()
+        && stack.unknown.substitution_markers.is_empty()
 }
 
 /// Returns what the swarm has not shown about an object.
@@ -263,10 +266,14 @@ fn unseen(change: &Change) -> Option<&'static str> {
 }
 
 fn has_changed(files: &[UncheckedFile]) -> String {
-    let names = together(files.iter().map(|it| it.path.as_str()));
+    let names = backticked_short_list(files.iter().map(|it| it.path.as_str()));
     match files {
         [only] => {
-            format!("{}, {}, has changed, but was not checked", path(&only.path), only.reason)
+            format!(
+                "{}, {}, has changed, but was not checked",
+                backticked_path(&only.path),
+                only.reason
+            )
         }
         [first, rest @ ..] if rest.iter().all(|it| it.reason == first.reason) => {
             format!("{names}, {}, have changed, but were not checked", first.reason)
@@ -298,12 +305,15 @@ pub(crate) fn of_file(unchecked: UncheckedFile, error: Option<ScriptError>) -> F
         Some(ScriptError::CarriageReturn { .. }) => (
             format!(
                 "{} now has CRLF line endings, so a shell will not run it as intended",
-                path(&file)
+                backticked_path(&file)
             ),
             "save the file with LF line endings",
         ),
         Some(ScriptError::Syntax { line }) => (
-            format!("{} has a syntax error in line {line}, and was not checked", path(&file)),
+            format!(
+                "{} has a syntax error in line {line}, and was not checked",
+                backticked_path(&file)
+            ),
             "correct that line, or close the block or the quote that starts there",
         ),
         None => (

@@ -52,7 +52,7 @@
 use rustc_hash::FxHashSet;
 use swarm_plan_core::plan::diff::Diff;
 
-use crate::models::words::listed;
+use crate::models::words::backticked_sorted_list;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::rollout::restarts::{RestartedService, SEE_STEPS};
@@ -88,7 +88,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             continue;
         }
 
-        let names = listed(down.iter().map(|it| it.name.value.as_str()));
+        let names = backticked_sorted_list(down.iter().map(|it| it.name.value.as_str()));
         let message = format!(
             "{names} will be down at the same time: {} of the {} members of a cluster",
             down.len(),

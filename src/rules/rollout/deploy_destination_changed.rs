@@ -43,8 +43,8 @@
 
 use swarm_plan_core::plan::diff::Diff;
 
-use crate::models::services::services_key;
-use crate::models::words::{code, path};
+use crate::models::services::services_key_span;
+use crate::models::words::{backticked, backticked_path};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
@@ -60,20 +60,21 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(_: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
-    let change = context.change();
+    let change = context.change_facts();
     let Some(moved) = &change.destination else { return };
-    let Some(span) = services_key(deployment.stack) else { return };
+    let Some(span) = services_key_span(deployment.stack) else { return };
     if !moved.is_known {
         return;
     }
 
     let [old, new] = [&moved.old, &moved.new]
-        .map(|it| it.as_deref().map_or_else(|| "the default swarm".to_owned(), code));
+        .map(|it| it.as_deref().map_or_else(|| "the default swarm".to_owned(), backticked));
     let doubt = if moved.is_certain { "" } else { ", which might be another swarm" };
-    let message = format!("{} now deploys to {new} instead of {old}{doubt}", path(&moved.script));
+    let message =
+        format!("{} now deploys to {new} instead of {old}{doubt}", backticked_path(&moved.script));
     context
         .draft()
-        .giving_up([moved.new.as_deref().unwrap_or("default")])
+        .with_acceptance_keys([moved.new.as_deref().unwrap_or("default")])
         .report(span, message)
         .note("The services will keep running in the old swarm, and their data stays there.")
         .help("copy the data to the new swarm first\nor keep the destination");

@@ -75,8 +75,8 @@ use swarm_plan_core::cluster::{Cluster, NodeStatus};
 use swarm_plan_core::plan::diff::Diff;
 
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::services::{may_be_job, named, replicas};
-use crate::models::words::code;
+use crate::models::services::{backticked_name, known_replica_count, may_be_job};
+use crate::models::words::backticked;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
@@ -116,23 +116,29 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
 
         // Scaling down removes the slots without a running task first.
         let (up, slots) = tasks.up();
-        let may_remove_slot = replicas(service).is_none_or(|wanted| wanted <= up && wanted < slots);
+        let may_remove_slot =
+            known_replica_count(service).is_none_or(|wanted| wanted <= up && wanted < slots);
         if may_be_job(service) || may_remove_slot {
             continue;
         }
 
-        let swarm = context.swarm();
+        let swarm = context.swarm_selection();
         // One more deploy does no harm to a task that is already forgotten.
         let partial_release = PartialRelease::of(diff, deployment.stack, context)
             .filter(|_| !task.may_be_forgotten());
-        let (message, when) = describe(&named(service), task, up == slots);
+        let (message, when) = describe(&backticked_name(service), task, up == slots);
         let finding = context.report(&service.name, message);
         finding.service.clone_from(&change.key);
-        finding.help(SuggestedAction::Restart(Workload::of(service, deployment.stack)).in_help(
-            format!("{when}, run `{}`", SuggestedCommand::restart_service(&swarm, &change.name)),
-        ));
+        finding.help(
+            SuggestedAction::Restart(Workload::of(service, deployment.stack)).help_with_caveats(
+                format!(
+                    "{when}, run `{}`",
+                    SuggestedCommand::restart_service(&swarm, &change.name)
+                ),
+            ),
+        );
         if let Some(node) = running.and_then(|it| dead_node(it, deployment.cluster)) {
-            finding.essential_note(format!("It last ran on {}, which is down.", code(node)));
+            finding.essential_note(format!("It last ran on {}, which is down.", backticked(node)));
         }
         if up > 0 {
             finding.note("That command also restarts the running tasks.");

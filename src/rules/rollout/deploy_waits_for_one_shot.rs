@@ -42,7 +42,7 @@
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::lifetime::Lifetime;
 
-use crate::models::services::{may_be_job, named, replicas};
+use crate::models::services::{backticked_name, known_replica_count, may_be_job};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::lifetime::{self, JobRecipe, awaited, restarts_on_failure};
@@ -65,7 +65,9 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     }
 
     let awaited = awaited(stack);
-    for service in stack.services.iter().filter(|it| !may_be_job(it) && replicas(it) != Some(0)) {
+    for service in
+        stack.services.iter().filter(|it| !may_be_job(it) && known_replica_count(it) != Some(0))
+    {
         let is_never_restarted = service.restart_condition().is(|it| it == "none");
         // Another rule reports a one-shot that Swarm restarts, with the same advice.
         if !is_never_restarted && !restarts_on_failure(service) {
@@ -85,7 +87,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         let recipe = JobRecipe::new(service, context);
         let message = format!(
             "the deploy with `--detach=false` will hang or fail when {} exits",
-            named(service)
+            backticked_name(service)
         );
         let finding = context.report(&service.name, message);
         finding.service = Some(service.name.value.clone());

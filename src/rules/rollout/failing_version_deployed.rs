@@ -92,8 +92,8 @@ use swarm_plan_core::plan::undo::UndoTarget;
 use swarm_plan_core::swarm::lifetime::Lifetime;
 
 use crate::models::manual_change::without_digest;
-use crate::models::services::replicas;
-use crate::models::words::{advice, code};
+use crate::models::services::known_replica_count;
+use crate::models::words::{backticked, backticked_snippet};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
@@ -143,7 +143,7 @@ fn report_stopped_task(
         help(last_good_version.map(|it| it.container_spec.image.as_str()))
     });
 
-    let name = code(&change.name);
+    let name = backticked(&change.name);
     let message = format!(
         "this version of {name} has failed, and redeploying it will stop an old task that \
          still works"
@@ -189,7 +189,7 @@ fn check_previous_spec(
     let Ok(target) = UndoTarget::find(service, diff.running, deployment.cluster) else { return };
     // Nobody rolls a migration back, and whoever stops the service has seen that it fails.
     let needs_no_rollback = Lifetime::of_spec(&service.spec, []) == Lifetime::OneShot
-        || replicas(service_in_file) == Some(0);
+        || known_replica_count(service_in_file) == Some(0);
     let prospect = RecoveryProspect::find(change, diff, context);
     let has_other_cause = prospect.as_ref().is_some_and(|it| it.is_likely_fix)
         || help_for_down_callee(change, diff, context).is_some();
@@ -200,9 +200,9 @@ fn check_previous_spec(
     let partial_release = PartialRelease::of(diff, deployment.stack, context);
     let message = format!(
         "{} is failing, and this deploy will overwrite the previous version, which a rollback would restore",
-        code(&change.name)
+        backticked(&change.name)
     );
-    let finding = context.draft().milder(Severity::Warning).report(span, message);
+    let finding = context.draft().downgrade_to(Severity::Warning).report(span, message);
     finding.service.clone_from(&change.key);
     finding.notes.extend(prospect.map(|it| it.note));
     finding.help(format!("{}\n{IF_FIXED}", help(target.other_image())));
@@ -215,7 +215,7 @@ fn check_previous_spec(
 fn help(image: Option<&str>) -> String {
     let help = "deploy a fix, or the last working version";
     match image {
-        Some(image) => format!("{help}, with {}", advice(without_digest(image))),
+        Some(image) => format!("{help}, with {}", backticked_snippet(without_digest(image))),
         None => help.to_owned(),
     }
 }

@@ -44,7 +44,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{head, may_be_job, named};
+use crate::models::services::{backticked_name, may_be_job, service_report_location};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -92,9 +92,10 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let wait = time_written(wait);
     let message = format!(
         "a new task of {} will get no traffic until its first health check, after {wait}",
-        named(service)
+        backticked_name(service)
     );
-    let finding = context.report(written.map_or_else(|| head(service), |it| it.place), message);
+    let finding = context
+        .report(written.map_or_else(|| service_report_location(service), |it| it.place), message);
     finding.help(help);
     if written.is_none() {
         finding.note("The `HEALTHCHECK` of the image sets this interval.");

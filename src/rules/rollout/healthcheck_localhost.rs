@@ -88,7 +88,7 @@ fn is_next_server_on_hostname(service: &Named<Service>, stack: &Stack) -> bool {
 
     // A start script or a private base image can set the variable too.
     let has_script = programs.iter().any(|it| it.contains(".sh") || it.contains("entrypoint"));
-    let base = dockerfile.base.as_deref().map(image::repository).unwrap_or_default();
+    let base = dockerfile.base.as_deref().map(image::image_repository_name).unwrap_or_default();
     let has_plain_base = base.contains("distroless")
         || matches!(program_name(base), "alpine" | "bun" | "debian" | "node" | "ubuntu");
     let may_set_variable = line.contains("HOSTNAME")
@@ -148,12 +148,14 @@ fn check_ipv6(
     }
 
     let base = stack.images.config(service).and_then(|it| it.base.as_deref());
-    let Some(image_name) = base.or(services::image(service).map(|it| it.value.as_str())) else {
+    let Some(image_name) =
+        base.or(services::resolved_image_text(service).map(|it| it.value.as_str()))
+    else {
         return;
     };
     let is_alpine = image::tag(image_name).is_some_and(|it| it.contains("alpine"));
     let is_other_program =
-        || image::known(image_name).is_some_and(|it| !it.program().is(Role::Ipv4Runtime));
+        || image::recognize_image(image_name).is_some_and(|it| !it.program().is(Role::Ipv4Runtime));
     if !is_alpine || is_other_program() {
         return;
     }

@@ -38,7 +38,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::CallSource;
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
@@ -71,7 +71,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         if !targets.contains(&port) && !is_exposed {
             let message = format!(
                 "the health check uses port {port}, which {} does not publish",
-                code(&service.name.value)
+                backticked(&service.name.value)
             );
             context.report(call, message).help("use the port that the application listens on");
         }

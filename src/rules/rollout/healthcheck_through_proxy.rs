@@ -47,7 +47,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::HostResolution;
 use crate::models::traefik::{TraefikObject, TraefikSection, labels_of};
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::health::{HealthCommand, health_calls};
@@ -89,7 +89,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 
     let subject =
         if command.is_inherited() { "the image's health check" } else { "the health check" };
-    let message = format!("{subject} requests {}, the public name of this service", code(host));
+    let message =
+        format!("{subject} requests {}, the public name of this service", backticked(host));
     context
         .report(command.place_of(host), message)
         .note(

@@ -43,8 +43,8 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{Healthcheck, Text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{command_line, head, image};
-use crate::models::words::code;
+use crate::models::services::{command_line, resolved_image_text, service_report_location};
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::health::HealthCommand;
@@ -79,18 +79,21 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         if service.has_unknown_image_part() {
             return;
         }
-        let Some(image) = image(service) else { return };
+        let Some(image) = resolved_image_text(service) else { return };
         (absent_programs(image), image.as_str())
     };
     if !absent.contains(&program) {
         return;
     }
 
-    let message =
-        format!("the health check runs {}, which is not in {}", code(program), code(image));
+    let message = format!(
+        "the health check runs {}, which is not in {}",
+        backticked(program),
+        backticked(image)
+    );
     let finding = if command.is_inherited() && is_built {
         // The Dockerfile proves it, whatever the image is called.
-        context.report_known_part(head(service), message)
+        context.report_known_part(service_report_location(service), message)
     } else {
         context.report(command.place_of(program), message)
     };

@@ -42,8 +42,8 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::UpdateOrder;
 
-use crate::models::services::{has_one_node, host_port, replicas, start_first};
-use crate::models::words::code;
+use crate::models::services::{has_one_node, host_port, known_replica_count, start_first_setting};
+use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -65,29 +65,33 @@ pub(crate) const RULE: Rule = Rule {
 /// Reports `start-first` for a service with a port in host mode. The old task holds that port, so the new one needs
 /// a spare node. If the files don't prove that there is none, the finding states that as an assumption.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let Some(order) = start_first(service) else { return };
+    let Some(order) = start_first_setting(service) else { return };
     let Some(port) = service.ports.iter().find_map(host_port) else { return };
 
-    let nodes = &stack.surroundings.nodes;
+    let nodes = &stack.context.nodes;
     let is_certain = blocked(service).is_some();
-    let assumption = match replicas(service).filter(|it| *it > 0) {
+    let assumption = match known_replica_count(service).filter(|it| *it > 0) {
         _ if is_certain => None,
         Some(_) if nodes.probably_confine(service) => Some(Assumption::OneNode),
         Some(count) if nodes.probably_fill(service, count) => Some(Assumption::NoSpareNode),
         _ => return,
     };
 
-    let patch =
-        context.site(order.span()).and_then(|it| it.replace(UpdateOrder::StopFirst.as_str()));
+    let patch = context
+        .editable_entry_at(order.span())
+        .and_then(|it| it.replace(UpdateOrder::StopFirst.as_str()));
     let message = format!(
         "the next update of {} cannot finish: the old task still uses port {port}",
-        code(&service.name.value)
+        backticked(&service.name.value)
     );
     context
         .draft()
         .assuming(assumption)
         .report(order, message)
-        .help(SuggestedAction::StopFirst(order.place, service).in_help("use `order: stop-first`"))
+        .help(
+            SuggestedAction::StopFirst(order.place, service)
+                .help_with_caveats("use `order: stop-first`"),
+        )
         .note(
             "`start-first` starts a new task before it stops the old one. Swarm will wait \
              forever and will not roll back.",
@@ -97,9 +101,9 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 
 /// Returns the `order` setting and the host port if they block the next update on any cluster.
 pub(crate) fn blocked(service: &Named<Service>) -> Option<(&Text, u32)> {
-    let order = start_first(service)?;
+    let order = start_first_setting(service)?;
     let port = service.ports.iter().find_map(host_port)?;
-    let same_node =
-        service.is_global() || has_one_node(service) && replicas(service).is_some_and(|it| it > 0);
+    let same_node = service.is_global()
+        || has_one_node(service) && known_replica_count(service).is_some_and(|it| it > 0);
     same_node.then_some((order, port))
 }

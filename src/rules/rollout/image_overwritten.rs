@@ -62,7 +62,7 @@ use swarm_plan_core::image::facts::Access;
 use swarm_plan_core::plan::diff::{Change, Diff, ServiceNote};
 
 use crate::models::manual_change::{IMAGE_PATH, is_same_image, overwritten, without_digest};
-use crate::models::words::{advice, code};
+use crate::models::words::{backticked, backticked_snippet};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
@@ -81,7 +81,7 @@ pub(crate) const RULE: Rule = Rule {
 /// Reports a deploy that replaces an image which someone has set by hand, or that restarts a service and drops
 /// the digest from its image.
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
-    let facts = context.change();
+    let facts = context.change_facts();
     for change in diff.changes() {
         let Some(field) = change.fields.iter().find(|it| it.path == IMAGE_PATH) else { continue };
         let Some(service) = diff.running.services.get(&change.name) else { continue };
@@ -91,14 +91,17 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         let undoes_manual_change =
             overwritten(change, diff, &facts.histories).iter().any(|it| it.path == IMAGE_PATH);
 
-        let name = code(&change.name);
+        let name = backticked(&change.name);
         let (message, help) = if undoes_manual_change {
             (
                 format!(
                     "this deploy will overwrite a manual change: {name} runs {}",
-                    advice(running_image)
+                    backticked_snippet(running_image)
                 ),
-                format!("write {} to keep it", advice(&format!("image: {running_image}"))),
+                format!(
+                    "write {} to keep it",
+                    backticked_snippet(&format!("image: {running_image}"))
+                ),
             )
         } else if change.service_notes.contains(&ServiceNote::WithoutDigest)
             && !is_missing_release(change, running_image, deployment)
@@ -111,7 +114,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             continue;
         };
 
-        let finding = context.draft().giving_up([running_image]).report(span, message);
+        let finding = context.draft().with_acceptance_keys([running_image]).report(span, message);
         finding.service.clone_from(&change.key);
         finding.help(help);
     }

@@ -42,7 +42,7 @@
 
 use swarm_plan_core::plan::diff::{Diff, Remark};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
@@ -60,12 +60,11 @@ pub(crate) const RULE: Rule = Rule {
 fn check(diff: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
     for change in diff.changes().filter(|it| it.remarks.contains(&Remark::RunsAgain)) {
         let Some(span) = change.span else { continue };
-        let message = format!("this deploy will run the job {} again", code(&change.name));
+        let message = format!("this deploy will run the job {} again", backticked(&change.name));
         let finding = context.report(span, message);
         finding.service.clone_from(&change.key);
-        finding.help(
-            SuggestedAction::LeaveStack
-                .in_help("make sure that the job can run twice, or move it to a separate stack"),
-        );
+        finding.help(SuggestedAction::LeaveStack.help_with_caveats(
+            "make sure that the job can run twice, or move it to a separate stack",
+        ));
     }
 }

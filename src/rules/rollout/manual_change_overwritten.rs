@@ -84,7 +84,7 @@ use indexmap::IndexSet;
 use swarm_plan_core::plan::diff::Diff;
 
 use crate::models::manual_change::{IMAGE_PATH, REPLICAS_PATH, overwritten};
-use crate::models::words::{code, together};
+use crate::models::words::{backticked, backticked_short_list};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
@@ -102,11 +102,11 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     // A step of the deploy that we cannot follow might have set these values.
-    if !deployment.stack.unknown.is_final() {
+    if !deployment.stack.unknown.reaches_docker_unchanged() {
         return;
     }
 
-    let facts = context.change();
+    let facts = context.change_facts();
     for change in diff.changes() {
         let mut fields = overwritten(change, diff, &facts.histories);
         fields.retain(|it| it.path != IMAGE_PATH && it.path != REPLICAS_PATH);
@@ -115,10 +115,10 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         let names: IndexSet<String> = fields.iter().map(|it| it.name.replace(' ', ".")).collect();
         let message = format!(
             "this deploy will overwrite a manual change to {} of {}",
-            together(names.iter().map(String::as_str)),
-            code(&change.name)
+            backticked_short_list(names.iter().map(String::as_str)),
+            backticked(&change.name)
         );
-        let finding = context.draft().giving_up(names).report(span, message);
+        let finding = context.draft().with_acceptance_keys(names).report(span, message);
         finding.service.clone_from(&change.key);
         finding
             .note("The running service matches no recent commit.")

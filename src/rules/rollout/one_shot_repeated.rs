@@ -42,7 +42,7 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::lifetime::ending_word;
 
-use crate::models::services::{command_line, may_be_job, named};
+use crate::models::services::{backticked_name, command_line, may_be_job};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -87,8 +87,10 @@ fn check_repeated(
     let recipe = (ending_command.is_some() || is_awaited).then(|| JobRecipe::new(service, context));
     let patch = if recipe.is_none() { never_restart(service, context) } else { None };
 
-    let message =
-        format!("Swarm will restart {} each time it exits, even after it succeeds", named(service));
+    let message = format!(
+        "Swarm will restart {} each time it exits, even after it succeeds",
+        backticked_name(service)
+    );
     let finding = context.report(place, message);
     finding.service = Some(service.name.value.clone());
     if restart_no.is_some() {
@@ -108,7 +110,7 @@ fn check_repeated(
 
 fn never_restart(service: &Named<Service>, context: &RuleContext) -> Option<Patch> {
     let path = ["deploy", "restart_policy", "condition"];
-    context.site(service.name.span())?.insert(&path, YamlFragment::text("none"))
+    context.editable_entry_at(service.name.span())?.insert(&path, YamlFragment::text("none"))
 }
 
 /// Returns whether Swarm restarts a task that exits successfully.

@@ -45,8 +45,8 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
-use crate::models::services::{guessed_stack, services_key};
-use crate::models::words::code;
+use crate::models::services::{services_key_span, unconfirmed_stack_name};
+use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::{Finding, Help};
@@ -66,7 +66,7 @@ pub(crate) const RULE: Rule = Rule {
 /// Reports the services that are no longer in the stack file, and that keep running because the deploy doesn't
 /// prune.
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
-    let top = services_key(deployment.stack);
+    let top = services_key_span(deployment.stack);
     for orphan in diff.left.iter().filter(|it| it.object == Object::Service) {
         let is_rename_of_orphan = |remark: &Remark| matches!(remark, Remark::RenamedFrom { old, .. } if *old == orphan.name);
         let renamed = diff.changes().find(|change| change.remarks.iter().any(is_rename_of_orphan));
@@ -74,11 +74,15 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         let Some(span) = renamed.and_then(|it| it.span).or(top) else { continue };
         let message = match renamed {
             Some(new) => {
-                format!("{} will keep running next to {}", code(&orphan.name), code(&new.name))
+                format!(
+                    "{} will keep running next to {}",
+                    backticked(&orphan.name),
+                    backticked(&new.name)
+                )
             }
             None => format!(
                 "{} was removed from the stack file but will keep running",
-                code(&orphan.name)
+                backticked(&orphan.name)
             ),
         };
         let Some(service) = diff.running.services.get(&orphan.name) else { continue };
@@ -86,7 +90,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         let help = help(&service.spec, diff, deployment, context);
         context
             .draft()
-            .giving_up([&orphan.name])
+            .with_acceptance_keys([&orphan.name])
             .of_removed(Some(&orphan.name))
             .report(span, message)
             .help(help);
@@ -100,13 +104,13 @@ fn help(
     deployment: &StackOnCluster,
     context: &RuleContext,
 ) -> Help {
-    let swarm = context.swarm();
+    let swarm = context.swarm_selection();
     // Another stack could have an inferred name, so no command contains it.
-    let is_name_known = guessed_stack(diff, deployment.stack).is_none();
+    let is_name_known = unconfirmed_stack_name(diff, deployment.stack).is_none();
     // Pruning would also remove the services of another file that is deployed under the same name.
     let can_prune = deployment.stack.unknown.namesake.is_none();
 
-    SuggestedAction::Remove(spec, deployment.all).in_help(format!(
+    SuggestedAction::Remove(spec, deployment.all).help_with_caveats(format!(
         "{prune}run {command}",
         prune = match (can_prune, is_name_known) {
             (false, _) => "",
@@ -136,11 +140,11 @@ pub(crate) fn of_stack(
 ) -> Finding {
     let doubt = if swarm.is_some() { "" } else { " if it was deployed" };
     let message =
-        format!("no file deploys {} any more, but it will keep running{doubt}", code(name));
+        format!("no file deploys {} any more, but it will keep running{doubt}", backticked(name));
     let mut finding =
         Finding::new(Diagnostic::new(RULE.id, RULE.severity, Span::default(), message));
     finding.help(match swarm.map(|it| SuggestedCommand::docker(it, "stack rm").argument(name)) {
-        Some(removal) => action.in_help(format!("run `{removal}`")),
+        Some(removal) => action.help_with_caveats(format!("run `{removal}`")),
         None => "check which name the stack is running under".into(),
     });
     finding

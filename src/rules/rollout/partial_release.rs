@@ -8,7 +8,7 @@ use swarm_plan_core::stack::Stack;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::deploy_tools::{DeployFlags, ResolveImage};
-use crate::models::words::{code, listed};
+use crate::models::words::{backticked, backticked_sorted_list};
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::rollout::prospect::down_callee;
@@ -35,8 +35,8 @@ impl PartialRelease {
                 Some(callee) => {
                     obstacle = Some(format!(
                         "{} depends on {}, which is down",
-                        code(&change.name),
-                        code(&callee)
+                        backticked(&change.name),
+                        backticked(&callee)
                     ));
                 }
                 None => released_keys.extend(change.key.as_deref()),
@@ -45,7 +45,7 @@ impl PartialRelease {
         if released_keys.is_empty() {
             return obstacle.map(Self::Impossible);
         }
-        if !stack.unknown.is_final() {
+        if !stack.unknown.reaches_docker_unchanged() {
             let reason =
                 "the deploy might change or add to the stack files before Docker reads them";
             return Some(Self::Impossible(reason.to_owned()));
@@ -55,7 +55,7 @@ impl PartialRelease {
             .option("--only", &released_keys.join(","))
             .with_stack(diff.name);
         let watch = SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "watch");
-        let deploy = SuggestedCommand::deploy(&context.swarm(), flags(stack))
+        let deploy = SuggestedCommand::deploy(&context.swarm_selection(), flags(stack))
             .text("-c -")
             .argument(diff.name);
 
@@ -65,7 +65,7 @@ impl PartialRelease {
         let export = if variable_names.is_empty() {
             String::new()
         } else {
-            format!("export {} and ", listed(variable_names))
+            format!("export {} and ", backticked_sorted_list(variable_names))
         };
         let help = format!(
             "to release only the other services, {export}run `{print} | {watch} -- {deploy}`"

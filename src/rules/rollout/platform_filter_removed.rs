@@ -74,7 +74,7 @@ use swarm_plan_core::swarm::spec::{Placement, ServiceSpec};
 use swarm_plan_core::value::constraint;
 
 use crate::models::constraints::has_unknown_constraint;
-use crate::models::words::{code, together};
+use crate::models::words::{backticked, backticked_short_list};
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
@@ -120,15 +120,17 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         let flag = if deploy.never_resolves { "never" } else { "changed" };
         let message = format!(
             "this deploy will remove the platform filter of {}, so its tasks might run on {}",
-            code(&new.name),
-            together(node_names)
+            backticked(&new.name),
+            backticked_short_list(node_names)
         );
         let finding = context.report(image, message);
         finding.service = Some(service.name.value.clone());
         finding.note("The image is not built for the platform of these nodes.").help(
-            SuggestedAction::Move(Workload::of(service, deployment.stack)).in_help(format!(
-                "add a constraint on `node.platform.arch`, or omit `--resolve-image {flag}`"
-            )),
+            SuggestedAction::Move(Workload::of(service, deployment.stack)).help_with_caveats(
+                format!(
+                    "add a constraint on `node.platform.arch`, or omit `--resolve-image {flag}`"
+                ),
+            ),
         );
     }
 }

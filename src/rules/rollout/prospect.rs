@@ -9,7 +9,7 @@ use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::lifetime::is_migration;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::rule::RuleContext;
 
 /// The end of the help for a warning that the user may know to be outdated.
@@ -36,8 +36,10 @@ impl RecoveryProspect {
         let last_failure = running.versions().last_failure()?;
 
         if let Some(database) = last_failure.missed_database() {
-            let note =
-                format!("It failed while {} was down, which is running again.", code(database));
+            let note = format!(
+                "It failed while {} was down, which is running again.",
+                backticked(database)
+            );
             return Some(Self { is_likely_fix: true, note });
         }
         if last_failure.lacks_image() {
@@ -61,7 +63,7 @@ impl RecoveryProspect {
                 is_likely_fix: is_called && becomes_available(other, diff),
                 note: format!(
                     "This deploy {verb} {}, which might fix the failure.",
-                    code(&other.name)
+                    backticked(&other.name)
                 ),
             })
         });
@@ -93,8 +95,8 @@ pub(super) fn help_for_down_callee(
     let callee = down_callee(&change.name, diff, context)?;
     Some(format!(
         "get {} running first, because {} depends on it",
-        code(&callee),
-        code(&change.name)
+        backticked(&callee),
+        backticked(&change.name)
     ))
 }
 
@@ -127,7 +129,7 @@ fn becomes_available(change: &Change, diff: &Diff) -> bool {
 fn may_be_needed(change: &Change, diff: &Diff, stack: &Stack) -> bool {
     let Some(key) = &change.key else { return false };
     let spec = diff.specs.services.get(key);
-    let known = spec.and_then(|it| image::known(&it.task_template.container_spec.image));
+    let known = spec.and_then(|it| image::recognize_image(&it.task_template.container_spec.image));
 
     change.outcome == Outcome::Create && known.as_ref().is_some_and(RecognizedImage::is_stateful)
         || stack.service(key).is_some_and(is_migration)

@@ -44,8 +44,11 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{head, is_checked, known, replicas, update};
-use crate::models::words::code;
+use crate::models::services::{
+    has_known_healthcheck, known_replica_count, recognized_image, service_report_location,
+    update_config_of,
+};
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -61,15 +64,18 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let votes = known(service).is_some_and(|it| it.product.kind == Kind::Quorum);
-    let many = replicas(service).map_or(service.is_global(), |it| it > 1);
-    let delay = update(service).and_then(|it| it.delay.as_ref());
-    if votes && many && !is_checked(service, stack) && !FieldValue::of(delay).may_be(|it| *it != 0)
+    let votes = recognized_image(service).is_some_and(|it| it.product.kind == Kind::Quorum);
+    let many = known_replica_count(service).map_or(service.is_global(), |it| it > 1);
+    let delay = update_config_of(service).and_then(|it| it.delay.as_ref());
+    if votes
+        && many
+        && !has_known_healthcheck(service, stack)
+        && !FieldValue::of(delay).may_be(|it| *it != 0)
     {
-        let at = delay.map_or_else(|| head(service), |it| it.place);
+        let at = delay.map_or_else(|| service_report_location(service), |it| it.place);
         let message = format!(
             "an update might stop the majority of the {} members at the same time",
-            code(&service.name.value)
+            backticked(&service.name.value)
         );
         context
             .report(at, message)

@@ -47,7 +47,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::lifetime::Lifetime;
 
 use crate::models::services::may_be_job;
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::finding::Finding;
@@ -73,7 +73,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     for service in &stack.services {
         let Some(most) = lifetime_limit(service) else { continue };
         let stays_up = lifetime::of(service, stack, context) == Lifetime::Server;
-        let is_mild = most.value >= MANY_ATTEMPTS || stack.surroundings.nodes.are_for_development();
+        let is_mild = most.value >= MANY_ATTEMPTS || stack.context.nodes.are_for_development();
         let finding = report(service, most, is_mild, context);
         if stays_up {
             finding.at_least(Severity::Warning);
@@ -100,13 +100,13 @@ fn report<'f>(
     context: &'f mut RuleContext,
 ) -> &'f mut Finding {
     let restarts = if attempts.value == 1 { "restart" } else { "restarts" };
-    let name = code(&service.name.value);
+    let name = backticked(&service.name.value);
     let message = format!(
         "after {} {restarts}, Swarm will never start this task of {name} again",
         attempts.value
     );
 
-    let site = context.site(attempts.span()).and_then(|it| it.up());
+    let site = context.editable_entry_at(attempts.span()).and_then(|it| it.up());
     // Docker refuses an empty `restart_policy`.
     let policy = site.as_ref().and_then(|it| it.node().as_map());
     let is_alone = policy.is_some_and(|it| it.entries.len() == 1);

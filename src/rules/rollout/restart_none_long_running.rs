@@ -37,7 +37,7 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::may_be_job;
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -55,9 +55,12 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let FieldValue::Known(condition) = service.restart_condition() else { return };
     if condition.value == "none" && !service.ports.is_empty() && !may_be_job(service) {
-        let patch = context.site(condition.place.span).and_then(|it| it.replace("any"));
-        let message =
-            format!("Swarm will not replace a task of {} that exits", code(&service.name.value));
+        let patch =
+            context.editable_entry_at(condition.place.span).and_then(|it| it.replace("any"));
+        let message = format!(
+            "Swarm will not replace a task of {} that exits",
+            backticked(&service.name.value)
+        );
         context
             .report(condition, message)
             .note("If a task crashes, or its node fails or is drained, the task will stay down.")

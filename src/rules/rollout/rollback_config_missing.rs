@@ -38,8 +38,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::UpdateOrder;
 
-use crate::models::services::{rolls_back, start_first};
-use crate::models::words::code;
+use crate::models::services::{rolls_back, start_first_setting};
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
@@ -57,16 +57,16 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
-    let Some(order) = start_first(service) else { return };
+    let Some(order) = start_first_setting(service) else { return };
     let own = service.deploy.as_ref().and_then(|it| it.rollback_config.as_ref());
     if rolls_back(service) && own.is_none_or(|it| it.order.is_none()) {
-        let deploy = context.site(order.span()).and_then(|it| it.up()?.up());
+        let deploy = context.editable_entry_at(order.span()).and_then(|it| it.up()?.up());
         let order_of = ["rollback_config", "order"];
         let patch = deploy.and_then(|it| {
             it.insert(&order_of, YamlFragment::text(UpdateOrder::StartFirst.as_str()))
         });
         let message =
-            format!("a rollback of {} will not use `start-first`", code(&service.name.value));
+            format!("a rollback of {} will not use `start-first`", backticked(&service.name.value));
         context
             .report(order, message)
             .note(

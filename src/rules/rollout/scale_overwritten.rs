@@ -57,7 +57,7 @@
 use swarm_plan_core::plan::diff::{Diff, FieldNote};
 
 use crate::models::manual_change::{REPLICAS_PATH, overwritten};
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
@@ -73,7 +73,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports a deploy that resets the replicas of a service which someone has scaled by hand.
 fn check(diff: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
-    let facts = context.change();
+    let facts = context.change_facts();
     for change in diff.changes() {
         let fields = overwritten(change, diff, &facts.histories);
         for field in fields.into_iter().filter(|it| it.path == REPLICAS_PATH) {
@@ -91,7 +91,7 @@ fn check(diff: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
             let new = number(&field.new);
             let message = format!(
                 "this deploy will change {} from {old} to {new} replicas",
-                code(&change.name)
+                backticked(&change.name)
             );
             let finding = context.report(span, message);
             finding.service.clone_from(&change.key);

@@ -36,7 +36,7 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::execution;
-use crate::models::services::{named, replicas};
+use crate::models::services::{backticked_name, known_replica_count};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -52,17 +52,20 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let FieldValue::Known(count) = service.replicas() else { return };
-    if replicas(service).is_none_or(|it| it < 2) {
+    if known_replica_count(service).is_none_or(|it| it < 2) {
         return;
     }
 
-    let words = execution::words(service);
+    let words = execution::command_words(service);
     let mut arguments = words.iter().skip_while(|it| it.rsplit('/').next() != Some("celery"));
     // RedBeat takes a lock, so only one of its processes sends tasks.
     let has_lock = words.iter().any(|it| it.to_ascii_lowercase().contains("redbeat"));
     if !has_lock && arguments.any(|it| matches!(it.as_str(), "beat" | "--beat" | "-B")) {
-        let message =
-            format!("{} will send each scheduled task {} times", named(service), count.value);
+        let message = format!(
+            "{} will send each scheduled task {} times",
+            backticked_name(service),
+            count.value
+        );
         context
             .report(count, message)
             .help("run `celery beat` as a separate service with 1 replica");

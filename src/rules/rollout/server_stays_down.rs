@@ -51,7 +51,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::lifetime::{Lifetime, has_health_check, stops_cleanly};
 
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::services::{may_be_job, named};
+use crate::models::services::{backticked_name, may_be_job};
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
@@ -85,7 +85,7 @@ fn check_program(service: &Named<Service>, stack: &Stack, context: &mut RuleCont
 
     let condition = policy(service).and_then(|it| it.condition.as_ref());
     let Some(written) = condition.or(service.restart.as_ref()) else { return };
-    let patch = condition.and_then(|it| context.site(it.span())?.replace("any"));
+    let patch = condition.and_then(|it| context.editable_entry_at(it.span())?.replace("any"));
 
     let has_active_check = stack.images.health_check(service).is_some()
         && !service.disables_healthcheck().may_be(|it| *it);
@@ -102,10 +102,13 @@ fn check_program(service: &Named<Service>, stack: &Stack, context: &mut RuleCont
 
     context
         .draft()
-        .milder_if(!has_active_check, Severity::Info)
-        .report(written, format!("{} might stay down {trigger}", named(service)))
+        .downgrade_if(!has_active_check, Severity::Info)
+        .report(written, format!("{} might stay down {trigger}", backticked_name(service)))
         .note(note)
-        .help(SuggestedAction::RestartAlways(written.place).in_help(format!("{USE_ANY}{restart}")))
+        .help(
+            SuggestedAction::RestartAlways(written.place)
+                .help_with_caveats(format!("{USE_ANY}{restart}")),
+        )
         .fix(Patch::risky(patch, "use `any`"));
 }
 
@@ -122,20 +125,22 @@ fn check_tasks(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleConte
         let check = if has_health_check(&running.spec) { "a failed health check or " } else { "" };
         let message = format!(
             "{} is at {}/{}: it exited with 0, as after {check}a signal to stop",
-            named(service),
+            backticked_name(service),
             shortfall.running,
             shortfall.desired
         );
 
-        let swarm = context.swarm();
+        let swarm = context.swarm_selection();
         let finding = context.report(&service.name, message);
         finding.service.clone_from(&change.key);
         finding.note("Swarm considers such a task complete, and this deploy will not replace it.");
-        finding.help(SuggestedAction::Restart(Workload::of(service, deployment.stack)).in_help(
-            format!(
-                "{USE_ANY}\nrun `{}` to start it again",
-                SuggestedCommand::restart_service(&swarm, &change.name)
+        finding.help(
+            SuggestedAction::Restart(Workload::of(service, deployment.stack)).help_with_caveats(
+                format!(
+                    "{USE_ANY}\nrun `{}` to start it again",
+                    SuggestedCommand::restart_service(&swarm, &change.name)
+                ),
             ),
-        ));
+        );
     }
 }

@@ -68,11 +68,11 @@
 //! The tasks of the running swarm, as `docker service ps` lists them.
 
 use swarm_plan_core::plan::diff::{Change, Diff, Outcome, Remark, RetryKind, ServiceNote};
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::words::code;
-use crate::rules::advice::try_again;
+use crate::models::words::backticked;
+use crate::rules::advice::force_restart_advice;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
@@ -130,7 +130,7 @@ fn check(diff: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
 
 /// Returns why the tasks that the deploy asks for are not expected to run.
 fn trouble_of_new_tasks(change: &Change, context: &RuleContext) -> Option<Trouble> {
-    let name = code(&change.name);
+    let name = backticked(&change.name);
     if change.service_notes.contains(&ServiceNote::NoNode) {
         return Some(Trouble {
             message: format!("no node matches {name}, so no task runs"),
@@ -154,8 +154,8 @@ fn trouble_of_new_tasks(change: &Change, context: &RuleContext) -> Option<Troubl
         _ => format!("this version of {name} has failed before"),
     };
     // `watch` only explains the current version, and this one may have been replaced.
-    let tasks =
-        SuggestedCommand::docker(&context.swarm(), "service ps --no-trunc").argument(&change.name);
+    let tasks = SuggestedCommand::docker(&context.swarm_selection(), "service ps --no-trunc")
+        .argument(&change.name);
     let help = format!("run `{tasks}` to see why\n{IF_FIXED}");
     Some(Trouble { message, help, is_retried: true })
 }
@@ -174,19 +174,20 @@ fn trouble_of_kept_tasks(change: &Change, diff: &Diff, context: &RuleContext) ->
         up > running
     });
 
-    let name = code(&change.name);
+    let name = backticked(&change.name);
     let message = match running {
         _ if is_up_for_now => format!("the tasks of {name} keep crashing"),
         0 if is_given_up => format!("{name} has failed, and a deploy will not run it again"),
         0 => format!("no task of {name} is running"),
-        _ => format!("{name} is running only {running} of {}", count(desired, "task")),
+        _ => format!("{name} is running only {running} of {}", format_count(desired, "task")),
     };
     let help = if is_given_up {
-        try_again(&context.swarm(), &service.spec)
+        force_restart_advice(&context.swarm_selection(), &service.spec)
     } else if let Some(help) = help_for_down_callee(change, diff, context) {
         help
     } else {
-        let watch = SuggestedCommand::reading_swarm(&context.swarm(), "watch").argument(diff.name);
+        let watch = SuggestedCommand::reading_swarm(&context.swarm_selection(), "watch")
+            .argument(diff.name);
         format!("run `{watch}` to see the cause")
     };
     Some(Trouble { message, help, is_retried: !is_given_up })

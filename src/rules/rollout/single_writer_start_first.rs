@@ -61,14 +61,16 @@ use crate::models::constraints::parsed_constraints;
 use crate::models::mounts::{
     builtin_sqlite_path, data_mount, has_one_writer, innermost_mount, is_writable,
 };
-use crate::models::services::{self, guessed_stack, has_unknown_variable, replicas, start_first};
-use crate::models::words::code;
+use crate::models::services::{
+    self, has_unknown_variable, known_replica_count, start_first_setting, unconfirmed_stack_name,
+};
+use crate::models::words::backticked;
 use crate::rules::advice::{SuggestedAction, stack_placeholder_hint};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
-use crate::rules::placement::placing::eligible;
+use crate::rules::placement::placing::nodes_matching_constraints;
 use crate::rules::shared::built::known_or_base;
 
 pub(crate) const RULE: Rule = Rule {
@@ -85,7 +87,7 @@ pub(crate) const RULE: Rule = Rule {
 /// Reports `start-first` for a database that needs its files to itself, since the old and the new task overlap. For
 /// other images, a mounted `SQLite` file suggests the same.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let Some(order) = start_first(service) else { return };
+    let Some(order) = start_first_setting(service) else { return };
     let database = known_or_base(service, stack).filter(|it| it.product.single_writer);
     let shares_data = match &database {
         Some(known) => has_one_writer(service, known) && data_mount(service, known).is_some(),
@@ -95,10 +97,13 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         return;
     }
 
-    let patch =
-        context.site(order.place.span).and_then(|it| it.replace(UpdateOrder::StopFirst.as_str()));
-    let message =
-        format!("an update will run 2 copies of {} on the same data", code(&service.name.value));
+    let patch = context
+        .editable_entry_at(order.place.span)
+        .and_then(|it| it.replace(UpdateOrder::StopFirst.as_str()));
+    let message = format!(
+        "an update will run 2 copies of {} on the same data",
+        backticked(&service.name.value)
+    );
     context
         .draft()
         .assuming_if(database.is_none() || is_built(service, stack), Assumption::Likely)
@@ -107,7 +112,10 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             "`start-first` starts the new task before the old one stops. This might damage the \
              data.",
         )
-        .help(SuggestedAction::StopFirst(order.place, service).in_help("use `order: stop-first`"))
+        .help(
+            SuggestedAction::StopFirst(order.place, service)
+                .help_with_caveats("use `order: stop-first`"),
+        )
         .fix(Patch::risky(patch, "use `stop-first`"));
 }
 
@@ -129,7 +137,8 @@ fn check_renamed(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleCon
         return;
     }
 
-    for service in deployment.stack.services.iter().filter(|it| replicas(it) != Some(0)) {
+    for service in deployment.stack.services.iter().filter(|it| known_replica_count(it) != Some(0))
+    {
         if let Some(shared) = shared_data(service, &left, deployment) {
             report_shared(service, &shared, diff, deployment, context);
         }
@@ -168,7 +177,7 @@ fn writes_to(old: &ServiceSpec, data: &Mount) -> bool {
     let is_same =
         |it: &Mount| !it.read_only && it.source == data.source && it.target == data.target;
     let is_other_program =
-        image::known(&container.image).is_some_and(|it| !it.product.single_writer);
+        image::recognize_image(&container.image).is_some_and(|it| !it.product.single_writer);
     !is_other_program && container.mounts.iter().any(is_same)
 }
 
@@ -181,15 +190,15 @@ fn report_shared(
     context: &mut RuleContext,
 ) {
     let SharedData { old, new, source, place } = *shared;
-    let name = code(&service.name.value);
-    let volume = code(source);
+    let name = backticked(&service.name.value);
+    let volume = backticked(source);
 
     let removal =
         SuggestedAction::RemoveOrphan { spec: old, others: deployment.all, diff, context };
-    let guessed = guessed_stack(diff, deployment.stack);
-    let help = removal.in_help(format!(
+    let guessed = unconfirmed_stack_name(diff, deployment.stack);
+    let help = removal.help_with_caveats(format!(
         "run `{}` before the deploy{}",
-        SuggestedCommand::remove_service(&context.swarm(), &old.name, guessed),
+        SuggestedCommand::remove_service(&context.swarm_selection(), &old.name, guessed),
         stack_placeholder_hint(guessed)
     ));
 
@@ -199,7 +208,7 @@ fn report_shared(
         && has_one_node(service, deployment);
     let message = format!(
         "{} will keep running, so it and {name} will both write to {volume}",
-        code(&old.name)
+        backticked(&old.name)
     );
     let finding =
         context.draft().assuming_if(!is_certain, Assumption::Likely).report(place, message);
@@ -211,7 +220,7 @@ fn report_shared(
 
 /// Whether the image is only built on a database, so that it can be a tool that just reads the files.
 fn is_built(service: &Named<Service>, stack: &Stack) -> bool {
-    stack.images.dockerfile(service).is_some() || services::known(service).is_none()
+    stack.images.dockerfile(service).is_some() || services::recognized_image(service).is_none()
 }
 
 fn constraints(spec: &ServiceSpec) -> &[String] {
@@ -224,5 +233,5 @@ fn has_one_node(service: &Named<Service>, deployment: &StackOnCluster) -> bool {
         parsed.constraint.operator == Operator::Equal
             && matches!(parsed.constraint.key, Key::Hostname | Key::Id)
     });
-    names_node || eligible(service, deployment.cluster).len() == 1
+    names_node || nodes_matching_constraints(service, deployment.cluster).len() == 1
 }

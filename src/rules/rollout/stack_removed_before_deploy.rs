@@ -46,8 +46,8 @@ use swarm_plan_core::plan::diff::{Diff, ServiceNote};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::is_true;
 
-use crate::models::services::{network, networks};
-use crate::models::words::{code, together};
+use crate::models::services::{attached_network_keys, network};
+use crate::models::words::{backticked, backticked_short_list};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
@@ -67,8 +67,8 @@ fn check_downtime(diff: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
     let stopped: Vec<_> =
         diff.changes().filter(|it| it.service_notes.contains(&ServiceNote::RemovedFirst)).collect();
     let Some(span) = stopped.iter().find_map(|it| it.span) else { return };
-    let is_old = !context.change().would_removal_be_new;
-    let names = together(stopped.iter().map(|it| it.name.as_str()));
+    let is_old = !context.change_facts().would_removal_be_new;
+    let names = backticked_short_list(stopped.iter().map(|it| it.name.as_str()));
     context
         .draft()
         .of_every_restart_if(is_old)
@@ -85,13 +85,16 @@ fn check_downtime(diff: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
 fn check(stack: &Stack, context: &mut RuleContext) {
     let Some((script, line)) = &stack.tool.removed_just_before else { return };
     let is_own = |name: &&str| network(stack, name).is_none_or(|it| !is_true(&it.external));
-    let Some(service) = stack.services.iter().find(|it| networks(it).iter().any(is_own)) else {
+    let Some(service) =
+        stack.services.iter().find(|it| attached_network_keys(it).iter().any(is_own))
+    else {
         return;
     };
 
-    let place = code(&format!("{script}:{line}"));
-    let wait = SuggestedAction::RemoveStack
-        .in_help("after the removal, wait until `docker network ls` no longer lists its networks");
+    let place = backticked(&format!("{script}:{line}"));
+    let wait = SuggestedAction::RemoveStack.help_with_caveats(
+        "after the removal, wait until `docker network ls` no longer lists its networks",
+    );
     // Only the removal lets a config or a secret keep its name when its file changes.
     let has_files = stack.configs.iter().chain(&stack.secrets).any(|it| it.file.is_some());
     let help = if has_files {

@@ -41,8 +41,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::mounts::data_mount;
-use crate::models::services::{head, known};
-use crate::models::words::code;
+use crate::models::services::{recognized_image, service_report_location};
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
@@ -59,16 +59,18 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
-    let Some(known) = known(service).filter(RecognizedImage::is_stateful) else { return };
+    let Some(known) = recognized_image(service).filter(RecognizedImage::is_stateful) else {
+        return;
+    };
     if !service.stop_grace_period().is_absent() || data_mount(service, &known).is_none() {
         return;
     }
     let message = format!(
         "Docker will kill {} 10s after the stop signal, even while it writes data",
-        code(&service.name.value)
+        backticked(&service.name.value)
     );
     context
-        .report(head(service), message)
+        .report(service_report_location(service), message)
         .note("The database might have to repair its data at the next start.")
         .help("add `stop_grace_period: 1m`");
 }

@@ -35,8 +35,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::is_true;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{head, host_port, known, may_start_first, replicas};
-use crate::models::words::code;
+use crate::models::services::{
+    host_port, known_replica_count, may_start_first, recognized_image, service_report_location,
+};
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
@@ -53,15 +55,15 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
-    let single = replicas(service) == Some(1) && !may_start_first(service);
+    let single = known_replica_count(service) == Some(1) && !may_start_first(service);
     let routed = service.ports.iter().any(|it| host_port(it).is_none());
-    let stateful = known(service).is_some_and(|it| it.product.single_writer);
+    let stateful = recognized_image(service).is_some_and(|it| it.product.single_writer);
     if single && routed && !stateful && service.volumes.iter().all(|it| is_true(&it.read_only)) {
         let message = format!(
             "{} will be down during each update, because it has only 1 replica",
-            code(&service.name.value)
+            backticked(&service.name.value)
         );
-        context.report(head(service), message).help(
+        context.report(service_report_location(service), message).help(
             "set `order: start-first` in `update_config` and `rollback_config`\nor run 2 replicas",
         );
     }

@@ -45,7 +45,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::mounts::is_writable;
 use crate::models::services::may_start_first;
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -69,7 +69,7 @@ fn check(service: &Named<Service>, _stack: &Stack, context: &mut RuleContext) {
         return;
     }
 
-    let name = code(&service.name.value);
+    let name = backticked(&service.name.value);
     let message = format!(
         "Swarm will start a new task of {name} after 1m, even if the old one is still stopping"
     );
@@ -80,7 +80,7 @@ fn check(service: &Named<Service>, _stack: &Stack, context: &mut RuleContext) {
     let finding = context
         .draft()
         .mild_unless_added()
-        .milder_if(is_harmless, Severity::Info)
+        .downgrade_if(is_harmless, Severity::Info)
         .report(grace, message);
     finding.help("make sure that 2 tasks can run at the same time, or use `1m`, after which the old one is killed");
 }

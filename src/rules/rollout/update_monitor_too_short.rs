@@ -36,7 +36,8 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{
-    image, is_checked, is_official, may_start_first, rolls_back, update,
+    has_known_healthcheck, is_official, may_start_first, resolved_image_text, rolls_back,
+    update_config_of,
 };
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
@@ -60,17 +61,17 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     if !rolls_back(service) {
         return;
     }
-    let Some(update) = update(service) else { return };
+    let Some(update) = update_config_of(service) else { return };
     let Some(action) = &update.failure_action else { return };
 
     // Swarm extends the monitoring period to one second more than `delay`.
     let waits = FieldValue::of(&update.delay).may_be(|it| *it >= MONITOR);
     let may_watch_longer = waits || !service.update_monitor().is_absent();
-    if may_watch_longer || is_checked(service, stack) || is_asked_for_check(service) {
+    if may_watch_longer || has_known_healthcheck(service, stack) || is_asked_for_check(service) {
         return;
     }
 
-    let update = context.site(action.span()).and_then(|it| it.up());
+    let update = context.editable_entry_at(action.span()).and_then(|it| it.up());
     let patch = update.and_then(|it| it.insert(&["monitor"], YamlFragment::text("1m")));
     context
         .report(action, "Swarm will not roll back if the new version crashes after more than 5s")
@@ -80,7 +81,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 
 /// Returns whether `service-without-healthcheck` gives the same advice at the same location.
 fn is_asked_for_check(service: &Service) -> bool {
-    image(service).is_some_and(is_official)
+    resolved_image_text(service).is_some_and(is_official)
         && service.healthcheck.is_none()
         && !may_start_first(service)
 }

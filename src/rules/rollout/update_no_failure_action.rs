@@ -36,8 +36,8 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{may_be_job, replicas, update};
-use crate::models::words::code;
+use crate::models::services::{known_replica_count, may_be_job, update_config_of};
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
@@ -55,13 +55,17 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
-    let Some(update) = update(service).filter(|it| it.failure_action.is_none()) else { return };
-    if replicas(service).is_none_or(|it| it > 1) && !may_be_job(service) {
-        let site = context.site(update.place.span);
+    let Some(update) = update_config_of(service).filter(|it| it.failure_action.is_none()) else {
+        return;
+    };
+    if known_replica_count(service).is_none_or(|it| it > 1) && !may_be_job(service) {
+        let site = context.editable_entry_at(update.place.span);
         let patch =
             site.and_then(|it| it.insert(&["failure_action"], YamlFragment::text("rollback")));
-        let message =
-            format!("Swarm will not roll back a failed update of {}", code(&service.name.value));
+        let message = format!(
+            "Swarm will not roll back a failed update of {}",
+            backticked(&service.name.value)
+        );
         context
             .report(update.place, message)
             .note("It pauses the update: some tasks run the new version, and others the old one.")

@@ -40,8 +40,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{may_start_first, replicas};
-use crate::models::words::code;
+use crate::models::services::{known_replica_count, may_start_first};
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
@@ -67,13 +67,13 @@ fn check_update(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleCont
 }
 
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
-    let Some(count) = replicas(service).filter(|it| *it > 1) else { return };
+    let Some(count) = known_replica_count(service).filter(|it| *it > 1) else { return };
     let FieldValue::Known(at_once) = service.update_parallelism() else { return };
     if !may_start_first(service) && (at_once.value == 0 || at_once.value >= count) {
-        let name = code(&service.name.value);
+        let name = backticked(&service.name.value);
         let message =
             format!("an update will take all {count} replicas of {name} down at the same time");
-        let patch = context.site(at_once.span()).and_then(|it| it.write("1"));
+        let patch = context.editable_entry_at(at_once.span()).and_then(|it| it.write("1"));
         let finding = context.report(at_once, message);
         finding.service = Some(service.name.value.clone());
         finding.help("use `parallelism: 1`, or `order: start-first`");

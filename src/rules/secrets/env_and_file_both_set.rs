@@ -38,12 +38,12 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Variable;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::image;
-use crate::models::words::code;
+use crate::models::services::resolved_image_text;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
-use crate::rules::shared::built::unchanged_copy;
+use crate::rules::shared::built::unmodified_image_assumption;
 use crate::rules::shared::fixes;
 
 pub(crate) const RULE: Rule = Rule {
@@ -57,7 +57,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
-    let Some(image) = image(service) else { return };
+    let Some(image) = resolved_image_text(service) else { return };
     for variable in set_variables(service) {
         let Some(row) = file_variable(&image.value, &variable.name.value) else { continue };
         if row.both == Both::Fails
@@ -82,14 +82,14 @@ fn report(
     file: &Variable,
     context: &mut RuleContext,
 ) {
-    let name = code(&variable.name.value);
-    let file_name = code(&file.name.value);
+    let name = backticked(&variable.name.value);
+    let file_name = backticked(&file.name.value);
     let message = format!("the container will not start with both {name} and {file_name}");
     let patch = fixes::variable(context, service, &variable.name.value).and_then(|it| it.remove());
 
     context
         .draft()
-        .assuming(unchanged_copy(service))
+        .assuming(unmodified_image_assumption(service))
         .report(variable.name.place, message)
         .related(file.name.span(), "also set here")
         .help(format!("remove {name} or {file_name}"))

@@ -49,12 +49,12 @@ use swarm_plan_core::stack::model::Variable;
 use swarm_plan_core::stack::placeholder;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::image;
-use crate::models::words::code;
+use crate::models::services::resolved_image_text;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
-use crate::rules::shared::built::unchanged_copy;
+use crate::rules::shared::built::unmodified_image_assumption;
 use crate::rules::shared::fixes::rename_variable;
 
 pub(crate) const RULE: Rule = Rule {
@@ -68,7 +68,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let Some(image) = image(service) else { return };
+    let Some(image) = resolved_image_text(service) else { return };
 
     for variable in &service.environment {
         let name = variable.name.value.as_str();
@@ -121,7 +121,7 @@ fn report(
     let what = if fails_to_start { "will not start with" } else { "ignores" };
 
     let help = match &row.name {
-        Some(supported_name) => format!("rename the variable to {}", code(supported_name)),
+        Some(supported_name) => format!("rename the variable to {}", backticked(supported_name)),
         None => "replace the variable with a setting in the application's config file, and store \
              that file as a Docker secret\n\
             or export the plain variable from the file, in a shell that wraps the entrypoint (see `swarm-plan rules \
@@ -135,16 +135,16 @@ fn report(
 
     context
         .draft()
-        .assuming(unchanged_copy(service))
-        .milder_if(!fails_to_start, Severity::Warning)
-        .report(variable.name.place, format!("{} {what} {}", code(image), code(name)))
+        .assuming(unmodified_image_assumption(service))
+        .downgrade_if(!fails_to_start, Severity::Warning)
+        .report(variable.name.place, format!("{} {what} {}", backticked(image), backticked(name)))
         .help(help)
         .fix(Patch::risky(patch, "rename the variable"));
 }
 
 /// Reports a path in a variable to which the image itself adds `/run/secrets/`.
 fn check_names(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
-    let Some(image) = image(service) else { return };
+    let Some(image) = resolved_image_text(service) else { return };
     if service.has_unknown_image_part() {
         return;
     }
@@ -154,12 +154,13 @@ fn check_names(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         let Some(name) = value.strip_prefix("/run/secrets/") else { continue };
         if takes_secret_name(image, &variable.name) {
             let patch = Patch::part(value.place, &(0..value.len()), name);
-            let message = format!("{} ignores a path in {}", code(image), code(&variable.name));
+            let message =
+                format!("{} ignores a path in {}", backticked(image), backticked(&variable.name));
             context
                 .draft()
-                .milder(Severity::Warning)
+                .downgrade_to(Severity::Warning)
                 .report(value, message)
-                .help(format!("use only the name of the secret: {}", code(name)))
+                .help(format!("use only the name of the secret: {}", backticked(name)))
                 .fix(Patch::risky(patch, "use the name of the secret"));
         }
     }

@@ -8,7 +8,7 @@ use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack, VariableUse};
 
 use crate::models::services::command_line;
-use crate::models::words::{advice, code};
+use crate::models::words::{backticked, backticked_snippet};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Help};
@@ -50,7 +50,7 @@ pub(super) fn report<'f>(
     let draft = if is_certain(exposure) {
         context.draft()
     } else if is_harmless(exposure) {
-        context.draft().milder(Severity::Info)
+        context.draft().downgrade_to(Severity::Info)
     } else if leak.in_default && may_replace_default(exposure, stack) {
         context.draft().assuming(Assumption::Possible)
     } else {
@@ -154,7 +154,7 @@ fn place(exposure: &Exposure) -> String {
     // In a connection string, the name is only a field such as `Password`, so it is not shown.
     match &exposure.leak.name {
         Some(name) if exposure.leak.kind != LeakKind::ConnectionString => {
-            format!("{kind}{}", code(name))
+            format!("{kind}{}", backticked(name))
         }
         _ => whole.to_owned(),
     }
@@ -190,8 +190,8 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, source: &str) ->
     let Some(name) = exposure.leak.name.as_ref() else { return general() };
 
     if name.ends_with("_FILE") {
-        let value = advice(&secret_reference(image, name, "NAME"));
-        return format!("{CREATE_SECRET}\nset {} to {value}; it takes a file", code(name));
+        let value = backticked_snippet(&secret_reference(image, name, "NAME"));
+        return format!("{CREATE_SECRET}\nset {} to {value}; it takes a file", backticked(name));
     }
 
     // Lists and env files have `NAME=value`, and mappings have `NAME: value`.
@@ -202,8 +202,8 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, source: &str) ->
     let help = match file_variable(image, name).map(|it| it.name) {
         Some(Some(file)) => format!(
             "{CREATE_SECRET}\nreplace {} with {}",
-            code(name),
-            advice(&format!(
+            backticked(name),
+            backticked_snippet(&format!(
                 "{file}{separator}{}",
                 secret_reference(image, &file, &name.to_lowercase())
             )),
@@ -211,8 +211,8 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, source: &str) ->
         Some(None) => format!(
             "create a Docker secret, and set {} from it (see `swarm-plan rules \
              secret-in-environment`); {} cannot read a file\n{}",
-            code(name),
-            code(image),
+            backticked(name),
+            backticked(image),
             out_of_git(exposure),
         ),
         None => general(),

@@ -37,7 +37,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -79,8 +79,8 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         if let Some(origin) = origin
             && is_password(origin)
         {
-            let name = code(name);
-            let origin = code(origin);
+            let name = backticked(name);
+            let origin = backticked(origin);
             context
                 .report(&variable.name, format!("{name} is a name, but gets the password {origin}"))
                 .help("use the variable or the secret that contains the name");

@@ -5,7 +5,7 @@ use swarm_plan_core::secret::LeakSeverity;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::exposure::Exposure;
 
-use crate::models::services::known;
+use crate::models::services::recognized_image;
 use crate::rules::framework::finding::Help;
 
 /// Parts of the names of keys that applications use to encrypt or hash the data that they store.
@@ -46,8 +46,9 @@ pub(super) fn with_rotation(help: Help, exposure: &Exposure, stack: &Stack) -> H
     let help = help.map(|it| format!("{it}\n{ROTATE}"));
     let name = leak.name.as_deref().unwrap_or_default().to_ascii_uppercase().replace('-', "_");
     let service = exposure.service.as_ref().and_then(|it| stack.service(it));
-    let is_database =
-        service.and_then(|it| known(it)).is_some_and(|it| it.product.kind == Kind::Database);
+    let is_database = service
+        .and_then(|it| recognized_image(it))
+        .is_some_and(|it| it.product.kind == Kind::Database);
 
     if DATA_KEYS.iter().any(|it| name.contains(it)) {
         help.with_caveat(DATA_KEY)

@@ -56,8 +56,8 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Object, Service, Stack};
 
 use crate::models::files::secret_path;
-use crate::models::services::{image, named};
-use crate::models::words::code;
+use crate::models::services::{backticked_name, resolved_image_text};
+use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -73,10 +73,10 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let Some(image) = image(service) else { return };
+    let Some(image) = resolved_image_text(service) else { return };
     for reference in &service.secrets {
         let key = text(reference.source.as_ref());
-        if !stack.surroundings.secrets_with_newline.contains(key) {
+        if !stack.context.secrets_with_newline.contains(key) {
             continue;
         }
 
@@ -87,11 +87,11 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         });
 
         if is_read_whole {
-            let name = named(service);
-            let key = code(key);
+            let name = backticked_name(service);
+            let key = backticked(key);
             context
                 .report(reference.place, format!("{name} reads the final newline as part of the secret {key}"))
-                .help(SuggestedAction::EditContent(Object::Secret).in_help("write the file without a newline, such as with `printf '%s' \"$VALUE\" > FILE`"));
+                .help(SuggestedAction::EditContent(Object::Secret).help_with_caveats("write the file without a newline, such as with `printf '%s' \"$VALUE\" > FILE`"));
         }
     }
 }

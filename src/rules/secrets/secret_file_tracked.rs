@@ -54,7 +54,7 @@ use swarm_plan_core::stack::model::is_true;
 use swarm_plan_core::value::shell::argument;
 
 use crate::models::files::as_typed;
-use crate::models::words::{advice, code};
+use crate::models::words::{backticked, backticked_snippet};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -78,13 +78,13 @@ fn check(stack: &Stack, context: &mut RuleContext) {
             let path = as_typed(&file.value, stack, context.sources());
             let message = format!(
                 "anyone who has the Git repository can read the secret {}",
-                code(&secret.name.value)
+                backticked(&secret.name.value)
             );
             let help = format!(
                 "create a secret with a new value and a new name\n\
                  declare it with that `name` and `external: true` instead of `file`\n\
                  run {}",
-                advice(&format!("git rm --cached {}", argument(&path)))
+                backticked_snippet(&format!("git rm --cached {}", argument(&path)))
             );
             context
                 .report(file, message)

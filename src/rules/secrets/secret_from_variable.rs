@@ -47,7 +47,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::interpolation::{VariableUse, substitute};
 
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::words::{advice, code};
+use crate::models::words::{backticked, backticked_snippet};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::secrets::leak::{GENERAL, other_reader};
@@ -76,9 +76,11 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 
 fn report(service: &Service, variable: &Variable, context: &mut RuleContext) {
     let name = variable.name.as_str();
-    let message =
-        format!("`docker service inspect` will show the value of {} in plain text", code(name));
-    let create = SuggestedCommand::docker(&context.swarm(), "secret create NAME -");
+    let message = format!(
+        "`docker service inspect` will show the value of {} in plain text",
+        backticked(name)
+    );
+    let create = SuggestedCommand::docker(&context.swarm_selection(), "secret create NAME -");
 
     // The finding holds for any value, so it is at the name.
     context
@@ -97,7 +99,7 @@ fn help(service: &Service, name: &str) -> String {
     let value = secret_reference(image, &file, &name.to_lowercase());
     format!(
         "create a Docker secret, and replace the variable with {}",
-        advice(&format!("{file}: {value}"))
+        backticked_snippet(&format!("{file}: {value}"))
     )
 }
 

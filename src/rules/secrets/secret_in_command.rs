@@ -37,11 +37,11 @@
 //!
 //! [Manage sensitive data with Docker secrets](https://docs.docker.com/engine/swarm/secrets/).
 
-use swarm_plan_core::image::repository;
+use swarm_plan_core::image::image_repository_name;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::exposure::{Exposure, Section};
 
-use crate::models::services::image;
+use crate::models::services::resolved_image_text;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::secrets::leak::{CREATE_SECRET, report};
@@ -71,7 +71,8 @@ fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
 /// Returns the help that lets a shell read the secret. The shell has to call the entrypoint that it replaces.
 fn help(exposure: &Exposure, stack: &Stack) -> String {
     let service = exposure.service.as_ref().and_then(|it| stack.service(it));
-    let name = service.and_then(|it| image(it)).map(|it| repository(&it.value));
+    let name =
+        service.and_then(|it| resolved_image_text(it)).map(|it| image_repository_name(&it.value));
     let name = name.map(|it| it.trim_start_matches("docker.io/").trim_start_matches("library/"));
     let (entrypoint, lookup) = if name.is_some_and(|it| WITH_USUAL_ENTRYPOINT.contains(&it)) {
         ("docker-entrypoint.sh", "")

@@ -74,7 +74,7 @@ fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
         |options: &[Named<Text>]| options.iter().any(|it| it.value.span().contains(exposure.span));
     let mut of_volumes = stack.volumes.iter().filter_map(|it| it.driver_opts.as_deref());
     let help = match of_volumes.find(|it| has_secret(it)) {
-        Some(options) if options.iter().any(|it| it.value.value == "cifs") => SuggestedAction::EditVolume.in_help(
+        Some(options) if options.iter().any(|it| it.value.value == "cifs") => SuggestedAction::EditVolume.help_with_caveats(
             "mount the share on each node (see `swarm-plan rules secret-in-driver-option`)",
         ),
         _ => "use a variable to keep the secret out of the repository\nor configure the driver on each node".into(),

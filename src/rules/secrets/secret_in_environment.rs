@@ -73,7 +73,7 @@ use swarm_plan_core::stack::exposure::{Exposure, Section};
 use swarm_plan_core::stack::model::Variable;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::image;
+use crate::models::services::resolved_image_text;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -116,7 +116,7 @@ fn as_secret(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> Optio
         return None;
     }
 
-    let image = image(service)?;
+    let image = resolved_image_text(service)?;
     let file = usable_file_variable(image, name)?;
     let secret = secret_name(stack, service, name)?;
     let is_taken = service.environment.iter().any(|it| it.name.value == file)
@@ -142,7 +142,7 @@ fn usable_file_variable(image: &str, name: &str) -> Option<String> {
 /// Returns a name for the secret that replaces `variable`, or `None` if Swarm would refuse it.
 fn secret_name(stack: &Stack, service: &Named<Service>, variable: &str) -> Option<String> {
     // The name of an external secret is global in the swarm, so it includes the stack and service.
-    let name = [stack.surroundings.stack_name.as_str(), &service.name.value, variable].join("_");
+    let name = [stack.context.stack_name.as_str(), &service.name.value, variable].join("_");
     let name = name.trim_start_matches('_').to_ascii_lowercase();
 
     let is_allowed = |it: char| it.is_ascii_alphanumeric() || "_-.".contains(it);
@@ -172,7 +172,7 @@ fn replace_variable(
     value: &str,
     context: &RuleContext,
 ) -> Option<Patch> {
-    let site = context.site(variable.place.span)?;
+    let site = context.editable_entry_at(variable.place.span)?;
     match site.key() {
         Some(_) => site.rename(name)?.and(site.replace(value)?),
         None => site.replace(&format!("{name}={value}")),
@@ -181,7 +181,7 @@ fn replace_variable(
 
 /// Adds a secret to the `secrets` of a service.
 fn list_secret(service: &Named<Service>, secret: &str, context: &RuleContext) -> Option<Patch> {
-    let site = context.site(service.name.span())?;
+    let site = context.editable_entry_at(service.name.span())?;
     match site.child("secrets") {
         Some(list) => list.append(YamlFragment::text(secret)),
         None => site.insert(&["secrets"], YamlFragment::List(vec![YamlFragment::text(secret)])),

@@ -58,13 +58,13 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::files::secret_path;
-use crate::models::services::{image, known};
-use crate::models::words::code;
+use crate::models::services::{recognized_image, resolved_image_text};
+use crate::models::words::backticked;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
-use crate::rules::shared::built::{is_built, unchanged_copy};
+use crate::rules::shared::built::{is_built, unmodified_image_assumption};
 use crate::rules::shared::fixes::rename_variable;
 
 pub(crate) const RULE: Rule = Rule {
@@ -79,7 +79,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let image = image(service).map_or("", |it| it.value.as_str());
+    let image = resolved_image_text(service).map_or("", |it| it.value.as_str());
     for (name, value) in secret_paths(service) {
         let support = file_variable(image, name);
         let is_verified = support.as_ref().is_some_and(|it| it.verified);
@@ -111,18 +111,18 @@ fn report_known_image(
     file: &str,
     context: &mut RuleContext,
 ) {
-    let product = known(service).map_or("", |it| it.product.speaks);
+    let product = recognized_image(service).map_or("", |it| it.product.speaks);
     let product = if product.is_empty() { "the image" } else { product };
     let what = kind_of_value(name);
     let message =
-        format!("{} is set to a path, and {product} uses the path as the {what}", code(name));
+        format!("{} is set to a path, and {product} uses the path as the {what}", backticked(name));
     let patch = rename_variable(context, service, name, file);
 
     context
         .draft()
-        .assuming(unchanged_copy(service))
+        .assuming(unmodified_image_assumption(service))
         .report(value, message)
-        .help(format!("rename the variable to {}", code(file)))
+        .help(format!("rename the variable to {}", backticked(file)))
         .fix(Patch::risky(patch, "rename the variable"));
 }
 
@@ -134,10 +134,10 @@ fn report_other_image(
     doubt: Assumption,
     context: &mut RuleContext,
 ) {
-    let file = code(file);
+    let file = backticked(file);
     let what = kind_of_value(name);
     let message =
-        format!("{} is set to a path, which most applications use as the {what}", code(name));
+        format!("{} is set to a path, which most applications use as the {what}", backticked(name));
 
     context.draft().assuming(doubt).report(value, message).help(format!(
         "use {file} if the image supports it\nor read the file in an entrypoint script"
@@ -150,7 +150,7 @@ fn kind_of_value(name: &str) -> &'static str {
 
 /// Returns how likely the program takes a path as the value, or `None` if its source code reads such paths.
 fn doubt(service: &Named<Service>, stack: &Stack) -> Option<Assumption> {
-    match (is_built(service, stack), stack.surroundings.reads_secret_paths) {
+    match (is_built(service, stack), stack.context.reads_secret_paths) {
         (true, Some(true)) => None,
         (true, None) => Some(Assumption::Possible),
         (true, Some(false)) | (false, _) => Some(Assumption::Likely),

@@ -40,7 +40,7 @@ use swarm_plan_core::source::{Named, Spanned};
 use swarm_plan_core::stack::model::{FileReference, Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::finding::Finding;
@@ -136,8 +136,8 @@ fn report<'f>(
     context: &'f mut RuleContext,
 ) -> &'f mut Finding {
     let name = user.name;
-    let shown = if user.is_number { name.to_owned() } else { code(name) };
-    let source = code(text(file.source.as_ref()));
+    let shown = if user.is_number { name.to_owned() } else { backticked(name) };
+    let source = backticked(text(file.source.as_ref()));
     let owner = id_or_root(file.uid.as_ref());
 
     let help = if user.is_number {
@@ -148,7 +148,7 @@ fn report<'f>(
     // `uid` only takes a number, and owning the file only helps if the mode lets the owner read.
     let patch = if user.is_number && file.uid.is_none() && mode.value & OWNER_READS != 0 {
         let uid = YamlFragment::Inline(format!("\"{name}\""));
-        context.site(mode.span()).and_then(|it| it.up()?.insert(&["uid"], uid))
+        context.editable_entry_at(mode.span()).and_then(|it| it.up()?.insert(&["uid"], uid))
     } else {
         None
     };

@@ -41,7 +41,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::files::{config_path, secret_path};
 use crate::models::services::command_line;
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -67,7 +67,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
             .as_ref()
             .is_none_or(|it| !it.place.is_unset() && it.value & NOT_OWNER != 0);
         if is_open && is_private_key(&path, service) && is_owner(reference, &path, service) {
-            let name = code(text(reference.source.as_ref()));
+            let name = backticked(text(reference.source.as_ref()));
             let message =
                 format!("SSH will reject the private key {name}, because others can read it");
             context.report(reference.place, message).help("set `mode: 0400` for it");

@@ -42,8 +42,8 @@ use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::traefik::options;
-use crate::models::words::code;
+use crate::models::traefik::effective_startup_options;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::texts;
@@ -59,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    for (option, written) in &options(service, stack) {
+    for (option, written) in &effective_startup_options(service, stack) {
         let (name, value) = option.split_once('=').unwrap_or((option, "true"));
         if accepts_any_certificate(name, value) {
             report(texts::word(written, context), name, context);
@@ -78,7 +78,10 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 
 fn report(at: ValueLocation, setting: &str, context: &mut RuleContext) {
     context
-        .report(at, format!("the application accepts any certificate because of {}", code(setting)))
+        .report(
+            at,
+            format!("the application accepts any certificate because of {}", backticked(setting)),
+        )
         .help(
             "make the application trust the certificates of its servers, or its connections \
              will fail when you remove the setting",

@@ -34,7 +34,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::execution::commands;
-use crate::models::services::{command_line, named};
+use crate::models::services::{backticked_name, command_line};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -59,8 +59,10 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
             && let Some(item) = downloads.get(&command.pipeline)
             && let Some(script) = command_line(service).nth(*item)
         {
-            let message =
-                format!("{} downloads a script and runs it at each start", named(service));
+            let message = format!(
+                "{} downloads a script and runs it at each start",
+                backticked_name(service)
+            );
             context.report(script, message).help("install the software in the image instead");
             return;
         }

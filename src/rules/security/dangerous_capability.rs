@@ -38,8 +38,8 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::named;
-use crate::models::words::code;
+use crate::models::services::backticked_name;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -70,9 +70,9 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         let name = capability.value.to_ascii_uppercase();
         let name = name.strip_prefix("CAP_").unwrap_or(&name);
         if let Some((_, what)) = CAPABILITIES.iter().find(|(dangerous, _)| *dangerous == name) {
-            let service = named(service);
-            let finding =
-                context.report(capability, format!("with {}, {service} can {what}", code(name)));
+            let service = backticked_name(service);
+            let finding = context
+                .report(capability, format!("with {}, {service} can {what}", backticked(name)));
             if name == "ALL" {
                 finding.help(format!("replace `ALL` with the capabilities that {service} needs"));
                 finding.at_least(Severity::Warning);

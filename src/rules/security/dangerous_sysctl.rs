@@ -32,8 +32,8 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::named;
-use crate::models::words::code;
+use crate::models::services::backticked_name;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
@@ -61,9 +61,9 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
             _ => continue,
         };
 
-        let service = named(service);
+        let service = backticked_name(service);
         context
-            .report(sysctl.name.place, format!("with {}, {service} {effect}", code(name)))
-            .help(format!("remove {}, unless {service} is a router", code(name)));
+            .report(sysctl.name.place, format!("with {}, {service} {effect}", backticked(name)))
+            .help(format!("remove {}, unless {service} is a router", backticked(name)));
     }
 }

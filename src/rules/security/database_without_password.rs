@@ -46,19 +46,20 @@
 //! The images' pages on Docker Hub. Redis: "if you expose the port outside of your host, it will be
 //! open without a password to anyone".
 
-use swarm_plan_core::image::{RecognizedImage, is_open, version};
+use swarm_plan_core::image::{RecognizedImage, is_open, parse_tag_version};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::execution::commands;
 use crate::models::files::may_exist;
 use crate::models::services::{
-    has_unknown_option, has_unknown_variable, image, known, published_at,
+    has_unknown_option, has_unknown_variable, published_port_location, recognized_image,
+    resolved_image_text,
 };
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
-use crate::rules::shared::built::unchanged_copy;
+use crate::rules::shared::built::unmodified_image_assumption;
 
 pub(crate) const RULE: Rule = Rule {
     id: "database-without-password",
@@ -75,7 +76,9 @@ pub(crate) const RULE: Rule = Rule {
 /// Reports each published data port of a database that asks for no password, judging by its command and its
 /// variables.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
-    let Some((image, known)) = image(service).zip(known(service)) else { return };
+    let Some((image, known)) = resolved_image_text(service).zip(recognized_image(service)) else {
+        return;
+    };
     let command = service.command.iter().flatten().map(|it| it.value.as_str());
     let variables = service.environment.iter().map(|it| it.name.value.as_str());
     let line = commands(service);
@@ -98,7 +101,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         service.ports.iter().filter(|port| port.target.as_ref().is_some_and(|it| serves(it.value)))
     {
         let help = SuggestedAction::ClosePort(port, context)
-            .in_help("remove the port")
+            .help_with_caveats("remove the port")
             .or(&password_advice(&known));
         let message = format!(
             "anyone who can reach a node can read and delete the data of {}",
@@ -106,8 +109,8 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         );
         context
             .draft()
-            .assuming(unchanged_copy(service))
-            .report(published_at(port), message)
+            .assuming(unmodified_image_assumption(service))
+            .report(published_port_location(port), message)
             .note(format!(
                 "The port is published, and {} does not ask for a password.",
                 known.product.speaks
@@ -123,7 +126,8 @@ fn is_in_protected_mode(service: &Service, known: &RecognizedImage) -> bool {
     let setting = words.windows(2).rfind(|it| it[0] == "--protected-mode");
 
     // Before Redis 7, any `bind` turns the protection off.
-    let is_before_7 = known.tag.is_some_and(|tag| version(tag).first().is_some_and(|it| *it < 7));
+    let is_before_7 =
+        known.tag.is_some_and(|tag| parse_tag_version(tag).first().is_some_and(|it| *it < 7));
     setting.is_some_and(|it| it[1].eq_ignore_ascii_case("yes"))
         && !(is_before_7 && words.contains(&"--bind"))
 }

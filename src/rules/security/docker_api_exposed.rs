@@ -59,7 +59,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         let mut numbers = [&port.published, &port.target].into_iter().flatten();
         let Some(place) = numbers.find(|it| it.value == API).map(|it| it.place) else { continue };
 
-        let help = SuggestedAction::ClosePort(port, context).in_help("remove the port");
+        let help = SuggestedAction::ClosePort(port, context).help_with_caveats("remove the port");
         context
             .report(place, "port 2375 opens the Docker API to anyone who can reach a node")
             .note(

@@ -47,8 +47,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::mounts::bind_source;
-use crate::models::services::named;
-use crate::models::words::code;
+use crate::models::services::backticked_name;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
@@ -79,13 +79,14 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for source in service.volumes.iter().filter_map(bind_source) {
         let path = source.value.trim_end_matches('/');
         if SOCKETS.contains(&path) {
-            let service = named(service);
+            let service = backticked_name(service);
             let engine = match path {
                 _ if path.contains("containerd") => "containerd",
                 _ if path.contains("podman") => "Podman",
                 _ => "Docker",
             };
-            let message = format!("{service} can control {engine} through {}", code(&source.value));
+            let message =
+                format!("{service} can control {engine} through {}", backticked(&source.value));
             context
                 .report(source, message)
                 .note(

@@ -47,14 +47,21 @@
 //! The manuals of the programs.
 
 use swarm_plan_core::image::program::{AdminOption, Role};
-use swarm_plan_core::image::{has_role, is_node_agent, page_port, program, tag, version};
+use swarm_plan_core::image::{
+    has_role, is_node_agent, page_port, parse_tag_version, program_for_image, tag,
+};
 use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{has_unknown_option, image, named, published_at};
-use crate::models::traefik::{TraefikSection, arguments, labels_of, options, proxy_of, table};
-use crate::models::words::code;
+use crate::models::services::{
+    backticked_name, has_unknown_option, published_port_location, resolved_image_text,
+};
+use crate::models::traefik::{
+    TraefikSection, arguments, effective_startup_options, labels_of, proxy_of,
+    traefik_routing_table,
+};
+use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Help};
@@ -113,9 +120,9 @@ fn check_variables(service: &Named<Service>, stack: &Stack, context: &mut RuleCo
         });
         let Some((name, _, what)) = row else { continue };
 
-        let setting = code(&format!("{name}={given}"));
+        let setting = backticked(&format!("{name}={given}"));
         let also = further_step(name);
-        let help = SuggestedAction::RequireLogin.in_help(format!(
+        let help = SuggestedAction::RequireLogin.help_with_caveats(format!(
             "remove {setting}, and require a password from a Docker secret{also}"
         ));
         report(
@@ -155,7 +162,7 @@ fn check_apis(service: &Named<Service>, context: &mut RuleContext) {
                 service.ports.iter().find(|entry| FieldValue::of(&entry.target).is(|it| it == port))
         {
             let help = SuggestedAction::ClosePort(published, context)
-                .in_help(format!("remove port {port} from `ports`"));
+                .help_with_caveats(format!("remove port {port} from `ports`"));
             context
                 .report(address, format!("anyone can use the admin API on port {port}"))
                 .help(help)
@@ -173,13 +180,13 @@ fn is_inner(address: &str) -> bool {
 
 /// Reports the options that open a page or an API without a login, such as `--api.insecure` of Traefik.
 fn check_options(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    for (option, written) in &options(service, stack) {
+    for (option, written) in &effective_startup_options(service, stack) {
         let (name, value) = option.split_once('=').unwrap_or((option, "true"));
         if value != "true" {
             continue;
         }
 
-        let setting = code(&format!("--{name}"));
+        let setting = backticked(&format!("--{name}"));
         let is_dashboard = name == "api.insecure";
         let (what, help) = if is_dashboard {
             ("opens the Traefik dashboard without a password", dashboard_help(service, stack))
@@ -239,8 +246,9 @@ fn dashboard_help(service: &Named<Service>, stack: &Stack) -> String {
 
 /// Returns the quoted name of a router that already serves the dashboard.
 fn dashboard_router(service: &Named<Service>, stack: &Stack) -> Option<String> {
-    let mut routers = table(stack).view_of(&service.name)?.routers().map(|it| it.object.node);
-    routers.find(|it| it.text_at("service") == Some("api@internal")).map(|it| code(&it.name))
+    let mut routers =
+        traefik_routing_table(stack).view_of(&service.name)?.routers().map(|it| it.object.node);
+    routers.find(|it| it.text_at("service") == Some("api@internal")).map(|it| backticked(&it.name))
 }
 
 /// Returns the ports of the container that the variables and options of this rule open.
@@ -248,12 +256,12 @@ pub(crate) fn admin_ports(service: &Named<Service>, stack: &Stack) -> Vec<u32> {
     let has_variable = |name: &str| service.environment.iter().any(|it| it.name.value == name);
     let apis =
         APIS.iter().filter(|(name, _)| has_variable(name)).flat_map(|(_, ports)| *ports).copied();
-    let of_options = options(service, stack).into_iter().filter_map(|(option, _)| {
-        match option.strip_suffix("=true").unwrap_or(&option) {
+    let of_options = effective_startup_options(service, stack).into_iter().filter_map(
+        |(option, _)| match option.strip_suffix("=true").unwrap_or(&option) {
             "api.insecure" => Some(TRAEFIK),
             name => Some(opening(service, name)?.port),
-        }
-    });
+        },
+    );
 
     let ports: Vec<u32> = apis.chain(of_options).collect();
     if !ports.is_empty() {
@@ -279,7 +287,7 @@ fn check_published_page(service: &Named<Service>, _: &Stack, context: &mut RuleC
     if service.ports.is_empty() {
         return;
     }
-    let Some(image) = image(service) else { return };
+    let Some(image) = resolved_image_text(service) else { return };
     let Some(page) = page_port(&image.value) else { return };
     let port =
         service.ports.iter().find(|port| port.target.as_ref().is_some_and(|it| it.value == page));
@@ -295,13 +303,15 @@ fn check_published_page(service: &Named<Service>, _: &Stack, context: &mut RuleC
     let reads_node = false;
     let is_metrics = is_node_agent(&image.value, reads_node) || has_role(image, Role::Metrics);
     let help = SuggestedAction::ClosePort(port, context)
-        .in_help("require authentication for all its clients\nor remove the port");
-    let message =
-        format!("anyone who can reach a node can use {} without authentication", named(service));
+        .help_with_caveats("require authentication for all its clients\nor remove the port");
+    let message = format!(
+        "anyone who can reach a node can use {} without authentication",
+        backticked_name(service)
+    );
     context
         .draft()
-        .milder_if(is_metrics, Severity::Info)
-        .report(published_at(port), message)
+        .downgrade_if(is_metrics, Severity::Info)
+        .report(published_port_location(port), message)
         .note("Published ports bypass `ufw` and `firewalld` rules.")
         .help(help);
 }
@@ -313,12 +323,12 @@ fn is_published(service: &Service, port: u32) -> bool {
 
 /// Returns the entry for an option if the port that it opens is published and unprotected.
 fn opening(service: &Service, option: &str) -> Option<&'static AdminOption> {
-    let image = &image(service)?.value;
-    let entry = program(image)?
+    let image = &resolved_image_text(service)?.value;
+    let entry = program_for_image(image)?
         .admin_options
         .iter()
         .find(|entry| entry.names.iter().any(|it| it == option))?;
-    let version = version(tag(image).unwrap_or_default());
+    let version = parse_tag_version(tag(image).unwrap_or_default());
     let is_version = entry.major.is_none() || entry.major == version.first().copied();
 
     let closes = |option: &str| entry.unless.iter().any(|start| option.starts_with(start));
@@ -334,7 +344,7 @@ fn report<'a>(
     is_internal: bool,
     context: &'a mut RuleContext,
 ) -> &'a mut Finding {
-    context.draft().milder_if(is_internal, Severity::Info).report(place, message).help(help)
+    context.draft().downgrade_if(is_internal, Severity::Info).report(place, message).help(help)
 }
 
 /// Returns whether a service is reachable only from its own networks: it has no published port and

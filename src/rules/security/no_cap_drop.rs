@@ -35,7 +35,7 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::capability::normalize;
 
-use crate::models::services::{head, named};
+use crate::models::services::{backticked_name, service_report_location};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
@@ -80,9 +80,10 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         Some(count) => format!("{count} Linux capabilities"),
         None => "all Linux capabilities".to_owned(),
     };
-    let message = format!("{} has {count}, and most applications need none", named(service));
+    let message =
+        format!("{} has {count}, and most applications need none", backticked_name(service));
     context
-        .report(head(service), message)
+        .report(service_report_location(service), message)
         .help("add `cap_drop: [ALL]`, and add the needed ones with `cap_add`");
 }
 

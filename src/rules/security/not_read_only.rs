@@ -32,7 +32,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{head, named};
+use crate::models::services::{backticked_name, service_report_location};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
@@ -50,9 +50,9 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     if !service.read_only().may_be(|it| *it) {
-        let message = format!("{} can change the files of its own image", named(service));
+        let message = format!("{} can change the files of its own image", backticked_name(service));
         context
-            .report(head(service), message)
+            .report(service_report_location(service), message)
             .help("add `read_only: true`, and mount a `tmpfs` where the application must write");
     }
 }

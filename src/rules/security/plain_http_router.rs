@@ -42,8 +42,8 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::traefik::{TraefikProtocol, TraefikSection, labels_of, table};
-use crate::models::words::code;
+use crate::models::traefik::{TraefikProtocol, TraefikSection, labels_of, traefik_routing_table};
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
@@ -63,7 +63,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(labels) = labels_of(service, stack) else { return };
     for router in labels.of_protocol(TraefikProtocol::Http, TraefikSection::Routers) {
         let Some(list) = router.node.child("entrypoints") else { continue };
-        let mut points = table(stack)
+        let mut points = traefik_routing_table(stack)
             .proxies()
             .flat_map(|it| it.entry_points_of(router))
             .filter_map(|it| it.options);
@@ -72,8 +72,10 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             || points.any(|it| it.has("http.tls") || it.has("http.redirections"));
 
         if matches!(list.written(), "web" | "http") && !is_handled {
-            let message =
-                format!("Traefik does not encrypt requests to the router {}", code(router.name()));
+            let message = format!(
+                "Traefik does not encrypt requests to the router {}",
+                backticked(router.name())
+            );
             context
                 .report(list.value_at.place, message)
                 .help("use the entry point with TLS, such as `websecure`, or redirect to it; check its name in Traefik's options");

@@ -69,7 +69,7 @@ use swarm_plan_core::plural::joined;
 
 use crate::models::subject::FindingSubject;
 use crate::models::traefik::route_change::{RouteChange, RouteEvent};
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::shared::traefik::outage::{subject, unexplained};
@@ -88,7 +88,7 @@ pub(crate) const RULE: Rule = Rule {
 /// Reports the routes that lose their authentication, their IP address filter or TLS in a change, unless another
 /// finding already explains that.
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
-    let change = context.change();
+    let change = context.change_facts();
     for routes in unexplained(&change.routes, |it| it != RouteEvent::Goes) {
         if routes.iter().all(|it| it.rests_on_unknown(diff.name, deployment.stack)) {
             continue;
@@ -99,8 +99,8 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
 
         let draft = context
             .draft()
-            .about(FindingSubject::named(&first.name))
-            .giving_up(routes.iter().map(|it| it.loss()));
+            .with_subject(FindingSubject::named(&first.name))
+            .with_acceptance_keys(routes.iter().map(|it| it.loss()));
         // Unlike `report`, `report_known_part` keeps a finding that points at a value with an unknown variable.
         let finding = if first.is_at_new_address() || first.certain {
             draft.report_known_part(span, message(&routes))
@@ -123,7 +123,7 @@ fn message(routes: &[&RouteChange]) -> String {
     let names: IndexSet<&str> = routes.iter().map(|it| it.name.as_str()).collect();
     if first.is_at_new_address() {
         let verb = if first.certain { "will" } else { "might" };
-        let service = code(&first.route.target);
+        let service = backticked(&first.route.target);
         return format!(
             "{service} {verb} lose its authentication: the new route for {} has none",
             subject(names)

@@ -60,11 +60,11 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::mounts::has_unknown_target;
-use crate::models::services::{has_unknown_option, has_unknown_variable, image};
+use crate::models::services::{has_unknown_option, has_unknown_variable, resolved_image_text};
 use crate::models::traefik::{
-    ProxyView, TraefikDefinition, TraefikProtocol, TraefikSection, table,
+    ProxyView, TraefikDefinition, TraefikProtocol, TraefikSection, traefik_routing_table,
 };
-use crate::models::words::{advice, code};
+use crate::models::words::{backticked, backticked_snippet};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -119,7 +119,7 @@ const PRIVATE_LABELS: &[&str] = &[
 
 fn check(stack: &Stack, context: &mut RuleContext) {
     for service in &stack.services {
-        let Some(view) = table(stack).view_of(&service.name) else { continue };
+        let Some(view) = traefik_routing_table(stack).view_of(&service.name) else { continue };
         let routers = view
             .entry(&service.name)
             .into_iter()
@@ -153,8 +153,8 @@ fn check_router(
         "give Traefik a file from `htpasswd` as the Docker secret `users`\n\
          add the label {}\n\
          add {} to the router's `middlewares`; clients of this route will then need credentials",
-        advice(&label),
-        code(&format!("{name}-login"))
+        backticked_snippet(&label),
+        backticked(&format!("{name}-login"))
     ));
     if !may_be_private(router, view) {
         finding.at_least(Severity::Warning);
@@ -173,7 +173,7 @@ fn open_page(
             Some("the Traefik dashboard".to_owned())
         }
         Some(target) if target.contains('@') => None,
-        _ => has_no_login(service).then(|| code(&service.name)),
+        _ => has_no_login(service).then(|| backticked(&service.name)),
     }
 }
 
@@ -213,7 +213,7 @@ fn is_private(host: &str) -> bool {
 
 /// Whether the service runs a known page or API, and nothing in the stack sets up its login.
 pub(super) fn has_no_login(service: &Service) -> bool {
-    let Some(image) = image(service) else { return false };
+    let Some(image) = resolved_image_text(service) else { return false };
     if has_unknown_option(service) || has_unknown_variable(service) || has_unknown_target(service) {
         return false;
     }

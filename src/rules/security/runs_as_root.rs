@@ -33,7 +33,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{head, named};
+use crate::models::services::{backticked_name, service_report_location};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
@@ -52,12 +52,12 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let (user, place) = match (service.user(), stack.images.config(service)) {
         (FieldValue::Known(user), _) => (&user.value, user.place),
-        (FieldValue::Absent, Some(config)) => (&config.user, head(service)),
+        (FieldValue::Absent, Some(config)) => (&config.user, service_report_location(service)),
         _ => return,
     };
     if matches!(user.split(':').next(), Some("root" | "0")) {
         context
-            .report(place, format!("{} runs as root", named(service)))
+            .report(place, format!("{} runs as root", backticked_name(service)))
             .note("An attacker who can run code in the application is root in the container.")
             .help("use another user that the image supports, such as `user: \"1000\"`");
     }

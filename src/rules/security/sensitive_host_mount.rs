@@ -34,9 +34,9 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::mounts::{holds, host_path, is_read_only, is_writable};
-use crate::models::services::named;
-use crate::models::words::code;
+use crate::models::mounts::{host_path, is_read_only, is_writable, path_contains};
+use crate::models::services::backticked_name;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -92,15 +92,18 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Returns whether write access to a host path gives control of the node.
 fn is_dangerous_to_write(path: &str) -> bool {
-    is_system(path) || RUN.iter().any(|it| holds(it, path))
+    is_system(path) || RUN.iter().any(|it| path_contains(it, path))
 }
 
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for mount in service.volumes.iter().filter(|it| is_writable(it) && !is_read_only(it, stack)) {
         if let Some(source) = host_path(mount, stack).filter(|it| is_dangerous_to_write(&it.value))
         {
-            let message =
-                format!("{} can write to {} on its node", named(service), code(&source.value));
+            let message = format!(
+                "{} can write to {} on its node",
+                backticked_name(service),
+                backticked(&source.value)
+            );
             context
                 .report(source, message)
                 .note("An attacker in the container can get root access to the node.")

@@ -35,8 +35,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::mounts::{host_path, is_read_only};
-use crate::models::services::named;
-use crate::models::words::code;
+use crate::models::services::backticked_name;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 use crate::rules::security::sensitive_host_mount::is_system;
@@ -55,8 +55,11 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for mount in service.volumes.iter().filter(|it| is_read_only(it, stack)) {
         if let Some(source) = host_path(mount, stack).filter(|it| is_system(&it.value)) {
-            let message =
-                format!("{} can read {} on its node", named(service), code(&source.value));
+            let message = format!(
+                "{} can read {} on its node",
+                backticked_name(service),
+                backticked(&source.value)
+            );
             context
                 .report(source, message)
                 .note("These files can contain passwords, keys and the data of other containers.")

@@ -36,8 +36,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::mounts::bind_source;
-use crate::models::services::named;
-use crate::models::words::code;
+use crate::models::services::backticked_name;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -64,12 +64,12 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
             let patch = Patch::part(option.place, &(0..option.value.len()), "rslave");
             let message = format!(
                 "mounts that {} creates in {} also appear on the node",
-                named(service),
-                code(&source.value)
+                backticked_name(service),
+                backticked(&source.value)
             );
             context
                 .report(option, message)
-                .help(format!("replace {} with `rslave`", code(&option.value)))
+                .help(format!("replace {} with `rslave`", backticked(&option.value)))
                 .fix(Patch::risky(patch, "use `rslave`"));
         }
     }

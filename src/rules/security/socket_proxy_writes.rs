@@ -37,7 +37,7 @@ use swarm_plan_core::image::is_socket_proxy;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::image;
+use crate::models::services::resolved_image_text;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -52,7 +52,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
-    let is_proxy = image(service).is_some_and(|it| is_socket_proxy(&it.value));
+    let is_proxy = resolved_image_text(service).is_some_and(|it| is_socket_proxy(&it.value));
     if !is_proxy {
         return;
     }

@@ -32,7 +32,7 @@ use swarm_plan_core::image::facts::ImageConfig;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{head, named};
+use crate::models::services::{backticked_name, service_report_location};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
@@ -60,6 +60,9 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         "most images run as root"
     };
     context
-        .report(head(service), format!("{} does not set a user, and {image}", named(service)))
+        .report(
+            service_report_location(service),
+            format!("{} does not set a user, and {image}", backticked_name(service)),
+        )
         .help("add `user: \"1000\"`, or another user that the image supports");
 }

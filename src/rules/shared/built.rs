@@ -5,14 +5,14 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack, placeholder};
 
 use crate::models::mounts::is_writable;
-use crate::models::services::known;
+use crate::models::services::recognized_image;
 use crate::rules::framework::assumption::Assumption;
 
 /// Whether the stack, a script or a workflow builds the image of a service.
 pub(crate) fn is_built(service: &Service, stack: &Stack) -> bool {
     let Some(image) = &service.image else { return false };
     let image = placeholder::replace(&image.value, "*");
-    stack.images.is_built(service) || stack.surroundings.builds.of(&image).next().is_some()
+    stack.images.is_built(service) || stack.context.builds.of(&image).next().is_some()
 }
 
 /// Returns the product that the Dockerfile of a service starts from, or else the one that its image names,
@@ -22,9 +22,9 @@ pub(crate) fn known_or_base<'a>(
     stack: &'a Stack,
 ) -> Option<RecognizedImage<'a>> {
     let base = stack.images.dockerfile(service).and_then(|it| it.base.as_deref());
-    base.and_then(image::known)
+    base.and_then(image::recognize_image)
         .map(RecognizedImage::as_base)
-        .or_else(|| known(service))
+        .or_else(|| recognized_image(service))
         .or_else(|| private_database(service))
 }
 
@@ -41,6 +41,6 @@ fn private_database(service: &Service) -> Option<RecognizedImage<'static>> {
 }
 
 /// Returns what a finding assumes if it rests on the table of programs, and the image only looks like a copy.
-pub(crate) fn unchanged_copy(service: &Service) -> Option<Assumption> {
-    known(service).filter(RecognizedImage::is_copy).map(|_| Assumption::Likely)
+pub(crate) fn unmodified_image_assumption(service: &Service) -> Option<Assumption> {
+    recognized_image(service).filter(RecognizedImage::is_copy).map(|_| Assumption::Likely)
 }

@@ -15,7 +15,7 @@ pub(crate) fn second_is_refused<'f>(
     message: String,
 ) -> &'f mut Finding {
     let assumption = (!is_same_swarm).then_some(Assumption::SameSwarm);
-    let finding = context.draft().about(subject).assuming(assumption).report(at, message);
+    let finding = context.draft().with_subject(subject).assuming(assumption).report(at, message);
     if is_same_swarm {
         finding.note("Docker will reject the stack that is deployed second.");
     }

@@ -11,7 +11,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::models::services::{command_line, may_be_job, replicas};
+use crate::models::services::{command_line, known_replica_count, may_be_job};
 use crate::rules::storage::replicas_unconnected::has_links;
 
 /// The members of a cluster, in the order of the stack.
@@ -23,9 +23,11 @@ pub(crate) type Members<'a> = Vec<&'a Named<Service>>;
 /// its `Family`, and by the services that settings name.
 pub(crate) fn clusters(stack: &Stack) -> Vec<Members<'_>> {
     let mut by_image: BTreeMap<&str, Members> = BTreeMap::new();
-    for service in stack.services.iter().filter(|it| !may_be_job(it) && replicas(it) != Some(0)) {
+    for service in
+        stack.services.iter().filter(|it| !may_be_job(it) && known_replica_count(it) != Some(0))
+    {
         if let Some(written) = &service.image {
-            by_image.entry(image::repository(&written.value)).or_default().push(service);
+            by_image.entry(image::image_repository_name(&written.value)).or_default().push(service);
         }
     }
     by_image.retain(|_, same_image| same_image.len() > 1);
@@ -109,7 +111,7 @@ impl<'a> Family<'a> {
 
 /// Returns the data store that a service runs.
 pub(crate) fn store(service: &Service) -> Option<&'static Product> {
-    let product = image::known(&service.image.as_ref()?.value)?.product;
+    let product = image::recognize_image(&service.image.as_ref()?.value)?.product;
     matches!(product.kind, Kind::Database | Kind::Quorum | Kind::Queue | Kind::Cache)
         .then_some(product)
 }
@@ -157,7 +159,7 @@ impl<'a> Mentions<'a> {
             let names = service.hostname.iter().chain([&service.name]);
             keys.extend(names.map(|it| (it.value.as_str(), service.name.value.as_str())));
         }
-        let namespace = Namespace(&stack.surroundings.stack_name);
+        let namespace = Namespace(&stack.context.stack_name);
         let key =
             |word: &str| keys.get(word).or_else(|| keys.get(namespace.key_of(word)?)).copied();
 

@@ -9,7 +9,7 @@ pub(crate) use swarm_plan_core::plan::{data_mounts, is_data_directory, is_scratc
 use swarm_plan_core::plan::{host_directory, moved_directory};
 use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
 
-use crate::models::mounts::holds;
+use crate::models::mounts::path_contains;
 
 /// The directory in which a known program keeps its data.
 pub(crate) struct DataDirectory<'a> {
@@ -23,11 +23,12 @@ impl<'a> DataDirectory<'a> {
     /// Returns `None` if the program or its directory is not known, or its data can be lost without harm.
     pub(crate) fn of(spec: &'a ServiceSpec) -> Option<Self> {
         let container = &spec.task_template.container_spec;
-        let known = image::known(&container.image).filter(RecognizedImage::is_keeper)?;
+        let known = image::recognize_image(&container.image).filter(RecognizedImage::is_keeper)?;
         let path = moved_directory(spec, &known).or_else(|| known.data())?.trim_end_matches('/');
-        let above =
-            lasting(spec).filter(|it| holds(&it.target, path)).max_by_key(|it| it.target.len());
-        let mount = above.or_else(|| lasting(spec).find(|it| holds(path, &it.target)));
+        let above = lasting(spec)
+            .filter(|it| path_contains(&it.target, path))
+            .max_by_key(|it| it.target.len());
+        let mount = above.or_else(|| lasting(spec).find(|it| path_contains(path, &it.target)));
 
         // An option or a configuration file can name the directory of another mount.
         let may_be_elsewhere = container
@@ -84,22 +85,22 @@ pub(crate) fn gets_same_data(old: &ServiceSpec, new: &ServiceSpec) -> bool {
 
 /// Returns the data directory that the variables of a known program choose.
 pub(crate) fn chosen_directory(spec: &ServiceSpec) -> Option<&str> {
-    moved_directory(spec, &image::known(&spec.task_template.container_spec.image)?)
+    moved_directory(spec, &image::recognize_image(&spec.task_template.container_spec.image)?)
 }
 
 /// Returns why the image `new` does not start with the data of the image `old`.
 pub(crate) fn major_jump(old: &str, new: &str) -> Option<VersionJump> {
-    let was = image::known(old)?;
-    let is = image::known(new)?;
+    let was = image::recognize_image(old)?;
+    let is = image::recognize_image(new)?;
     if was.program().origin() != is.program().origin() {
         return None;
     }
 
-    let from = image::version(was.tag?);
+    let from = image::parse_tag_version(was.tag?);
     let to = match image::newest(new) {
         // `latest` may be newer than the table says, so it is never a step back.
         Some(newest) => vec![newest.max(*from.first()?)],
-        None => image::version(is.tag?),
+        None => image::parse_tag_version(is.tag?),
     };
     is.program().upgrade.as_ref()?.jump(&from, &to)
 }

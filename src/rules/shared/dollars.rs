@@ -6,7 +6,7 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::model::{Text, Variable};
 use swarm_plan_core::stack::{Stack, VariableUse};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
 
@@ -53,7 +53,10 @@ impl PasswordHash {
         } else {
             ""
         };
-        format!("{file}double each dollar sign of the hash: {}", code(&format!("{}…", self.scheme)))
+        format!(
+            "{file}double each dollar sign of the hash: {}",
+            backticked(&format!("{}…", self.scheme))
+        )
     }
 }
 

@@ -5,7 +5,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::release::Version;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::assumption::Assumption;
 
 /// The newest release that the tables about Docker cover, with all its patch releases. They have its faults,
@@ -14,11 +14,11 @@ pub(crate) const NEWEST: Version = Version(29, 9, 0);
 
 /// Returns the version of Docker on the nodes of a stack if it is newer than the tables.
 pub(crate) fn beyond_tables(stack: &Stack) -> Option<Version> {
-    stack.surroundings.engine.filter(|&Version(major, minor, _)| Version(major, minor, 0) > NEWEST)
+    stack.context.engine.filter(|&Version(major, minor, _)| Version(major, minor, 0) > NEWEST)
 }
 
 /// Returns what a finding assumes if it reports a name that is missing from one of the tables.
-pub(crate) fn closed_list(stack: &Stack) -> Option<Assumption> {
+pub(crate) fn complete_tables_assumption(stack: &Stack) -> Option<Assumption> {
     beyond_tables(stack).map(|_| Assumption::NothingAdded)
 }
 
@@ -28,7 +28,7 @@ pub(crate) fn version(node: &Node) -> Option<Version> {
 }
 
 /// Returns the nodes whose version is known and passes `test`.
-pub(crate) fn running<'a>(
+pub(crate) fn nodes_with_engine_version<'a>(
     nodes: &[&'a Named<Node>],
     test: impl Fn(Version) -> bool,
 ) -> Vec<&'a Named<Node>> {
@@ -36,8 +36,8 @@ pub(crate) fn running<'a>(
 }
 
 /// Names the version and its node, as in "Docker 28.5.2 on node `w1`".
-pub(crate) fn described(node: &Named<Node>) -> String {
+pub(crate) fn describe_node_engine(node: &Named<Node>) -> String {
     let version =
         version(node).map(|Version(major, minor, patch)| format!("{major}.{minor}.{patch}"));
-    format!("Docker {} on node {}", version.unwrap_or_default(), code(&node.name.value))
+    format!("Docker {} on node {}", version.unwrap_or_default(), backticked(&node.name.value))
 }

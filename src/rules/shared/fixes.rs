@@ -47,7 +47,7 @@ pub(crate) fn is_shared_network(name: &str, context: &RuleContext) -> bool {
     let key = || JoinedNetwork(name.to_owned());
 
     // The missing declaration can be the only sign that two stacks share a swarm, so unrelated stacks count too.
-    stack.surroundings.existing_undeclared_networks.iter().any(|it| it == name)
+    stack.context.existing_undeclared_networks.iter().any(|it| it == name)
         || stack.neighborhood().services(key()).next().is_some()
         || stack.neighborhood().strangers(&key()).next().is_some()
 }
@@ -74,7 +74,7 @@ pub(crate) fn labels_to_deploy(
     service: &Named<Service>,
     should_move: impl Fn(&str) -> bool,
 ) -> Option<Patch> {
-    let labels = context.site(service.name.span())?.child("labels")?;
+    let labels = context.editable_entry_at(service.name.span())?.child("labels")?;
     let (moving, label_count) = match &labels.node().value {
         Value::Map(map) => {
             let names = map.entries.iter().filter(|it| should_move(&it.key.text));
@@ -117,7 +117,7 @@ pub(crate) fn variable<'f>(
     service: &Named<Service>,
     name: &str,
 ) -> Option<YamlCursor<'f>> {
-    let all = context.site(service.name.span())?.child("environment")?;
+    let all = context.editable_entry_at(service.name.span())?.child("environment")?;
     let Some(items) = all.node().as_list() else { return all.child(name) };
     let is_it = |text: &str| text.split('=').next() == Some(name);
     all.find(items.iter().find(|it| it.as_text().is_some_and(is_it))?.span())
@@ -139,7 +139,7 @@ pub(crate) fn rename_variable(
 }
 
 /// Returns the end of a help that advises a key of version 3.`minor`. It is empty unless the file has an older `version`.
-pub(crate) fn version_for(minor: u8, context: &RuleContext) -> String {
+pub(crate) fn raise_version_hint(minor: u8, context: &RuleContext) -> String {
     let own = context.stack().and_then(|it| it.version.strip_prefix("3.")?.parse::<u8>().ok());
     if own.is_some_and(|it| it < minor) {
         format!(", and raise `version` to 3.{minor}")

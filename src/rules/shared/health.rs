@@ -7,7 +7,7 @@ use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::ServiceCall;
-use crate::models::services::head;
+use crate::models::services::service_report_location;
 use crate::rules::framework::rule::RuleContext;
 
 /// The command of a health check.
@@ -37,7 +37,9 @@ impl<'a> HealthCommand<'a> {
     /// Returns the word of `test` that contains `text`, or else the location of the image.
     pub(crate) fn place_of(&self, text: &str) -> ValueLocation {
         let mut words = self.service.healthcheck.iter().flat_map(|it| &it.test);
-        words.find(|it| it.value.contains(text)).map_or_else(|| head(self.service), |it| it.place)
+        words
+            .find(|it| it.value.contains(text))
+            .map_or_else(|| service_report_location(self.service), |it| it.place)
     }
 
     /// Returns the words of the command, without quotes and the operators of a shell.

@@ -8,7 +8,7 @@ use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Network, Service};
 use swarm_plan_core::value::constraint::Role;
 
-use crate::models::words::together;
+use crate::models::words::backticked_short_list;
 use crate::rules::advice::{NodeChange, SuggestedAction};
 use crate::rules::framework::rule::StackOnCluster;
 use std::collections::BTreeMap;
@@ -61,14 +61,15 @@ pub(crate) fn more_managers(count: usize, deployment: &StackOnCluster) -> String
     let knows_all = cluster.running.as_ref().is_some_and(|it| it.is_whole);
 
     let promotion = workers.windows(count).take(MAX_CHOICES).find_map(|nodes| {
-        let names = together(nodes.iter().map(|it| cluster.nodes[*it as usize].name.as_str()));
+        let names =
+            backticked_short_list(nodes.iter().map(|it| cluster.nodes[*it as usize].name.as_str()));
         SuggestedAction::ChangeNodes {
             change: NodeChange::Promote,
             nodes,
             cluster,
             services: services.clone(),
         }
-        .offer(format!("promote {names}"))
+        .if_harmless(format!("promote {names}"))
     });
 
     match promotion {
@@ -76,7 +77,7 @@ pub(crate) fn more_managers(count: usize, deployment: &StackOnCluster) -> String
         _ => format!(
             "add {}; a worker that becomes a manager will stop its tasks with `node.role == \
              worker`",
-            plural::count(count, "new manager")
+            plural::format_count(count, "new manager")
         ),
     }
 }

@@ -14,7 +14,7 @@ use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::yaml::{Entry, Node};
 
 use crate::models::calls::{CallTarget, ServiceCall, ServiceId, incoming};
-use crate::models::services::update;
+use crate::models::services::update_config_of;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::{Patch, YamlFragment};
@@ -28,9 +28,8 @@ pub(crate) fn of(service: &Named<Service>, stack: &Stack, context: &RuleContext)
 
 /// Whether another service of the swarm connects to a service.
 pub(crate) fn is_called(service: &Named<Service>, stack: &Stack, context: &RuleContext) -> bool {
-    let is_it = |it: &ServiceId| {
-        it.service == service.name.value && it.stack == stack.surroundings.stack_name
-    };
+    let is_it =
+        |it: &ServiceId| it.service == service.name.value && it.stack == stack.context.stack_name;
     let reaches_it = |call: &ServiceCall| {
         !is_it(&call.caller) && call.target().into_iter().flat_map(CallTarget::owners).any(is_it)
     };
@@ -95,20 +94,22 @@ impl JobRecipe {
         let job = job.as_str();
         let help = format!("make it a job: set `deploy.mode` to `{job}`");
         // Swarm refuses a job with an `update_config`.
-        if update(service).is_some() {
+        if update_config_of(service).is_some() {
             return Self { help: format!("{help}, and remove `update_config`"), fix: None };
         }
 
         let patch = match service.deploy.as_ref().and_then(|it| it.mode.as_ref()) {
-            Some(written) => context.site(written.span()).and_then(|it| it.replace(job)),
+            Some(written) => {
+                context.editable_entry_at(written.span()).and_then(|it| it.replace(job))
+            }
             None => context
-                .site(service.name.span())
+                .editable_entry_at(service.name.span())
                 .and_then(|it| it.insert(&["deploy", "mode"], YamlFragment::text(job))),
         };
         Self { help, fix: Patch::risky(patch, "make it a job") }
     }
 
     pub(crate) fn add_to(self, finding: &mut Finding) {
-        finding.help(SuggestedAction::ChangeMode.in_help(self.help)).fix(self.fix);
+        finding.help(SuggestedAction::ChangeMode.help_with_caveats(self.help)).fix(self.fix);
     }
 }

@@ -5,7 +5,7 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::{FieldValue, has_unknown};
 use swarm_plan_core::stack::model::{Variable, text};
 
-use crate::models::mounts::holds;
+use crate::models::mounts::path_contains;
 use crate::models::services::{command_line, has_unknown_variable};
 
 /// Parts of the names of variables that can set the port of a server.
@@ -62,7 +62,7 @@ pub(crate) fn may_use_tls(service: &Service, program: &Program) -> bool {
 
 /// Whether a service gets files other than its data and its passwords.
 fn has_files(service: &Service, program: &Program) -> bool {
-    let is_data = |target: &str| program.data.iter().any(|it| holds(target, &it.path));
+    let is_data = |target: &str| program.data.iter().any(|it| path_contains(target, &it.path));
     !service.configs.is_empty()
         || service.secrets.iter().any(|it| text(it.target.as_ref()).contains(['/', '.']))
         || service.volumes.iter().any(|it| !is_data(text(it.target.as_ref())))

@@ -6,7 +6,7 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::Text;
 
 use crate::models::mounts::bind_source;
-use crate::models::services::known;
+use crate::models::services::recognized_image;
 
 /// The paths that show the state of a node.
 const OF_NODE: &[&str] =
@@ -41,7 +41,7 @@ pub(crate) fn speaks_for_node(service: &Service, port: Option<u32>) -> Option<&T
     let mount = node_mounts(service).find(is_of_node)?;
 
     // A reverse proxy uses the socket to find the services of the whole swarm.
-    let is_proxy = known(service).is_some_and(|it| it.product.kind == Kind::Proxy)
+    let is_proxy = recognized_image(service).is_some_and(|it| it.product.kind == Kind::Proxy)
         || service.ports.iter().flat_map(|it| &it.published).any(|it| matches!(it.value, 80 | 443));
     let mut variables =
         service.environment.iter().filter(|it| OF_SWARM.contains(&it.name.as_str()));

@@ -275,7 +275,7 @@ enum Turn<'a> {
 }
 
 fn full_name(key: &str, stack: &Stack) -> String {
-    ServiceId { stack: stack.surroundings.stack_name.clone(), service: key.to_owned() }.full_name()
+    ServiceId { stack: stack.context.stack_name.clone(), service: key.to_owned() }.full_name()
 }
 
 /// Returns the services whose answer a call needs.

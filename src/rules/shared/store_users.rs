@@ -1,7 +1,7 @@
 //! Guesses which services need a data store although no address names it. These guesses only order updates, where a
 //! wrong one costs an extra step. They cause no finding.
 
-use swarm_plan_core::image::{Kind, repository};
+use swarm_plan_core::image::{Kind, image_repository_name};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::text;
@@ -97,5 +97,5 @@ fn is_replica(service: &Named<Service>) -> bool {
 }
 
 fn program(service: &Service) -> &str {
-    repository(text(service.image.as_ref()))
+    image_repository_name(text(service.image.as_ref()))
 }

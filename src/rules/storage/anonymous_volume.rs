@@ -47,9 +47,11 @@ use swarm_plan_core::stack::model::{Mount, is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::MountType;
 
-use crate::models::mounts::{could_mount, holds, volume};
-use crate::models::services::{head, known, replicas, variable};
-use crate::models::words::{advice, code};
+use crate::models::mounts::{could_mount, find_volume_declaration, path_contains};
+use crate::models::services::{
+    known_env_value, known_replica_count, recognized_image, service_report_location,
+};
+use crate::models::words::{backticked, backticked_snippet};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -81,23 +83,24 @@ fn check_image(service: &Named<Service>, stack: &Stack, context: &mut RuleContex
     let Some(config) = stack.images.config(service) else { return };
     let targets = || service.volumes.iter().filter_map(|it| it.target.as_ref());
     // `data-outside-volume` reports the data directory of a known product.
-    let data = known(service).filter(RecognizedImage::is_keeper).and_then(|it| it.data());
+    let data =
+        recognized_image(service).filter(RecognizedImage::is_keeper).and_then(|it| it.data());
 
     for path in config.volumes.iter().map(|it| it.trim_end_matches('/')) {
-        let is_mounted = could_mount(service, path) || targets().any(|it| holds(path, it));
-        if is_mounted || data == Some(path) || TRANSIENT.iter().any(|it| holds(it, path)) {
+        let is_mounted = could_mount(service, path) || targets().any(|it| path_contains(path, it));
+        if is_mounted || data == Some(path) || TRANSIENT.iter().any(|it| path_contains(it, path)) {
             continue;
         }
 
-        let parent = targets().find(|it| holds(&it.value, path));
-        let place = parent.map_or_else(|| head(service), |it| it.place);
+        let parent = targets().find(|it| path_contains(&it.value, path));
+        let place = parent.map_or_else(|| service_report_location(service), |it| it.place);
         let finding = context
             .draft()
             .assuming_if(parent.is_none(), Assumption::Possible)
-            .report(place, format!("each new task will start with an empty {}", code(path)));
+            .report(place, format!("each new task will start with an empty {}", backticked(path)));
         finding.help(
             SuggestedAction::AddVolume(service, stack)
-                .in_help(format!("mount a named volume at {}", code(path))),
+                .help_with_caveats(format!("mount a named volume at {}", backticked(path))),
         );
         finding.note(
             "The image declares a `VOLUME` there, so Docker creates a new volume for each task.",
@@ -122,7 +125,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         if mount.short && target.get(1..).is_some_and(|it| it.starts_with(":/")) {
             // `windows-path` reports this for declared volumes, and on Linux.
             let drive = &target[..1];
-            if volume(stack, drive).is_none() && may_be_for_windows(service) {
+            if find_volume_declaration(stack, drive).is_none() && may_be_for_windows(service) {
                 report_drive(mount, drive, context);
             }
             continue;
@@ -130,22 +133,27 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 
         // A read-only root needs a volume for each directory that the program writes to.
         let may_be_scratch =
-            is_true(&service.read_only) || TRANSIENT.iter().any(|it| holds(it, target));
+            is_true(&service.read_only) || TRANSIENT.iter().any(|it| path_contains(it, target));
         let is_disposable = may_be_scratch && !holds_data(service, target);
         if is_scratch(target) || is_disposable {
             continue;
         }
 
         context
-            .report(mount.place, format!("each new task will start with an empty {}", code(target)))
+            .report(
+                mount.place,
+                format!("each new task will start with an empty {}", backticked(target)),
+            )
             .note("The mount has no volume name, so Docker creates a new volume for each task.")
             .help(help(service, target, stack));
     }
 }
 
 fn report_drive(mount: &Mount, drive: &str, context: &mut RuleContext) {
-    let message =
-        format!("Docker reads {} as a Windows drive, not as a volume", code(&format!("{drive}:")));
+    let message = format!(
+        "Docker reads {} as a Windows drive, not as a volume",
+        backticked(&format!("{drive}:"))
+    );
     context
         .report(mount.place, message)
         .help("give the volume a name with 2 or more letters")
@@ -155,14 +163,14 @@ fn report_drive(mount: &Mount, drive: &str, context: &mut RuleContext) {
 /// Whether a directory of a service is known to hold data.
 fn holds_data(service: &Service, target: &str) -> bool {
     let mut paths = Vec::new();
-    if let Some(known) = known(service) {
+    if let Some(known) = recognized_image(service) {
         paths.extend(known.product.data.iter().map(|(_, path)| *path));
         paths.extend(
             known
                 .program()
                 .moved_by
                 .iter()
-                .filter_map(|it| variable(service, it))
+                .filter_map(|it| known_env_value(service, it))
                 .map(|it| it.as_str()),
         );
     }
@@ -173,7 +181,7 @@ fn holds_data(service: &Service, target: &str) -> bool {
 fn help(service: &Named<Service>, target: &str, stack: &Stack) -> Help {
     let directory = target.rsplit(|it: char| !it.is_ascii_alphanumeric()).find(|it| !it.is_empty());
     let mut name = format!("{}-{}", service.name.value, directory.unwrap_or("data"));
-    while volume(stack, &name).is_some() {
+    while find_volume_declaration(stack, &name).is_some() {
         name.push_str("-2");
     }
 
@@ -181,13 +189,13 @@ fn help(service: &Named<Service>, target: &str, stack: &Stack) -> Help {
     let condition =
         if is_true(&service.read_only) { " only if it holds no files of the image" } else { "" };
     // Replicas on one node would share a volume that they each had for themselves.
-    let per_task = if replicas(service).is_some_and(|it| it > 1) {
-        format!(" with {}", advice(&format!("name: '{name}-{{{{.Task.Slot}}}}'")))
+    let per_task = if known_replica_count(service).is_some_and(|it| it > 1) {
+        format!(" with {}", backticked_snippet(&format!("name: '{name}-{{{{.Task.Slot}}}}'")))
     } else {
         String::new()
     };
-    SuggestedAction::AddVolume(service, stack).in_help(format!(
+    SuggestedAction::AddVolume(service, stack).help_with_caveats(format!(
         "name the volume{condition}, such as {}, and add it to the top-level `volumes`{per_task}",
-        advice(&format!("{name}:{target}"))
+        backticked_snippet(&format!("{name}:{target}"))
     ))
 }

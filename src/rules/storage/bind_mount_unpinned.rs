@@ -47,9 +47,9 @@ use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::MountType;
 
-use crate::models::mounts::{holds, host_path};
-use crate::models::services::{may_be_global, named};
-use crate::models::words::path;
+use crate::models::mounts::{host_path, path_contains};
+use crate::models::services::{backticked_name, may_be_global};
+use crate::models::words::backticked_path;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -91,7 +91,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports the host directories that a service needs although it can move to a node that lacks them.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let can_move = stack.surroundings.nodes.let_move(service);
+    let can_move = stack.context.nodes.has_several_nodes_for(service);
     if can_move == HoldsOnNodes::No || may_be_global(service) {
         return;
     }
@@ -100,8 +100,9 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         service.volumes.iter().filter_map(|it| in_variable(it, stack, context)).collect();
     for source in service.volumes.iter().filter_map(|it| host_path(it, stack)) {
         let written = context.text(source.span()).trim_start_matches(['"', '\'']);
-        let is_system = SYSTEM.iter().any(|it| holds(it, &source.value)) || source.value == "/";
-        let is_shared = stack.surroundings.shared_paths.holds(&source.value);
+        let is_system =
+            SYSTEM.iter().any(|it| path_contains(it, &source.value)) || source.value == "/";
+        let is_shared = stack.context.shared_paths.contains_path(&source.value);
         // The source text decides, because `./data` is absolute too once it is loaded. `relative-bind-mount`
         // reports that.
         if written.starts_with('/') && !is_system && !is_shared {
@@ -110,10 +111,13 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     }
 
     for (source, directory) in host_directories {
-        let message =
-            format!("every node that can run {} must have {}", named(service), path(directory));
+        let message = format!(
+            "every node that can run {} must have {}",
+            backticked_name(service),
+            backticked_path(directory)
+        );
         context
-            .given(can_move)
+            .draft_assuming_nodes(can_move)
             .report_known_part(source, message)
             .note("Swarm does not create or copy it. Without it, the node will reject the task.")
             .note("If all nodes mount it, list it under `shared-paths` in `nodes.yml`.")

@@ -44,8 +44,8 @@ use swarm_plan_core::stack::{Object, Service, Stack, Volume};
 use swarm_plan_core::value::keyword::MountType;
 
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::mounts::volume;
-use crate::models::words::code;
+use crate::models::mounts::find_volume_declaration;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
@@ -61,7 +61,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Returns the declaration of the volume that a mount uses.
 fn declared_volume<'a>(mount: &Mount, stack: &'a Stack) -> Option<&'a Named<Volume>> {
-    volume(stack, &mount.source.as_ref()?.value)
+    find_volume_declaration(stack, &mount.source.as_ref()?.value)
 }
 
 fn own(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
@@ -75,12 +75,12 @@ fn own(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             Some(_) => known_items(&volume.value.name).next().map_or("NAME", |it| &it.value),
             None => &volume.name.value,
         };
-        let create = SuggestedCommand::create(&context.swarm(), Object::Volume)
+        let create = SuggestedCommand::create(&context.swarm_selection(), Object::Volume)
             .option("--driver", driver)
             .argument(name);
 
         let message =
-            format!("Docker will not create the cluster volume {}", code(&volume.name.value));
+            format!("Docker will not create the cluster volume {}", backticked(&volume.name.value));
         context
             .report(mount.place, message)
             .related(volume.name.span(), "declared here")
@@ -101,7 +101,7 @@ fn external(service: &Named<Service>, deployment: &StackOnCluster, context: &mut
         }
 
         let message =
-            format!("each node will create an empty volume instead of using {}", code(name));
+            format!("each node will create an empty volume instead of using {}", backticked(name));
         context
             .report(mount.place, message)
             .note("This is a cluster volume. Only a mount of the type `cluster` can use it.")

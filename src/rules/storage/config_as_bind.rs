@@ -38,9 +38,9 @@ use swarm_plan_core::stack::model::{Text, is_true};
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::mounts::{bind_source, ending};
-use crate::models::services::named;
-use crate::models::words::path;
+use crate::models::mounts::{bind_source, file_extension};
+use crate::models::services::backticked_name;
+use crate::models::words::backticked_path;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -67,9 +67,10 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for mount in service.volumes.iter().filter(|it| is_true(&it.read_only)) {
         let (Some(source), Some(target)) = (bind_source(mount), &mount.target) else { continue };
-        let kind = ending(&target.value);
-        let is_file = kind.is_some_and(|it| FILES.contains(&it)) && ending(&source.value) == kind;
-        let is_shared = stack.surroundings.shared_paths.holds(&source.value);
+        let kind = file_extension(&target.value);
+        let is_file =
+            kind.is_some_and(|it| FILES.contains(&it)) && file_extension(&source.value) == kind;
+        let is_shared = stack.context.shared_paths.contains_path(&source.value);
         let is_rewritten = REWRITTEN.iter().any(|it| source.ends_with(it));
 
         if is_file && !is_rewritten && !is_shared {
@@ -80,14 +81,18 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 
 /// Reports the `source` of a bind mount that should be a config or a secret.
 fn report(source: &Text, service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let message = if stack.surroundings.nodes.let_move(service) == HoldsOnNodes::Yes {
+    let message = if stack.context.nodes.has_several_nodes_for(service) == HoldsOnNodes::Yes {
         format!(
             "every node that can run {} must have the same {}",
-            named(service),
-            path(&source.value)
+            backticked_name(service),
+            backticked_path(&source.value)
         )
     } else {
-        format!("the node of {} must have {}", named(service), path(&source.value))
+        format!(
+            "the node of {} must have {}",
+            backticked_name(service),
+            backticked_path(&source.value)
+        )
     };
     let key = if PRIVATE.iter().any(|it| source.contains(it)) {
         "`secrets` with a file outside of Git"

@@ -52,9 +52,12 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::mounts::{could_mount, has_one_writer, holds};
-use crate::models::services::{has_unknown_option, has_unknown_variable, head, known, named};
-use crate::models::words::code;
+use crate::models::mounts::{could_mount, has_one_writer, path_contains};
+use crate::models::services::{
+    backticked_name, has_unknown_option, has_unknown_variable, recognized_image,
+    service_report_location,
+};
+use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -77,7 +80,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let Some(known) = known(service).filter(RecognizedImage::is_keeper) else { return };
+    let Some(known) = recognized_image(service).filter(RecognizedImage::is_keeper) else { return };
 
     // If the data directory is configurable, we can report only a service with no volumes at all.
     if known.product.kind == Kind::Quorum
@@ -96,11 +99,11 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 fn report_without_volumes(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let message = format!(
         "the data of {} is not on a volume, so each new task will start without it",
-        named(service)
+        backticked_name(service)
     );
-    context.report(head(service), message).help(
+    context.report(service_report_location(service), message).help(
         SuggestedAction::AddVolume(service, stack)
-            .in_help("mount a named volume at its data directory"),
+            .help_with_caveats("mount a named volume at its data directory"),
     );
 }
 
@@ -145,7 +148,7 @@ fn check_directories(
     let is_kept = |path: &str| {
         let is_in_mount = data.is_plain && mount_above(service, path).is_some();
         // A mount under the data directory may hold the part that matters.
-        let has_mount_below = mount_targets(service).any(|target| holds(path, target));
+        let has_mount_below = mount_targets(service).any(|target| path_contains(path, target));
         is_in_mount || has_mount_below || could_mount(service, path)
     };
 
@@ -156,13 +159,16 @@ fn check_directories(
     let Some(path) = lost.first() else { return };
 
     let may_need_no_data = data.is_optional || is_provisioned(service, known);
-    let at = mount_above(service, path).map_or_else(|| head(service), |it| it.place);
-    let places: Vec<_> = lost.iter().map(|it| code(it)).collect();
-    let message =
-        format!("{} is not on a volume, so each new task will start without the data", code(path));
+    let at =
+        mount_above(service, path).map_or_else(|| service_report_location(service), |it| it.place);
+    let places: Vec<_> = lost.iter().map(|it| backticked(it)).collect();
+    let message = format!(
+        "{} is not on a volume, so each new task will start without the data",
+        backticked(path)
+    );
     context.draft().assuming_if(may_need_no_data, Assumption::Possible).report(at, message).help(
         SuggestedAction::AddVolume(service, stack)
-            .in_help(format!("mount a named volume at {}", places.join(", and one at "))),
+            .help_with_caveats(format!("mount a named volume at {}", places.join(", and one at "))),
     );
 }
 
@@ -172,7 +178,7 @@ fn mount_targets(service: &Service) -> impl Iterator<Item = &Text> {
 
 /// Returns the target of the first mount that contains `path`.
 fn mount_above<'a>(service: &'a Service, path: &str) -> Option<&'a Text> {
-    mount_targets(service).find(|target| holds(target, path))
+    mount_targets(service).find(|target| path_contains(target, path))
 }
 
 /// Whether the program may get files from which it creates its data at each start.
@@ -184,7 +190,7 @@ fn is_provisioned(service: &Service, known: &RecognizedImage) -> bool {
 
     let configs = service.configs.iter().filter_map(|it| it.target.as_ref());
     let mut targets = mount_targets(service).chain(configs);
-    targets.any(|target| holds(directory, target) || holds(target, directory))
+    targets.any(|target| path_contains(directory, target) || path_contains(target, directory))
 }
 
 /// Returns whether a word of the command might move the data: it names a directory, a configuration

@@ -46,9 +46,9 @@ use swarm_plan_core::stack::model::Mount;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::MountType;
 
-use crate::models::mounts::{holds, volume};
-use crate::models::services::known;
-use crate::models::words::code;
+use crate::models::mounts::{find_volume_declaration, path_contains};
+use crate::models::services::recognized_image;
+use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -65,18 +65,21 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let Some(known) = known(service).filter(RecognizedImage::is_keeper) else { return };
+    let Some(known) = recognized_image(service).filter(RecognizedImage::is_keeper) else { return };
     let Some(data) = known.data() else { return };
     for mount in service.volumes.iter().filter(|it| is_in_memory(it, stack)) {
-        let Some(target) = mount.target.as_ref().filter(|it| holds(&it.value, data)) else {
+        let Some(target) = mount.target.as_ref().filter(|it| path_contains(&it.value, data)) else {
             continue;
         };
         let message =
-            format!("the data in {} will be lost when the task stops", code(&target.value));
+            format!("the data in {} will be lost when the task stops", backticked(&target.value));
         context
             .report(target, message)
             .note("A `tmpfs` is stored in the node's memory. It is empty at each start.")
-            .help(SuggestedAction::AddVolume(service, stack).in_help("use a volume on disk"));
+            .help(
+                SuggestedAction::AddVolume(service, stack)
+                    .help_with_caveats("use a volume on disk"),
+            );
     }
 }
 
@@ -84,7 +87,8 @@ fn is_in_memory(mount: &Mount, stack: &Stack) -> bool {
     match mount.mount_type() {
         Some(MountType::Tmpfs) => true,
         Some(MountType::Volume) => {
-            let volume = mount.source.as_ref().and_then(|it| volume(stack, &it.value));
+            let volume =
+                mount.source.as_ref().and_then(|it| find_volume_declaration(stack, &it.value));
             let mut options = volume.and_then(|it| it.driver_opts.as_ref()).into_iter().flatten();
             options.any(|it| it.name.value == "type" && it.value.value == "tmpfs")
         }

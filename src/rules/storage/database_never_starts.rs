@@ -34,14 +34,16 @@
 //! The images' pages on Docker Hub, "Environment Variables".
 
 use swarm_plan_core::image::program::NeededPassword;
-use swarm_plan_core::image::{tag, version};
+use swarm_plan_core::image::{parse_tag_version, tag};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{Text, Variable};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{has_unknown_variable, head, image, known};
-use crate::models::words::advice;
+use crate::models::services::{
+    has_unknown_variable, recognized_image, resolved_image_text, service_report_location,
+};
+use crate::models::words::backticked_snippet;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -60,8 +62,8 @@ pub(crate) const RULE: Rule = Rule {
 /// Reports a database whose image refuses its first start without a variable such as `POSTGRES_PASSWORD`. With
 /// another entrypoint or command, the image's check might not run, so those are skipped.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
-    let Some(image) = image(service) else { return };
-    let Some(known) = known(service).filter(|it| !it.is_copy()) else { return };
+    let Some(image) = resolved_image_text(service) else { return };
+    let Some(known) = recognized_image(service).filter(|it| !it.is_copy()) else { return };
     let Some(NeededPassword { server, variable, enough }) = &known.program().needs_password else {
         return;
     };
@@ -89,14 +91,17 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let product = known.title();
     let secret = variable.trim_end_matches("_FILE").to_ascii_lowercase();
     context
-        .report(head(service), format!("{product} will not start without a password"))
+        .report(
+            service_report_location(service),
+            format!("{product} will not start without a password"),
+        )
         .note(
             "The image needs it to create the data directory. Swarm will keep restarting the \
              container.",
         )
         .help(format!(
             "add a Docker secret to the service, and set {}",
-            advice(&format!("{variable}: /run/secrets/{secret}"))
+            backticked_snippet(&format!("{variable}: /run/secrets/{secret}"))
         ));
 }
 
@@ -115,7 +120,7 @@ fn may_match(variable: &Variable, pattern: &str) -> bool {
 /// Whether an image of PostgreSQL may be so old that it needs no password.
 fn may_predate_password(service: &Service, image: &Text) -> bool {
     let tag = tag(&image.value).unwrap_or_default();
-    let numbers = version(tag);
+    let numbers = parse_tag_version(tag);
     let may_be_old = service.has_unknown_image_part() && numbers.first().is_none_or(|it| *it <= 12);
     may_be_old || starts_without(&numbers)
 }

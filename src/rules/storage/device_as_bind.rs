@@ -38,9 +38,9 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::mounts::{bind_source, holds};
-use crate::models::services::named;
-use crate::models::words::code;
+use crate::models::mounts::{bind_source, path_contains};
+use crate::models::services::backticked_name;
+use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
@@ -87,8 +87,11 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for source in service.volumes.iter().filter_map(bind_source) {
         if is_device(&source.value) {
-            let message =
-                format!("{} cannot open the device {}", named(service), code(&source.value));
+            let message = format!(
+                "{} cannot open the device {}",
+                backticked_name(service),
+                backticked(&source.value)
+            );
             context
                 .report(source, message)
                 .note("A mount does not give the permission to use a device.")
@@ -110,13 +113,13 @@ pub(crate) fn help(path: &str) -> Help {
     } else {
         "remove the device if the application works without it"
     };
-    SuggestedAction::LeaveSwarm.in_help(format!(
+    SuggestedAction::LeaveSwarm.help_with_caveats(format!(
         "{other_choice}\nor run this container outside the stack, with `docker run --device` for {}",
-        code(path)
+        backticked(path)
     ))
 }
 
 fn is_device(path: &str) -> bool {
     let Some(name) = path.strip_prefix("/dev/") else { return false };
-    !name.is_empty() && !ALLOWED.iter().any(|it| holds(it, name))
+    !name.is_empty() && !ALLOWED.iter().any(|it| path_contains(it, name))
 }

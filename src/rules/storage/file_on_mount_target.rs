@@ -47,7 +47,7 @@
 
 use std::path::Path;
 
-use swarm_plan_core::source::{Named, clean};
+use swarm_plan_core::source::{Named, normalize_path};
 use swarm_plan_core::stack::beside::mounts_in_read_only;
 use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
@@ -55,7 +55,7 @@ use swarm_plan_core::value::keyword::MountType;
 
 use crate::models::files::{config_path, secret_path};
 use crate::models::services::may_be_on_windows;
-use crate::models::words::path;
+use crate::models::words::backticked_path;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -88,10 +88,10 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         };
 
         // A mount at the path of the file, or below it, collides with the file.
-        let cleaned = clean(Path::new(&file));
+        let cleaned = normalize_path(Path::new(&file));
         let conflict = service.volumes.iter().find_map(|mount| {
             let target = mount.target.as_ref().filter(is_known)?;
-            let directory = clean(Path::new(&target.value));
+            let directory = normalize_path(Path::new(&target.value));
             directory.starts_with(&cleaned).then(|| (mount, target, directory == cleaned))
         });
         let Some((mount, target, is_same_path)) = conflict else { continue };
@@ -102,8 +102,10 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
                 mount.mount_type(),
                 Some(MountType::Volume | MountType::Tmpfs | MountType::Cluster)
             );
-        let message =
-            format!("the {object} is the file {}, where the service has a mount", path(&file));
+        let message = format!(
+            "the {object} is the file {}, where the service has a mount",
+            backticked_path(&file)
+        );
         let finding = context
             .draft()
             .assuming_if(may_be_file, Assumption::Likely)
@@ -120,7 +122,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 
 /// Reports a mount whose mount point a read-only directory of the repository lacks.
 fn check_read_only(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let missing = &stack.surroundings.missing_mount_points;
+    let missing = &stack.context.missing_mount_points;
     if missing.is_empty() {
         return;
     }
@@ -128,7 +130,7 @@ fn check_read_only(service: &Named<Service>, stack: &Stack, context: &mut RuleCo
     for (inner, outer, _) in
         mounts_in_read_only(service).filter(|(.., point)| missing.contains(point))
     {
-        let target = path(text(inner.target.as_ref()));
+        let target = backticked_path(text(inner.target.as_ref()));
         // The node may have a directory that the repository lacks.
         context
             .draft()

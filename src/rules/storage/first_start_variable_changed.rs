@@ -69,8 +69,8 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::swarm::spec::ContainerSpec;
 
 use crate::models::mounts::data_mount;
-use crate::models::services::named;
-use crate::models::words::code;
+use crate::models::services::backticked_name;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::shared::built::known_or_base;
@@ -112,8 +112,8 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
 
             let message = format!(
                 "{} will keep the old value of {}, because {} reads it only at its first start",
-                named(service),
-                code(name),
+                backticked_name(service),
+                backticked(name),
                 known.title()
             );
             let finding = context.report(span, message);

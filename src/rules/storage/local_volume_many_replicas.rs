@@ -50,10 +50,10 @@ use swarm_plan_core::stack::model::{Mount, text};
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::mounts::{holds, is_writable, local_volume};
-use crate::models::services::{may_have_one_per_node, named, replicas};
-use crate::models::traefik::{is_traefik, options};
-use crate::models::words::code;
+use crate::models::mounts::{is_writable, local_volume, path_contains};
+use crate::models::services::{backticked_name, known_replica_count, may_have_one_per_node};
+use crate::models::traefik::{effective_startup_options, is_traefik};
+use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
@@ -76,9 +76,9 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports replicas that seem to share a local volume, although each node has its own.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let Some(count) = replicas(service).filter(|it| *it > 1) else { return };
+    let Some(count) = known_replica_count(service).filter(|it| *it > 1) else { return };
     let has_one_per_node = may_have_one_per_node(service);
-    let can_move = stack.surroundings.nodes.let_move(service);
+    let can_move = stack.context.nodes.has_several_nodes_for(service);
     // With one replica on each node, separate volumes are probably intended. `single-writer-many-replicas` reports
     // programs that must not share their files at all.
     if has_one_per_node || can_move == HoldsOnNodes::No || second_writer(service, stack).is_some() {
@@ -89,7 +89,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let kept = writable.filter(|it| !is_cache(it));
     for (mount, volume) in kept.filter_map(|it| Some((it, local_volume(it, stack)?))) {
         let help = if has_certificates(service, mount, stack) {
-            SuggestedAction::RunOne(service, stack).in_help(
+            SuggestedAction::RunOne(service, stack).help_with_caveats(
                 "run 1 replica on the node that has the certificates, because Traefik cannot share \
                  `acme.json` between instances",
             )
@@ -100,10 +100,10 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         let message = format!(
             "the {count} replicas of {} share the volume {} only if they run on the same \
              node",
-            named(service),
-            code(&volume.value)
+            backticked_name(service),
+            backticked(&volume.value)
         );
-        context.given(can_move).report(volume, message).help(help);
+        context.draft_assuming_nodes(can_move).report(volume, message).help(help);
     }
 }
 
@@ -116,7 +116,7 @@ fn share(volume: &str, stack: &Stack) -> Help {
     let help = format!(
         "replace it{everywhere} with a volume that has a new name and that every node can reach, such as an NFS share"
     );
-    SuggestedAction::ReplaceMount.in_help(help).map(|it| it + single_node_choice(stack))
+    SuggestedAction::ReplaceMount.help_with_caveats(help).map(|it| it + single_node_choice(stack))
 }
 
 /// Whether a mount holds the `acme.json` in which Traefik stores its certificates.
@@ -125,8 +125,9 @@ fn has_certificates(service: &Named<Service>, mount: &Mount, stack: &Stack) -> b
         return false;
     }
     let target = text(mount.target.as_ref());
-    let is_in_mount = |option: &str| option.rsplit('=').next().is_some_and(|it| holds(target, it));
-    let options = options(service, stack);
+    let is_in_mount =
+        |option: &str| option.rsplit('=').next().is_some_and(|it| path_contains(target, it));
+    let options = effective_startup_options(service, stack);
     let mut stores = options.iter().filter(|(name, _)| name.contains("acme.storage"));
 
     // The option can also be in a file that the stack does not have.

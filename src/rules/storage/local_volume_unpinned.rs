@@ -48,9 +48,9 @@ use swarm_plan_core::stack::nodes::SwarmNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::mounts::{data_mount, is_writable, local_volume};
-use crate::models::mounts::{may_be_per_task, volume, volume_source};
-use crate::models::services::{known, named, replicas};
-use crate::models::words::code;
+use crate::models::mounts::{find_volume_declaration, may_be_per_task, volume_source};
+use crate::models::services::{backticked_name, known_replica_count, recognized_image};
+use crate::models::words::backticked;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -73,8 +73,8 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports a service that keeps data in a local volume, although Swarm can start its next task on another node.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let nodes = &stack.surroundings.nodes;
-    let can_move = nodes.let_move(service);
+    let nodes = &stack.context.nodes;
+    let can_move = nodes.has_several_nodes_for(service);
     // `local-volume-on-several-nodes` names the nodes that constraints allow.
     let is_left_to_other_rule =
         matches!(nodes, SwarmNodes::Known { .. }) && !service.constraints().is_empty();
@@ -83,24 +83,25 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     }
 
     // Caches and proxies can recreate their files.
-    let known = known(service).filter(|it| !matches!(it.product.kind, Kind::Cache | Kind::Proxy));
+    let known = recognized_image(service)
+        .filter(|it| !matches!(it.product.kind, Kind::Cache | Kind::Proxy));
     let data = known.and_then(|it| data_mount(service, &it));
     let Some((volume, assumption)) = volume_left_behind(service, data, stack) else { return };
 
     let message = format!(
         "if {} starts on another node, its volume {} will be empty there",
-        named(service),
-        code(&volume.value)
+        backticked_name(service),
+        backticked(&volume.value)
     );
     // For an unknown image, the volume may hold only files that can be recreated.
     let finding = context
-        .given(can_move)
+        .draft_assuming_nodes(can_move)
         .assuming(assumption)
         .assuming_if(data.is_none(), Assumption::Possible)
         .report(volume, message);
     finding.note("Each node has its own local volumes, so the data stays behind.");
 
-    let help = if replicas(service) == Some(1) {
+    let help = if known_replica_count(service) == Some(1) {
         "add a `node.hostname` constraint for the node that has the data"
     } else {
         // One constraint would take the other replicas away from their volumes.
@@ -115,7 +116,7 @@ fn volume_left_behind<'a>(
     data: Option<&'a Mount>,
     stack: &'a Stack,
 ) -> Option<(&'a Text, Option<Assumption>)> {
-    match (data.and_then(|it| own_volume(it, stack)), replicas(service)?) {
+    match (data.and_then(|it| own_volume(it, stack)), known_replica_count(service)?) {
         (Some((volume, Own::External)), 1) => Some((volume, Some(Assumption::LocalDriver))),
         (Some((volume, Own::PerSlot)), 1..) => Some((volume, None)),
         (None, 1) => {
@@ -130,7 +131,7 @@ fn volume_left_behind<'a>(
 /// Returns the end of a help for a swarm that is assumed to have one node. A constraint or a network volume would end
 /// that assumption, and turn other findings into warnings.
 pub(super) fn single_node_choice(stack: &Stack) -> &'static str {
-    match stack.surroundings.nodes.are_several() {
+    match stack.context.nodes.are_several() {
         HoldsOnNodes::WithMoreNodes(_) => {
             "\n\
              or, if there is only one node, list it in `nodes.yml`; with more nodes, other \
@@ -150,7 +151,7 @@ enum Own {
 
 fn own_volume<'a>(mount: &'a Mount, stack: &Stack) -> Option<(&'a Text, Own)> {
     let source = volume_source(mount)?;
-    let volume = volume(stack, &source.value)?;
+    let volume = find_volume_declaration(stack, &source.value)?;
     let is_plain = volume.driver_opts.as_ref().is_none_or(Vec::is_empty)
         && matches!(text(volume.driver.as_ref()), "" | "local")
         && volume.cluster_spec.is_none();

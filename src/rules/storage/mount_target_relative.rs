@@ -41,8 +41,8 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::MountType;
 use swarm_plan_core::value::path::is_windows_absolute;
 
-use crate::models::services::named;
-use crate::models::words::{advice, code};
+use crate::models::services::backticked_name;
+use crate::models::words::{backticked, backticked_snippet};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -74,12 +74,12 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         let fix = Patch::part(target.place, &(0..path.len()), &absolute);
         let message = format!(
             "no task of {} can start, because the path {} is not absolute",
-            named(service),
-            code(path)
+            backticked_name(service),
+            backticked(path)
         );
         context
             .report(target, message)
-            .help(format!("write {}", advice(&absolute)))
+            .help(format!("write {}", backticked_snippet(&absolute)))
             .fix(Patch::risky(fix, "write an absolute path"));
     }
 }

@@ -72,10 +72,12 @@ use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_core::yaml;
 
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::mounts::ending;
-use crate::models::services::{command_line, guessed_stack, named, replicas};
+use crate::models::mounts::file_extension;
+use crate::models::services::{
+    backticked_name, command_line, known_replica_count, unconfirmed_stack_name,
+};
 use crate::models::traefik::proxy_of;
-use crate::models::words::{path, together};
+use crate::models::words::{backticked_path, backticked_short_list};
 use crate::rules::advice::{SuggestedAction, Workload, stack_placeholder_hint};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
@@ -102,17 +104,20 @@ const DATA: [&str; 8] = ["config", "env", "json", "template", "toml", "xml", "ya
 /// Reports the services whose bind-mounted configuration files have changed. The spec only has the path of such a
 /// file, so editing it restarts nothing.
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
-    let swarm = context.swarm();
-    let change = context.change();
+    let swarm = context.swarm_selection();
+    let change = context.change_facts();
     for (key, files) in &change.stale_configs {
         let Some(service) = deployment.stack.service(key) else { continue };
         let (subject, noun) = match &files[..] {
-            [only] => (format!("{} has", path(only)), "file"),
-            _ => (format!("{} have", together(files.iter().map(String::as_str))), "files"),
+            [only] => (format!("{} has", backticked_path(only)), "file"),
+            _ => (
+                format!("{} have", backticked_short_list(files.iter().map(String::as_str))),
+                "files",
+            ),
         };
         let message = format!(
             "{subject} changed, but {} will not restart, and might keep the old {noun}",
-            named(service)
+            backticked_name(service)
         );
 
         let finding = context
@@ -123,13 +128,13 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
                 .note("A reload is not enough, because the file is mounted without its directory.");
         }
 
-        let guessed_stack = guessed_stack(diff, deployment.stack);
+        let guessed_stack = unconfirmed_stack_name(diff, deployment.stack);
         let hint = stack_placeholder_hint(guessed_stack);
-        let help =
-            SuggestedAction::Restart(Workload::of(service, deployment.stack)).in_help(format!(
+        let help = SuggestedAction::Restart(Workload::of(service, deployment.stack))
+            .help_with_caveats(format!(
                 "run `{}` after the deploy{hint}",
                 SuggestedCommand::docker(&swarm, "service update --force")
-                    .service(&Namespace(deployment.name).name_of(key), guessed_stack)
+                    .service(&Namespace(deployment.name).qualify(key), guessed_stack)
             ));
         finding.help(help.or("use a config with a new name"));
     }
@@ -166,7 +171,7 @@ pub(crate) enum ConfigUptake {
 impl MountedFile<'_> {
     /// Says what the running tasks make of an edit.
     pub(crate) fn uptake(&self, stack: &Stack) -> ConfigUptake {
-        if replicas(self.service) == Some(0) {
+        if known_replica_count(self.service) == Some(0) {
             return ConfigUptake::Applied;
         }
         if let Some(uptake) = self.by_reloading(stack) {
@@ -174,7 +179,7 @@ impl MountedFile<'_> {
         }
 
         if !self.is_config() {
-            let is_source_code = stack.surroundings.nodes.are_for_development();
+            let is_source_code = stack.context.nodes.are_for_development();
             return if is_source_code { ConfigUptake::Applied } else { ConfigUptake::Unknown };
         }
         // A tag that only the deploy knows is probably new each time.
@@ -238,7 +243,7 @@ impl MountedFile<'_> {
         let directory = self.target.rsplit_once('/').map_or("", |(directory, _)| directory);
         let is_among_settings =
             directory.split('/').any(|it| it == "etc" || it.starts_with("conf"));
-        match ending(&self.target) {
+        match file_extension(&self.target) {
             Some(ending) if DATA.contains(&ending) => self.is_alone || is_among_settings,
             Some(ending) => SETTINGS.contains(&ending),
             None => is_among_settings,

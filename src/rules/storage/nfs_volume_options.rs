@@ -61,7 +61,7 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{Text, is_true, text};
 
 use crate::models::mounts::{is_read_only, is_writable, volume_source};
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
@@ -90,12 +90,13 @@ fn check(stack: &Stack, context: &mut RuleContext) {
             continue;
         }
 
-        let name = code(&volume.name.value);
+        let name = backticked(&volume.name.value);
         if option("device").is_none() {
             let message =
                 format!("no node can mount the volume {name}, because `device` is missing");
             context.report(kind.place, message).help(
-                SuggestedAction::EditVolume.in_help("add `device`, such as `device: \":/data\"`"),
+                SuggestedAction::EditVolume
+                    .help_with_caveats("add `device`, such as `device: \":/data\"`"),
             );
         }
 
@@ -120,7 +121,9 @@ fn check_nfs(kind: &Text, options: Option<&Text>, name: &str, context: &mut Rule
     let server = if resolves_names { "SERVER" } else { "IP_ADDRESS" };
     let Some(options) = options else {
         let help = format!("add `o: addr={server},nfsvers=4.2`");
-        context.report(kind.place, no_server()).help(SuggestedAction::EditVolume.in_help(help));
+        context
+            .report(kind.place, no_server())
+            .help(SuggestedAction::EditVolume.help_with_caveats(help));
         return;
     };
     if FieldValue::of(options).is_unknown() {
@@ -132,18 +135,18 @@ fn check_nfs(kind: &Text, options: Option<&Text>, name: &str, context: &mut Rule
             let help = format!("add `addr={server}` to `o`");
             context
                 .report(options.place, no_server())
-                .help(SuggestedAction::EditVolume.in_help(help));
+                .help(SuggestedAction::EditVolume.help_with_caveats(help));
         }
         Some(address) if !resolves_names && is_host_name(address) => {
             let has_version = options.value.contains("vers=");
             let version = if has_version { "" } else { ", and add `nfsvers=4` to `o`" };
             let message = format!(
                 "no node can mount the volume {name}, because Docker does not look up {} for `nfs4`",
-                code(address)
+                backticked(address)
             );
-            context
-                .report(kind.place, message)
-                .help(SuggestedAction::EditVolume.in_help(format!("use `type: nfs`{version}")));
+            context.report(kind.place, message).help(
+                SuggestedAction::EditVolume.help_with_caveats(format!("use `type: nfs`{version}")),
+            );
         }
         Some(_) => {}
     }
@@ -176,15 +179,15 @@ fn check_soft(options: &Text, volume: &str, stack: &Stack, context: &mut RuleCon
 
     context
         .draft()
-        .milder(severity)
+        .downgrade_to(severity)
         .caused_by(SharedCause {
             key: format!("soft {}", severity.word()),
             affected: volume.to_owned(),
             message,
         })
-        .report_known_part(options.place, message(&format!("the volume {}", code(volume))))
+        .report_known_part(options.place, message(&format!("the volume {}", backticked(volume))))
         .note(note)
-        .help(SuggestedAction::EditVolume.in_help("replace `soft` with `hard`"))
+        .help(SuggestedAction::EditVolume.help_with_caveats("replace `soft` with `hard`"))
         .fix(Patch::risky(with_hard(options), "use `hard`"));
 }
 
@@ -221,7 +224,7 @@ fn check_credentials_file(options: &Text, volume: &str, context: &mut RuleContex
     context
         .report(options, message)
         .note("Only `mount.cifs` reads that file, and Docker does not run it.")
-        .help(SuggestedAction::EditVolume.in_help(
+        .help(SuggestedAction::EditVolume.help_with_caveats(
             "use `username=USER,password=${PASSWORD}`, or mount the share on each node (see \
              `swarm-plan rules secret-in-driver-option`)",
         ));

@@ -41,8 +41,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::mounts::data_mount;
-use crate::models::services::{known, named};
-use crate::models::words::advice;
+use crate::models::services::{backticked_name, recognized_image};
+use crate::models::words::backticked_snippet;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -62,7 +62,8 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
-    let Some(known) = known(service).filter(|it| it.program().is(Role::DataByHostname)) else {
+    let Some(known) = recognized_image(service).filter(|it| it.program().is(Role::DataByHostname))
+    else {
         return;
     };
     let is_named = service.environment.iter().any(|it| NAMES.contains(&it.name.value.as_str()));
@@ -71,12 +72,12 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         return;
     }
 
-    let site = context.site(service.name.span());
+    let site = context.editable_entry_at(service.name.span());
     let patch =
         site.and_then(|it| it.insert(&["hostname"], YamlFragment::text(&service.name.value)));
     let message = format!(
         "{} will start without its data after each update, because it has no `hostname`",
-        named(service)
+        backticked_name(service)
     );
     context
         .report(mount.place, message)
@@ -87,7 +88,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         .help(format!(
             "add {}; it will start empty once more, unless you use the hostname of the running \
              task",
-            advice(&format!("hostname: {}", service.name.value))
+            backticked_snippet(&format!("hostname: {}", service.name.value))
         ))
         .fix(Patch::risky(patch, "set `hostname`"));
 }

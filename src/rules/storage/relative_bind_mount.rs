@@ -52,14 +52,14 @@ use swarm_plan_core::stack::nodes::{HoldsOnNodes, SwarmNodes};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::MountType;
 
-use crate::models::mounts::{bound_directory, ending, holds};
+use crate::models::mounts::{bound_directory, file_extension, path_contains};
 use crate::models::services::may_be_global;
-use crate::models::words::path;
+use crate::models::words::backticked_path;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
-use crate::rules::shared::fixes::version_for;
+use crate::rules::shared::fixes::raise_version_hint;
 
 /// The minor version of the file format 3 that added `configs`.
 const CONFIGS_SINCE: u8 = 3;
@@ -85,7 +85,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         let is_bind = mount.has_type(MountType::Bind);
         let source = if is_bind { mount.source.as_ref() } else { None };
         let Some(source) = source.or_else(|| bound_directory(mount, stack)) else { continue };
-        if stack.surroundings.shared_paths.holds(&source.value) {
+        if stack.context.shared_paths.contains_path(&source.value) {
             continue;
         }
 
@@ -108,21 +108,22 @@ fn report(
     // The deploy can run on another machine than this check, so the absolute path is unknown.
     let message = format!(
         "{} is a path on the machine that deploys, but every node must have it",
-        path(source_part(context.text(source.span())))
+        backticked_path(source_part(context.text(source.span())))
     );
 
     // `./data` works as long as the task runs on the machine that deploys, so the level depends on how likely it is
     // to run elsewhere.
-    let nodes = &stack.surroundings.nodes;
+    let nodes = &stack.context.nodes;
     let must_leave = nodes.force_off_manager(service);
-    let can_move = if must_leave { HoldsOnNodes::Yes } else { nodes.let_move(service) };
+    let can_move =
+        if must_leave { HoldsOnNodes::Yes } else { nodes.has_several_nodes_for(service) };
     let may_stay = !must_leave
         && matches!(nodes, SwarmNodes::Assumed(it) if it.is_sign_elsewhere && it.is_complete);
     let help = help(service, mount, can_move, context);
     let finding = context
-        .given(can_move)
+        .draft_assuming_nodes(can_move)
         .mild_unless_added_if(may_stay)
-        .milder_if(can_move == HoldsOnNodes::No, Severity::Info)
+        .downgrade_if(can_move == HoldsOnNodes::No, Severity::Info)
         .report(source, message);
     finding.note("Docker resolves the path on the machine that runs the deploy, not on the node.");
     finding.help(help);
@@ -131,7 +132,7 @@ fn report(
 /// Returns the help for a mount. `moves` says whether its service can change nodes.
 fn help(service: &Service, mount: &Mount, moves: HoldsOnNodes, context: &RuleContext) -> Help {
     let source = text(mount.source.as_ref());
-    let kind = ending(source).filter(|it| *it != "d");
+    let kind = file_extension(source).filter(|it| *it != "d");
     if is_settings(mount) {
         let section = match kind {
             Some("env" | "key" | "pem") => "`secrets` with the same `target`",
@@ -140,7 +141,7 @@ fn help(service: &Service, mount: &Mount, moves: HoldsOnNodes, context: &RuleCon
         };
         return format!(
             "use {section}, so that Swarm sends the file to the nodes{}; each later edit needs a new name",
-            version_for(CONFIGS_SINCE, context)).into();
+            raise_version_hint(CONFIGS_SINCE, context)).into();
     }
 
     let pin = if moves == HoldsOnNodes::No {
@@ -150,7 +151,7 @@ fn help(service: &Service, mount: &Mount, moves: HoldsOnNodes, context: &RuleCon
     } else {
         "\nadd a constraint for the nodes that have it"
     };
-    SuggestedAction::ReplaceMount.in_help(format!("use an absolute path{pin}"))
+    SuggestedAction::ReplaceMount.help_with_caveats(format!("use an absolute path{pin}"))
 }
 
 /// Returns the source of a mount as it is written, without quotes and without the target that follows
@@ -193,13 +194,14 @@ fn is_relative(written: &str, source: &Text, stack: &Stack) -> bool {
     let relative = default.filter(|it| it.starts_with(['.', '~']));
     let tail = relative.map(|it| it.trim_start_matches(['.', '~', '/']).trim_end_matches('/'));
     tail.is_some_and(|it| !it.is_empty() && source.value.contains(it))
-        || stack.working_dir.len() > 1 && holds(&stack.working_dir, &source.value)
+        || stack.working_dir.len() > 1 && path_contains(&stack.working_dir, &source.value)
 }
 
 /// Whether a mount is a single file that the service only reads.
 fn is_settings(mount: &Mount) -> bool {
-    let end =
-        |path: &Option<Text>| path.as_ref().and_then(|it| ending(&it.value).map(str::to_owned));
+    let end = |path: &Option<Text>| {
+        path.as_ref().and_then(|it| file_extension(&it.value).map(str::to_owned))
+    };
     let Some(ending) = end(&mount.target).filter(|it| end(&mount.source).as_ref() == Some(it))
     else {
         return false;

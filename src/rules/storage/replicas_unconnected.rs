@@ -38,7 +38,8 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::mounts::has_unknown_target;
 use crate::models::services::{
-    has_unknown_option, has_unknown_variable, head, known, may_skip_virtual_ip, named, replicas,
+    backticked_name, has_unknown_option, has_unknown_variable, known_replica_count,
+    may_skip_virtual_ip, recognized_image, service_report_location,
 };
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
@@ -78,14 +79,16 @@ const LINKS: &[(&str, &[&str])] = &[
 const UNSEEN: &[&str] = &["conf", "etc/", ".sh", "{{"];
 
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let Some(speaks) = known(service).and_then(|it| database(it.product)) else { return };
+    let Some(speaks) = recognized_image(service).and_then(|it| database(it.product)) else {
+        return;
+    };
     if may_be_cluster(service, speaks) || second_writer(service, stack).is_some() {
         return;
     }
 
     let deploy = service.deploy.as_ref();
-    let name = named(service);
-    let (place, message) = if let Some(count) = replicas(service).filter(|it| *it > 1) {
+    let name = backticked_name(service);
+    let (place, message) = if let Some(count) = known_replica_count(service).filter(|it| *it > 1) {
         let message = format!("the {count} replicas of {name} do not share their data");
         (deploy.and_then(|it| it.replicas.as_ref()).map(|it| it.place), message)
     } else if service.is_global() && !service.ports.iter().any(may_be_of_node) {
@@ -97,12 +100,12 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     };
 
     context
-        .report(place.unwrap_or_else(|| head(service)), message)
+        .report(place.unwrap_or_else(|| service_report_location(service)), message)
         .note(
             "Swarm spreads connections over all replicas, so a client finds its data only \
              sometimes.",
         )
-        .help(SuggestedAction::RunOne(service, stack).in_help(
+        .help(SuggestedAction::RunOne(service, stack).help_with_caveats(
             "set up a cluster as the database's documentation describes, or run 1 replica",
         ));
 }

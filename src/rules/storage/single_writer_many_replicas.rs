@@ -47,15 +47,17 @@ use swarm_plan_core::stack::model::Mount;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::mounts::{
-    data_mount, has_one_writer, is_writable, local_volume, may_be_per_task, volume,
+    data_mount, find_volume_declaration, has_one_writer, is_writable, local_volume, may_be_per_task,
 };
-use crate::models::services::{known, may_have_one_per_node, named, replicas};
+use crate::models::services::{
+    backticked_name, known_replica_count, may_have_one_per_node, recognized_image,
+};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
-use crate::rules::shared::fixes::version_for;
+use crate::rules::shared::fixes::raise_version_hint;
 use crate::rules::storage::replicas_unconnected::has_links;
 
 /// The minor version of the file format 3 that added `max_replicas_per_node`.
@@ -83,7 +85,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let written_count = service.deploy.as_ref().and_then(|it| it.replicas.as_ref());
 
     // Custom images are often built for clusters, whose members usually run on separate nodes.
-    let is_known_image = known(service).is_some();
+    let is_known_image = recognized_image(service).is_some();
     let is_separate_per_node = !is_known_image || local_volume(mount, stack).is_some();
     let condition = if is_separate_per_node { " if they run on the same node" } else { "" };
 
@@ -91,28 +93,32 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let (help, fix) = if !is_cluster(service, product) {
         let run_one = SuggestedAction::RunOne(service, stack);
         let patch = match written_count {
-            Some(written) if is_known_image && !written.place.is_interpolated() => {
-                context.site(written.span()).and_then(|site| run_one.offer(site.write("1")?))
-            }
+            Some(written) if is_known_image && !written.place.is_interpolated() => context
+                .editable_entry_at(written.span())
+                .and_then(|site| run_one.if_harmless(site.write("1")?)),
             _ => None,
         };
-        (run_one.in_help("run 1 replica"), Patch::risky(patch, "run 1 replica"))
+        (run_one.help_with_caveats("run 1 replica"), Patch::risky(patch, "run 1 replica"))
     } else if is_separate_per_node {
         let help = format!(
             "add `max_replicas_per_node: 1`{}; that needs {count} nodes",
-            version_for(MAX_REPLICAS_SINCE, context)
+            raise_version_hint(MAX_REPLICAS_SINCE, context)
         );
         (
             help.into(),
             Patch::risky(one_per_node(service, context), "run at most 1 replica on each node"),
         )
     } else {
-        (SuggestedAction::ReplaceMount.in_help("give each member its own data directory"), None)
+        (
+            SuggestedAction::ReplaceMount
+                .help_with_caveats("give each member its own data directory"),
+            None,
+        )
     };
 
     let message = format!(
         "{count} replicas of {} will write to the same data directory{condition}",
-        named(service)
+        backticked_name(service)
     );
     let finding = context
         .draft()
@@ -127,7 +133,9 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 
 fn one_per_node(service: &Named<Service>, context: &RuleContext) -> Option<Patch> {
     let keys = ["deploy", "placement", "max_replicas_per_node"];
-    context.site(service.name.span())?.insert(&keys, YamlFragment::Inline("1".to_owned()))
+    context
+        .editable_entry_at(service.name.span())?
+        .insert(&keys, YamlFragment::Inline("1".to_owned()))
 }
 
 /// Returns whether the replicas may be members of a cluster, which 1 replica cannot replace.
@@ -144,15 +152,15 @@ pub(super) struct SecondWriter<'a> {
 
 /// Returns the replicas of a service if they write to the same data, although only one may.
 pub(super) fn second_writer<'a>(service: &'a Service, stack: &Stack) -> Option<SecondWriter<'a>> {
-    let count = replicas(service).filter(|it| *it > 1)?;
-    let known = known(service).or_else(|| built_on(service));
+    let count = known_replica_count(service).filter(|it| *it > 1)?;
+    let known = recognized_image(service).or_else(|| built_on(service));
     let known = known.filter(|it| has_one_writer(service, it))?;
     let mount = data_mount(service, &known)?;
     let source = mount.source.as_ref()?;
 
     // The data is not shared if each replica has its own node or its own volume.
     let one_each = may_have_one_per_node(service);
-    let volume = volume(stack, &source.value);
+    let volume = find_volume_declaration(stack, &source.value);
     let one_each = one_each || volume.is_some_and(|it| may_be_per_task(it));
     if one_each || source.contains("{{") || could_be_anything(source) {
         return None;

@@ -48,7 +48,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::mounts::host_path;
 use crate::models::mounts::{builtin_sqlite_path, innermost_mount, is_writable, volume_option};
-use crate::models::services::named;
+use crate::models::services::backticked_name;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -78,12 +78,13 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         };
 
         if let Some(file_system) = file_system(mount, stack) {
-            let message = format!("the SQLite database of {} is on {file_system}", named(service));
+            let message =
+                format!("the SQLite database of {} is on {file_system}", backticked_name(service));
             context
                 .report(mount.place, message)
                 .note("File locks are not reliable there, so the database might become corrupt.")
                 .help(
-                    SuggestedAction::ReplaceMount.in_help(
+                    SuggestedAction::ReplaceMount.help_with_caveats(
                         "use a local volume with a new name and a placement constraint\nor use a database server",
                     ),
                 );
@@ -98,9 +99,9 @@ fn file_system(mount: &Mount, stack: &Stack) -> Option<&'static str> {
         "nfs" | "nfs4" => Some("NFS"),
         "cifs" | "smb3" => Some("CIFS"),
         _ => stack
-            .surroundings
+            .context
             .shared_paths
-            .holds(host_path(mount, stack)?)
+            .contains_path(host_path(mount, stack)?)
             .then_some("shared storage"),
     }
 }

@@ -34,7 +34,7 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::MountType;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
@@ -54,7 +54,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         if mount.tmpfs.unwrap_or_default() == 0 {
             let message = format!(
                 "the `tmpfs` at {} can use half of the memory of its node",
-                code(text(mount.target.as_ref()))
+                backticked(text(mount.target.as_ref()))
             );
             context
                 .report(mount.place, message)

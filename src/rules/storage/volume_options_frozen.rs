@@ -52,8 +52,8 @@
 use rustc_hash::FxHashSet;
 use swarm_plan_core::plan::diff::{Diff, FieldNote};
 
-use crate::models::mounts::{volume, volume_source};
-use crate::models::words::code;
+use crate::models::mounts::{find_volume_declaration, volume_source};
+use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
@@ -87,14 +87,16 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             }
 
             let Some(source) = volume_source(mount) else { continue };
-            let Some(volume) = volume(deployment.stack, &source.value) else { continue };
+            let Some(volume) = find_volume_declaration(deployment.stack, &source.value) else {
+                continue;
+            };
             if reported.insert(&source.value) {
-                let name = code(&source.value);
+                let name = backticked(&source.value);
                 let message =
                     format!("nodes that already have the volume {name} will keep its old options");
                 context.report(volume.name.place, message).help(
                     SuggestedAction::RecreateVolume(mount, deployment.stack)
-                        .in_help("keep the old options, or give the volume a new name"),
+                        .help_with_caveats("keep the old options, or give the volume a new name"),
                 );
             }
         }

@@ -45,7 +45,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{Text, is_true, text};
 use swarm_plan_core::stack::{Stack, Volume};
 
-use crate::models::words::{code, did_you_mean};
+use crate::models::words::{backticked, did_you_mean};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -85,10 +85,13 @@ fn option<'a>(options: &'a [Named<Text>], name: &str) -> Option<&'a Named<Text>>
 fn check_unknown(options: &[Named<Text>], context: &mut RuleContext) {
     for unknown in options.iter().filter(|it| !KNOWN.contains(&it.name.value.as_str())) {
         let help = did_you_mean(&unknown.name.value, KNOWN.iter().copied());
-        let message = format!("the `local` driver has no option {}", code(&unknown.name.value));
-        context.report(unknown.name.place, message).help(SuggestedAction::EditVolume.in_help(
-            help.unwrap_or_else(|| "remove it, or specify the `driver` that has it".into()),
-        ));
+        let message =
+            format!("the `local` driver has no option {}", backticked(&unknown.name.value));
+        context.report(unknown.name.place, message).help(
+            SuggestedAction::EditVolume.help_with_caveats(
+                help.unwrap_or_else(|| "remove it, or specify the `driver` that has it".into()),
+            ),
+        );
     }
 }
 
@@ -109,13 +112,14 @@ fn check_missing(options: &[Named<Text>], context: &mut RuleContext) {
     }
 
     let own = &written.name.value;
-    let message = format!("nodes will reject the volume option {} without `{missing}`", code(own));
-    context.report(written.name.place, message).help(SuggestedAction::EditVolume.in_help(
-        match missing {
+    let message =
+        format!("nodes will reject the volume option {} without `{missing}`", backticked(own));
+    context.report(written.name.place, message).help(
+        SuggestedAction::EditVolume.help_with_caveats(match missing {
             "type" => "add `type`, which is `none` for a directory of the node",
             _ => "add `device`, the directory or the address to mount",
-        },
-    ));
+        }),
+    );
 }
 
 fn check_cifs_port(options: &[Named<Text>], context: &mut RuleContext) {
@@ -127,7 +131,8 @@ fn check_cifs_port(options: &[Named<Text>], context: &mut RuleContext) {
         let message =
             format!("nodes will reject a port in the address of a CIFS volume, here {port}");
         context.report(share.value.place, message).help(
-            SuggestedAction::EditVolume.in_help(format!("write the port in `o`: `port={port}`")),
+            SuggestedAction::EditVolume
+                .help_with_caveats(format!("write the port in `o`: `port={port}`")),
         );
     }
 }

@@ -53,7 +53,7 @@ use swarm_plan_core::stack::nodes::HoldsOnNodes;
 
 use crate::models::mounts::{is_writable, local_volume};
 use crate::models::services::may_be_global;
-use crate::models::words::{code, together};
+use crate::models::words::{backticked, backticked_short_list};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -79,7 +79,7 @@ struct VolumeUser<'a> {
 
 impl VolumeUser<'_> {
     fn moves(&self, stack: &Stack) -> HoldsOnNodes {
-        stack.surroundings.nodes.let_move(self.service)
+        stack.context.nodes.has_several_nodes_for(self.service)
     }
 
     fn may_be_global(&self) -> bool {
@@ -129,7 +129,10 @@ const SHARE: &str = "use a volume with a new name that every node can reach, suc
 fn pin_together(pinned: Option<&VolumeUser>) -> String {
     match pinned.filter(|it| !it.service.constraints().is_empty()) {
         Some(user) => {
-            format!("give them all the placement constraints of {}", code(&user.service.name.value))
+            format!(
+                "give them all the placement constraints of {}",
+                backticked(&user.service.name.value)
+            )
         }
         None => "keep them all on the node that has the data, with a constraint such as \
                  `node.hostname == NODE`"
@@ -147,9 +150,11 @@ fn report(volume: &str, users: &[VolumeUser], stack: &Stack, context: &mut RuleC
         _ => return,
     };
 
-    let names = together(users.iter().map(|it| it.service.name.value.as_str()));
-    let message =
-        format!("{names} share the volume {} only if they run on the same node", code(volume));
+    let names = backticked_short_list(users.iter().map(|it| it.service.name.value.as_str()));
+    let message = format!(
+        "{names} share the volume {} only if they run on the same node",
+        backticked(volume)
+    );
     let help = if users.iter().any(VolumeUser::may_be_global) {
         format!("{SHARE}, because a global service runs on all nodes")
     } else {
@@ -157,8 +162,10 @@ fn report(volume: &str, users: &[VolumeUser], stack: &Stack, context: &mut RuleC
     };
 
     context
-        .given(users.iter().map(|it| it.moves(stack)).max().unwrap_or(HoldsOnNodes::No))
+        .draft_assuming_nodes(
+            users.iter().map(|it| it.moves(stack)).max().unwrap_or(HoldsOnNodes::No),
+        )
         .report(mount.source.as_ref().map_or(mount.place, |it| it.place), message)
         .related(other.place.span, "also mounted here")
-        .help(SuggestedAction::ReplaceMount.in_help(help));
+        .help(SuggestedAction::ReplaceMount.help_with_caveats(help));
 }

@@ -35,7 +35,7 @@
 
 use swarm_plan_core::stack::Stack;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
@@ -64,7 +64,11 @@ fn check(stack: &Stack, context: &mut RuleContext) {
             if let Some((highest_rank, before)) = highest
                 && rank < highest_rank
             {
-                let message = format!("{} usually comes before {}", code(&key.text), code(before));
+                let message = format!(
+                    "{} usually comes before {}",
+                    backticked(&key.text),
+                    backticked(before)
+                );
                 context
                     .report(key.span, message)
                     .help(format!("use this order: {}", ORDER[1..].join(", ")));

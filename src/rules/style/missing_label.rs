@@ -39,8 +39,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::could_start_with;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::named;
-use crate::models::words::code;
+use crate::models::services::backticked_name;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -63,10 +63,14 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
                 || could_start_with(&label.name, name)
         });
         if !may_have_label {
-            let message = format!("{} does not have the label {}", named(service), code(name));
+            let message = format!(
+                "{} does not have the label {}",
+                backticked_name(service),
+                backticked(name)
+            );
             context
                 .report(service.name.place, message)
-                .help(format!("add {} to `deploy.labels`", code(name)));
+                .help(format!("add {} to `deploy.labels`", backticked(name)));
         }
     }
 }

@@ -32,7 +32,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
@@ -64,7 +64,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         let needs_escapes = written.contains(['"', '\\', '\n']);
         let patch = (!needs_escapes).then(|| Patch::raw(port.place.span, format!("\"{written}\"")));
         context
-            .report(port.place, format!("the port {} is not in quotes", code(written)))
+            .report(port.place, format!("the port {} is not in quotes", backticked(written)))
             .note("Some YAML parsers read a port such as `22:22` as a number.")
             .help("put the port in quotes")
             .fix(Patch::safe(patch, "put the port in quotes").map(Fix::without_effect));

@@ -33,7 +33,7 @@
 
 use swarm_plan_core::stack::Stack;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
@@ -57,9 +57,9 @@ fn check(stack: &Stack, context: &mut RuleContext) {
 
     for pair in stack.services.windows(2) {
         if pair[0].name.value > pair[1].name.value {
-            let before = code(&pair[0].name.value);
-            let after = code(&pair[1].name.value);
-            let services = context.site(pair[1].name.span()).and_then(|it| it.up());
+            let before = backticked(&pair[0].name.value);
+            let after = backticked(&pair[1].name.value);
+            let services = context.editable_entry_at(pair[1].name.span()).and_then(|it| it.up());
             let patch = services.and_then(|it| it.sort_entries());
             context
                 .report(pair[1].name.place, format!("{after} comes after {before}"))

@@ -31,9 +31,9 @@
 
 use swarm_plan_core::stack::Stack;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::{Fix, Severity};
-use crate::rules::framework::edit::{Patch, quoted};
+use crate::rules::framework::edit::{Patch, to_yaml_scalar};
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::texts::{self, KeyOrText};
 
@@ -53,13 +53,13 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         let KeyOrText::Text(text, node) = item else { return };
         let ["services", _, "volumes", "[]"] = path else { return };
         let has_quotes = context.text(node.span()).starts_with(['"', '\'']);
-        if !has_quotes || quoted(text) != text {
+        if !has_quotes || to_yaml_scalar(text) != text {
             return;
         }
 
-        let patch = context.site(node.span()).and_then(|it| it.write(text));
+        let patch = context.editable_entry_at(node.span()).and_then(|it| it.write(text));
         context
-            .report(node.place, format!("{} does not need quotes", code(text)))
+            .report(node.place, format!("{} does not need quotes", backticked(text)))
             .help("remove the quotes")
             .fix(Patch::safe(patch, "remove the quotes").map(Fix::without_effect));
     });

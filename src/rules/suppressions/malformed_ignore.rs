@@ -31,7 +31,7 @@
 //!
 //! "Ignoring findings" in the swarm-plan manual.
 
-use crate::models::words::nearest;
+use crate::models::words::closest_spelling;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -75,7 +75,7 @@ fn verb(directive: &Directive, context: &RuleContext) -> Option<Patch> {
     let text = context.text(directive.span);
     let (_, rest) = text.split_once("swarm-plan:")?;
     let (word, _) = rest.split_once('[')?;
-    let meant = nearest(word.trim(), ["ignore", "ignore-file"])?;
+    let meant = closest_spelling(word.trim(), ["ignore", "ignore-file"])?;
     let start = text.len() - rest.len() + (word.len() - word.trim_start().len());
     Some(Patch::raw(directive.span.part(start, start + word.trim().len()), meant))
 }

@@ -26,7 +26,7 @@
 //!
 //! "Ignoring findings" in the swarm-plan manual.
 
-use crate::models::words::{change_to, code, guess};
+use crate::models::words::{backticked, did_you_mean_help, spelling_fix_title};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
@@ -49,12 +49,12 @@ fn check(directive: &Directive, context: &mut RuleContext) {
         let (rule, _) = name.rule_and_losses();
         let meant = rules::nearest(rule);
         let patch = meant.map(|it| Patch::raw(name.span.part(0, rule.len()), it));
-        let help = meant.map(guess);
+        let help = meant.map(did_you_mean_help);
         context
             .draft()
             .of_typo_if(patch.is_some())
-            .report(name.span, format!("there is no rule {}", code(rule)))
+            .report(name.span, format!("there is no rule {}", backticked(rule)))
             .help(help.unwrap_or_else(|| "run `swarm-plan rules` to list all rules".into()))
-            .fix(Patch::risky(patch, change_to(meant)));
+            .fix(Patch::risky(patch, spelling_fix_title(meant)));
     }
 }

@@ -36,7 +36,7 @@
 
 use swarm_plan_core::source::Span;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Mark, Rule, RuleContext, RuleImpact};
@@ -63,7 +63,7 @@ fn check(directive: &Directive, context: &mut RuleContext) {
         let what = if directive.names.len() == 1 {
             "remove the comment".to_owned()
         } else {
-            format!("remove {} from the comment", code(&name.id))
+            format!("remove {} from the comment", backticked(&name.id))
         };
         let patch = without(name, directive, context.whole_text(name.span));
         let fix = Patch::safe(patch, what.as_str());
@@ -72,10 +72,10 @@ fn check(directive: &Directive, context: &mut RuleContext) {
             SuppressionUsage::Powerless => {
                 format!(
                     "a comment cannot turn off {}: Docker will reject the deploy",
-                    code(&name.id)
+                    backticked(&name.id)
                 )
             }
-            _ => format!("there is no finding of {} to ignore here", code(&name.id)),
+            _ => format!("there is no finding of {} to ignore here", backticked(&name.id)),
         };
         context.report(name.span, message).help(what).fix(fix.map(Fix::without_effect));
     }

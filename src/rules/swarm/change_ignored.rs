@@ -56,7 +56,7 @@
 
 use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
 
-use crate::models::words::{code, together};
+use crate::models::words::{backticked, backticked_short_list};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
@@ -78,9 +78,11 @@ fn check(diff: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
         let Some(span) = fields.first().and_then(|it| it.span.or(change.span)) else { continue };
 
         let kind = change.object.word();
-        let keys = together(fields.iter().map(|it| it.name.as_str()));
-        let message =
-            format!("Docker will ignore the change to {keys} in the {kind} {}", code(&change.name));
+        let keys = backticked_short_list(fields.iter().map(|it| it.name.as_str()));
+        let message = format!(
+            "Docker will ignore the change to {keys} in the {kind} {}",
+            backticked(&change.name)
+        );
         let finding = context.report(span, message);
         if change.object == Object::Service {
             finding.help("undo the edit, because it has no effect").service.clone_from(&change.key);

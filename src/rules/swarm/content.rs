@@ -2,7 +2,7 @@
 
 use swarm_plan_core::plan::diff::{Diff, Field, Object, Outcome};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::advice::new_name;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::swarm::rename_fix;
@@ -23,7 +23,7 @@ pub(super) fn report(
         }
 
         let kind = kind.word();
-        let name = code(&change.name);
+        let name = backticked(&change.name);
         let fix = rename_fix::rename(change, diff, deployment.stack, context);
         let finding = context
             .report(span, format!("the content of {kind} {name} changed, but its name did not"));

@@ -49,7 +49,7 @@ use swarm_plan_core::stack::neighbors::{NeighborStack, SameSwarmEvidence, create
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::subject::FindingSubject;
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, FailureScope, Group, Rule, RuleContext, RuleImpact};
@@ -99,10 +99,13 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         let mut creators = stack.neighborhood().stacks(Use::Creates(name.value.clone()));
         let Some((other, tie)) = creators.next() else { continue };
 
-        let stacks = [&*stack.surroundings.stack_name, &*other.name];
+        let stacks = [&*stack.context.stack_name, &*other.name];
         let subject = FindingSubject::shared(name.value.clone(), stacks);
-        let message =
-            format!("{} also creates the network {}", code(&other.file), code(&name.value));
+        let message = format!(
+            "{} also creates the network {}",
+            backticked(&other.file),
+            backticked(&name.value)
+        );
         let finding =
             second_is_refused(context, subject, tie > SameSwarmEvidence::Named, name, message);
         finding.help("add `external: true` in the stack that is deployed second, and keep only `name` next to it");
@@ -128,9 +131,9 @@ fn check_prefixes(stack: &Stack, context: &mut RuleContext) {
             continue;
         }
 
-        let file = code(&other.file);
-        let real = Namespace(&other.name).name_of(&name.value);
-        context.draft().stopping(FailureScope::Deploy).assuming(Assumption::Likely).report(network.name.place, format!("{file} creates {}, not {}", code(&real), code(name)))
+        let file = backticked(&other.file);
+        let real = Namespace(&other.name).qualify(&name.value);
+        context.draft().with_failure_scope(FailureScope::Deploy).assuming(Assumption::Likely).report(network.name.place, format!("{file} creates {}, not {}", backticked(&real), backticked(name)))
             .note("Docker puts the name of the stack before the name of each network that it creates.")
             .help(format!("add `name: {real}`"));
     }

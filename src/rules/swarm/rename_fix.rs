@@ -4,10 +4,10 @@ use swarm_plan_core::plan::diff::{Change, Diff};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::yaml::Node;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::advice::ObjectRename;
 use crate::rules::framework::diagnostic::Fix;
-use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment, quoted};
+use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment, to_yaml_scalar};
 use crate::rules::framework::rule::RuleContext;
 
 /// Returns a fix that gives the object an unused name. Containers keep the path of its file.
@@ -29,7 +29,7 @@ pub(super) fn rename(
         ObjectRename::Key(_) if stack.files.len() > 1 => return None,
         ObjectRename::Key(new) => (rename_key(&root, &section, key, &new), new),
     };
-    Patch::risky(patch, format!("rename the {kind} to {}", code(&new)))
+    Patch::risky(patch, format!("rename the {kind} to {}", backticked(&new)))
 }
 
 fn set_name(declaration: &YamlCursor, old: &str, new: &str) -> Option<Patch> {
@@ -64,7 +64,11 @@ fn rename_key(root: &YamlCursor, section: &str, old: &str, new: &str) -> Option<
 /// Points a reference at the `new` key. Its target defaults to the key, so the old one is written out.
 fn redirect(reference: &YamlCursor, old: &str, new: &str) -> Option<Patch> {
     let Some(source) = reference.child("source") else {
-        return reference.write(&format!("{{source: {}, target: {}}}", quoted(new), quoted(old)));
+        return reference.write(&format!(
+            "{{source: {}, target: {}}}",
+            to_yaml_scalar(new),
+            to_yaml_scalar(old)
+        ));
     };
 
     let patch = source.replace(new)?;

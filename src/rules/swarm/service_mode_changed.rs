@@ -43,8 +43,8 @@ use swarm_plan_core::plan::{self, Cause};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
-use crate::models::services::guessed_stack;
-use crate::models::words::code;
+use crate::models::services::unconfirmed_stack_name;
+use crate::models::words::backticked;
 use crate::rules::advice::{SuggestedAction, stack_placeholder_hint};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
@@ -74,8 +74,8 @@ fn listed(deployment: &StackOnCluster, context: &mut RuleContext) {
 
         let mode = service.deploy.as_ref().and_then(|it| it.mode.as_ref());
         let at = mode.map_or(service.name.place, |it| it.place);
-        let text = format!("the running service {} has another mode", code(&spec.name));
-        let swarm = context.swarm();
+        let text = format!("the running service {} has another mode", backticked(&spec.name));
+        let swarm = context.swarm_selection();
         let finding = context.report(at, text);
         finding.service = Some(service.name.value.clone());
         finding.help(help(&swarm, spec, None));
@@ -96,12 +96,13 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         };
         let old = word(&field.old);
         let new = word(&field.new);
-        let message = format!("Swarm cannot change {} from {old} to {new}", code(&change.name));
+        let message =
+            format!("Swarm cannot change {} from {old} to {new}", backticked(&change.name));
 
-        let swarm = context.swarm();
+        let swarm = context.swarm_selection();
         let finding = context.report(span, message);
         finding.service.clone_from(&change.key);
-        finding.help(help(&swarm, spec, guessed_stack(diff, deployment.stack)));
+        finding.help(help(&swarm, spec, unconfirmed_stack_name(diff, deployment.stack)));
         if let Some(error) = change.message() {
             context.quote_docker(error);
         }
@@ -109,7 +110,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
 }
 
 fn help(swarm: &SwarmSelection, spec: &ServiceSpec, guessed_stack: Option<&str>) -> Help {
-    SuggestedAction::Recreate(spec).in_help(format!(
+    SuggestedAction::Recreate(spec).help_with_caveats(format!(
         "run `{}` first{}",
         SuggestedCommand::remove_service(swarm, &spec.name, guessed_stack),
         stack_placeholder_hint(guessed_stack)

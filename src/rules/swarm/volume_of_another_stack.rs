@@ -57,7 +57,7 @@ use swarm_plan_core::stack::neighbors::NeighborStack;
 use swarm_plan_core::value::keyword::MountType;
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -120,12 +120,16 @@ fn check(stack: &Stack, context: &mut RuleContext) {
             continue;
         }
 
-        let file = code(&other.file);
-        let prefixed_name = Namespace(&other.name).name_of(name);
-        let message = format!("{file} creates {}, not {}", code(&prefixed_name), code(name));
+        let file = backticked(&other.file);
+        let prefixed_name = Namespace(&other.name).qualify(name);
+        let message =
+            format!("{file} creates {}, not {}", backticked(&prefixed_name), backticked(name));
         context
             .report(volume.name.place, message)
             .note("Docker does not check this. A node without the volume creates an empty one.")
-            .help(SuggestedAction::SwitchVolume.in_help(format!("use `name: {prefixed_name}`")));
+            .help(
+                SuggestedAction::SwitchVolume
+                    .help_with_caveats(format!("use `name: {prefixed_name}`")),
+            );
     }
 }

@@ -39,7 +39,7 @@ use std::collections::BTreeSet;
 use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::{Stack, VariableUse};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -69,12 +69,12 @@ fn check(stack: &Stack, context: &mut RuleContext) {
 
     let others: BTreeSet<_> = lost.map(|it| &it.name).filter(|name| **name != first.name).collect();
     let names = match others.len() {
-        0 => format!("{} is", code(&first.name)),
-        1 => format!("{} and 1 more variable are", code(&first.name)),
-        others => format!("{} and {others} more variables are", code(&first.name)),
+        0 => format!("{} is", backticked(&first.name)),
+        1 => format!("{} and 1 more variable are", backticked(&first.name)),
+        others => format!("{} and {others} more variables are", backticked(&first.name)),
     };
     let message = format!("{names} set only in `.env`, which `docker stack deploy` does not read");
-    let load = if stack.surroundings.is_deployed_by_powershell { IN_POWERSHELL } else { IN_SHELL };
+    let load = if stack.context.is_deployed_by_powershell { IN_POWERSHELL } else { IN_SHELL };
     context.report(ValueLocation { span: first.span, ..first.place }, message).help(format!(
         "run `{load}` before the deploy\n\
          pass `--env-file .env` to swarm-plan to check with these values"

@@ -45,7 +45,7 @@ use swarm_plan_core::source::{Named, SourceMapping};
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::compose::quotes_in_value::{inside, is_for_shell};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -72,7 +72,7 @@ fn check_carriage_returns(service: &Service, context: &mut RuleContext) {
         let is_filled_in = variable.from_shell
             || matches!(value.place.written, SourceMapping::Interpolated { .. });
         if is_filled_in && value.value.contains('\r') && !value.value.contains('\n') {
-            let name = code(&variable.name.value);
+            let name = backticked(&variable.name.value);
             context
                 .report(value, format!("a carriage return is part of the value of {name}"))
                 .help("save the env file that the deploy sources with LF line endings");
@@ -92,15 +92,18 @@ fn check_env_files(service: &Service, context: &mut RuleContext) {
 
         if let Some(used) = used(&value.value, &names) {
             context
-                .report(value, format!("Docker does not replace {} in {}", code(used), code(name)))
+                .report(
+                    value,
+                    format!("Docker does not replace {} in {}", backticked(used), backticked(name)),
+                )
                 .help("write the value itself\nor set the variable under `environment`");
         } else if inside(&value.value).is_some_and(|it| !it.is_empty()) {
             context
-                .report(value, format!("the quotes are part of the value of {}", code(name)))
+                .report(value, format!("the quotes are part of the value of {}", backticked(name)))
                 .help("remove the quotes");
         } else if has_comment(&value.value) {
             context
-                .report(value, format!("the comment is part of the value of {}", code(name)))
+                .report(value, format!("the comment is part of the value of {}", backticked(name)))
                 .help("move the comment to a separate line");
         }
     }

@@ -54,7 +54,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::loader::{MisreadLine, Misreading};
 
 use crate::models::subject::FindingSubject;
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::{Edit, Severity};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -112,7 +112,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         let patch = (!edits.is_empty()).then(|| Patch { edits, changes: Vec::new() });
         context
             .draft()
-            .about(FindingSubject::named(&line.name))
+            .with_subject(FindingSubject::named(&line.name))
             .mild_unless_added_if(is_unused)
             .report(line.span, message)
             .help(help)
@@ -122,7 +122,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
 
 /// Returns the message and the help. Neither has a part of the value, which may be a secret.
 fn describe(line: &MisreadLine) -> (String, &'static str) {
-    let name = code(&line.name);
+    let name = backticked(&line.name);
     match line.cause {
         Misreading::Space => {
             (format!("the shell does not read the value of {name} past its first space"), QUOTE)

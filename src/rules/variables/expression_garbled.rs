@@ -40,7 +40,7 @@
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::interpolation::{ErrorKind, substitute};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::texts::{self, KeyOrText};
@@ -85,7 +85,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
             context.part(text, &(discarded_error.range.start..name_start + name.len()), node.place);
         let message = format!(
             "Docker does not know this expression, so the value has the text {}",
-            code(&format!("{{{name}…}}"))
+            backticked(&format!("{{{name}…}}"))
         );
         context.report(span, message).help(
             "set the whole value before the deploy\nor write `$$` for a shell in the container",

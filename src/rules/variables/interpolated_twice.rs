@@ -34,7 +34,7 @@
 
 use swarm_plan_core::stack::Stack;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::texts::{self, KeyOrText};
@@ -60,7 +60,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         let Some(at) = text.replace("$$$$", "....").find("$$") else { return };
         let span = context.part(text, &(at..at + 2), node.place);
         context
-            .report(span, format!("the deploy replaces variables twice, so {} does not reach the container as `$`", code("$$")))
+            .report(span, format!("the deploy replaces variables twice, so {} does not reach the container as `$`", backticked("$$")))
             .help("add `--skip-interpolation` to `docker stack config`");
     });
 }

@@ -46,10 +46,10 @@ use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::interpolation::{ErrorKind, substitute};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
-use crate::rules::shared::fixes::version_for;
+use crate::rules::shared::fixes::raise_version_hint;
 use crate::rules::shared::texts::{self, KeyOrText};
 
 /// The minor version of the file format 3 that added `x-` keys at the top level.
@@ -94,11 +94,11 @@ fn check_value(text: &str, place: ValueLocation, context: &mut RuleContext) {
         let span = context.part(text, &error.range, place);
         let help = format!(
             "write `${{{name}}}` here, and `x-required: [\"${{{name}:?}}\"]` at the top level{}",
-            version_for(EXTENSIONS_SINCE, context)
+            raise_version_hint(EXTENSIONS_SINCE, context)
         );
         let message = format!(
             "Docker does not check that {} is set, because another variable follows it",
-            code(name)
+            backticked(name)
         );
         context
             .report(span, message)

@@ -40,7 +40,7 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::{Stack, StackProblemDetails, VariableUse};
 use swarm_plan_core::value::interpolation::substitute;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -89,12 +89,12 @@ fn report_variable(variable: &VariableUse, context: &mut RuleContext) {
     let patch = (context.text(dollar) == "$").then(|| Patch::raw(dollar, "$$"));
     let message = format!(
         "Docker replaces {} before the container can read it",
-        code(&format!("${}", variable.name))
+        backticked(&format!("${}", variable.name))
     );
     context
         .report(variable.span, message)
         .note("The variable is not set for the deploy, so Docker will use an empty string.")
-        .help(format!("double the dollar sign: {}", code(&format!("$${}", variable.name))))
+        .help(format!("double the dollar sign: {}", backticked(&format!("$${}", variable.name))))
         .fix(Patch::risky(patch, "double the dollar sign"));
 }
 

@@ -50,7 +50,7 @@ use swarm_plan_core::source::{Span, ValueLocation};
 use swarm_plan_core::stack::{Stack, StackProblemDetails, VariableUse};
 
 use crate::models::subject::FindingSubject;
-use crate::models::words::{change_to, code, guess, is_misspelling};
+use crate::models::words::{backticked, did_you_mean_help, is_misspelling, spelling_fix_title};
 use crate::rules::framework::diagnostic::{ALSO_HERE, Severity};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -121,19 +121,19 @@ fn report(name: &str, uses: &[&VariableUse], stack: &Stack, context: &mut RuleCo
     let meant = meant(name, stack);
     let patch = meant.and_then(|it| context.corrected(shown_use.place.span, name, it));
     let is_secret = uses.iter().any(|it| may_be_secret(it, context));
-    let help = meant.map_or_else(|| how_to_set(name, is_secret).into(), guess);
+    let help = meant.map_or_else(|| how_to_set(name, is_secret).into(), did_you_mean_help);
 
     let finding = context
         .draft()
-        .about(FindingSubject::named(name))
+        .with_subject(FindingSubject::named(name))
         .of_typo_if(meant.is_some())
-        .milder_if(docker_error.is_none(), Severity::Warning)
-        .report(place, format!("variable {} is not set and has no default", code(name)));
+        .downgrade_if(docker_error.is_none(), Severity::Warning)
+        .report(place, format!("variable {} is not set and has no default", backticked(name)));
     finding.note(match docker_error {
         Some(_) => "Docker will use an empty string instead, and then reject the result.",
         None => "Docker will use an empty string instead, without printing an error.",
     });
-    finding.note(GIVEN).help(help).fix(Patch::risky(patch, change_to(meant)));
+    finding.note(GIVEN).help(help).fix(Patch::risky(patch, spelling_fix_title(meant)));
 
     // A use in an anchor that several services share is listed once.
     let others: BTreeSet<Span> = uses.iter().map(|it| it.span).collect();
@@ -150,8 +150,8 @@ fn how_to_set(name: &str, is_secret: bool) -> String {
     let set = format!("export {name}=VALUE");
     let default = format!("${{{name}:-VALUE}}");
     let or_default =
-        if is_secret { String::new() } else { format!(", or write {}", code(&default)) };
-    format!("run {} before the deploy{or_default}", code(&set))
+        if is_secret { String::new() } else { format!(", or write {}", backticked(&default)) };
+    format!("run {} before the deploy{or_default}", backticked(&set))
 }
 
 /// Whether a default for a variable could put a secret into the file: its name says so, or that of its key or option
@@ -184,18 +184,22 @@ fn report_misspelled(
     let Some((variable, meant)) = misspelled.next() else { return };
 
     let name = &variable.name;
-    let message = format!("nothing sets variable {}, but {} is set", code(name), code(meant));
+    let message =
+        format!("nothing sets variable {}, but {} is set", backticked(name), backticked(meant));
     context
         .draft()
-        .about(FindingSubject::named(name))
-        .milder(Severity::Warning)
+        .with_subject(FindingSubject::named(name))
+        .downgrade_to(Severity::Warning)
         .report(ValueLocation { span: variable.span, ..variable.place }, message)
         .note(GIVEN)
         .help(if stack.variables.iter().any(|it| it.name == meant) {
-            guess(meant)
+            did_you_mean_help(meant)
         } else {
-            format!("use the same name in both places; the stack does not use {}", code(meant))
-                .into()
+            format!(
+                "use the same name in both places; the stack does not use {}",
+                backticked(meant)
+            )
+            .into()
         });
 }
 
@@ -203,7 +207,7 @@ fn report_misspelled(
 fn meant<'a>(name: &str, stack: &'a Stack) -> Option<&'a str> {
     let is_near = |it: &&str| name.len() > 4 && is_misspelling(it, name);
     let used = stack.variables.iter().filter(|it| it.is_set).map(|it| it.name.as_str());
-    used.chain(stack.surroundings.set_variables.iter().map(String::as_str)).find(is_near)
+    used.chain(stack.context.set_variables.iter().map(String::as_str)).find(is_near)
 }
 
 /// Returns Docker's error if it refuses the value that uses the variable.

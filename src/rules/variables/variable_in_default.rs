@@ -39,7 +39,7 @@ use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::interpolation::{Operator, VariableUse};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::texts;
@@ -77,7 +77,7 @@ fn check_variable(
     }
 
     let span = context.part(text, &variable.range, place);
-    let name = code(&variable.written);
+    let name = backticked(&variable.written);
     let finding = context
         .report(span, format!("Docker does not replace the variable in the default of {name}"));
     if variable.argument.contains("${") {
@@ -88,6 +88,6 @@ fn check_variable(
     }
     finding.help(format!(
         "move the expression to the deploy script, and export its result as {name}\nwrite only {} here",
-        code(&format!("${{{}}}", variable.written))
+        backticked(&format!("${{{}}}", variable.written))
     ));
 }

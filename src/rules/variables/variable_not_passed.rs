@@ -51,12 +51,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 use swarm_plan_core::stack::{Stack, VariableUse};
 
-use crate::models::words::{code, listed};
+use crate::models::words::{backticked, backticked_sorted_list};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::framework::shared_cause::SharedCause;
@@ -106,8 +106,10 @@ fn not_exported(lost: &LostVariable, used: &VariableUse, context: &mut RuleConte
         affected: lost.name.clone(),
         message: |names| format!("variables {names} are set but not exported"),
     };
-    let message =
-        format!("variable {} is set but not exported, so Docker does not see it", code(&lost.name));
+    let message = format!(
+        "variable {} is set but not exported, so Docker does not see it",
+        backticked(&lost.name)
+    );
     context
         .draft()
         .caused_by(cause)
@@ -124,7 +126,7 @@ fn dropped_by_sudo(dropped: &[(&LostVariable, &VariableUse)], context: &mut Rule
             affected: lost.name.clone(),
             message: |names| format!("`sudo` does not pass variables {names} to Docker"),
         };
-        let message = format!("`sudo` does not pass variable {} to Docker", code(&lost.name));
+        let message = format!("`sudo` does not pass variable {} to Docker", backticked(&lost.name));
         context
             .draft()
             .caused_by(cause)
@@ -143,10 +145,13 @@ const NEEDS_SETENV: &str = "Unless sudoers allows you `ALL` commands, `--preserv
 fn dropped_by_sudo_rs(at_risk: &[(&LostVariable, &VariableUse)], context: &mut RuleContext) {
     let Some((lost, used)) = at_risk.first() else { return };
     let names: Vec<_> = at_risk.iter().map(|(lost, _)| lost.name.as_str()).collect();
-    let message = format!("`sudo -E` might not pass {} to Docker", listed(names.iter().copied()));
+    let message = format!(
+        "`sudo -E` might not pass {} to Docker",
+        backticked_sorted_list(names.iter().copied())
+    );
     context
         .draft()
-        .milder(Severity::Info)
+        .downgrade_to(Severity::Info)
         .report(ValueLocation { span: used.span, ..used.place }, message)
         .note("sudo-rs, the default since Ubuntu 25.10, ignores `-E`.")
         .help(format!(
@@ -157,7 +162,7 @@ fn dropped_by_sudo_rs(at_risk: &[(&LostVariable, &VariableUse)], context: &mut R
 }
 
 fn location(lost: &LostVariable) -> String {
-    code(&format!("{}:{}", lost.path, lost.line))
+    backticked(&format!("{}:{}", lost.path, lost.line))
 }
 
 fn consequence(lost: &LostVariable) -> String {
@@ -213,14 +218,14 @@ fn report_skipped_env_files(stack: &Stack, reported: &BTreeSet<&str>, context: &
         let verb = if commands.len() == 1 { "deploys" } else { "deploy" };
         let commands = match &commands[..] {
             [first, others @ ..] if others.len() > 1 => {
-                format!("{} and {}", code(first), count(others.len(), "other command"))
+                format!("{} and {}", backticked(first), format_count(others.len(), "other command"))
             }
-            few => listed(few.iter().map(String::as_str)),
+            few => backticked_sorted_list(few.iter().map(String::as_str)),
         };
-        let name = code(&first.name);
+        let name = backticked(&first.name);
         let more = match others {
             0 => String::new(),
-            others => format!(" and {}", count(others, "more variable")),
+            others => format!(" and {}", format_count(others, "more variable")),
         };
 
         let message = format!("{commands} {verb} this stack without variable {name}{more}");
@@ -242,7 +247,7 @@ fn forgotten(name: &str, other: &str, stack: &Stack, context: &mut RuleContext) 
     };
 
     let or_default = if may_be_secret(used, context) { "" } else { ", or write a default" };
-    let message = format!("the env file of this deploy does not set variable {}", code(name));
+    let message = format!("the env file of this deploy does not set variable {}", backticked(name));
     context
         .report(ValueLocation { span: used.span, ..used.place }, message)
         .note(format!("Another deploy of these files gets it from {other}."))

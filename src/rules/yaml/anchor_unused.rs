@@ -31,7 +31,7 @@
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Stack;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Mark, Preset, Rule, RuleContext, RuleImpact};
@@ -54,9 +54,9 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         let behind = &context.whole_text(anchor.span)[anchor.span.end()..];
         let spaces = behind.len() - behind.trim_start_matches(' ').len();
         let span = Span::new(anchor.span.source, anchor.span.start(), anchor.span.end() + spaces);
-        let title = format!("remove {}", code(&format!("&{}", anchor.name)));
+        let title = format!("remove {}", backticked(&format!("&{}", anchor.name)));
         context
-            .report(anchor.span, format!("the anchor {} is not used", code(&anchor.name)))
+            .report(anchor.span, format!("the anchor {} is not used", backticked(&anchor.name)))
             .help(title.as_str())
             .fix(Patch::safe(Some(Patch::raw(span, "")), title.as_str()));
     }

@@ -46,7 +46,7 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::yaml::{Map, Node, Value};
 
-use crate::models::words::{code, together};
+use crate::models::words::{backticked, backticked_short_list};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
@@ -152,10 +152,12 @@ fn compare(map: &Map, base: &Map, context: &mut RuleContext) {
         let keys = merged.entries.iter().map(|it| it.key.text.as_str()).take(MOST_KEYS);
         let lost: Vec<_> = keys.filter(|it| ours.get(it).is_none()).collect();
         if !lost.is_empty() {
-            let key = code(&entry.key.text);
+            let key = backticked(&entry.key.text);
             let are = if lost.len() == 1 { "is" } else { "are" };
-            let message =
-                format!("{key} replaces the merged {key}, so {} {are} missing", together(lost));
+            let message = format!(
+                "{key} replaces the merged {key}, so {} {are} missing",
+                backticked_short_list(lost)
+            );
             context
                 .report(entry.key.span, message)
                 .related(theirs.key.span, "this value is not used")

@@ -37,7 +37,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{Labels, Text, Variable};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -77,12 +77,12 @@ fn check_value(name: &str, text: &Text, context: &mut RuleContext) {
         return;
     }
 
-    let site = context.site(text.span());
+    let site = context.editable_entry_at(text.span());
     let quoted = site.and_then(|it| it.write(&format!("\"{written}\"")));
     let message = if in_variable(name, "Kx9-vTq27LmW").is_empty() {
-        format!("Docker changes {} to {}", code(written), code(&text.value))
+        format!("Docker changes {} to {}", backticked(written), backticked(&text.value))
     } else {
-        format!("Docker changes the value of {}, because it is not in quotes", code(name))
+        format!("Docker changes the value of {}, because it is not in quotes", backticked(name))
     };
     context
         .report(text, message)

@@ -21,7 +21,7 @@ use rustc_hash::{FxBuildHasher, FxHashMap};
 use crate::change::reach::names::{paths, words};
 use crate::change::reach::outline::command::ParsedCommand;
 use crate::change::reach::outline::syntax_error::{SyntaxError, SyntaxErrorPosition};
-use crate::repository::discovery::kind::{ScriptFormat, kind};
+use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::{MakeRule, path, recipes};
 
 /// The maximum size in bytes of a script's statements. A script that exceeds it is only searched for assignments.
@@ -181,7 +181,7 @@ impl ScriptOutline {
     pub(super) fn of(file: &str, text: &str, is_script: bool) -> Self {
         let mut outline = Self { is_script, ..Self::default() };
         let is_posix = !matches!(file.rsplit('.').next(), Some("ps1" | "bat" | "cmd"));
-        match kind(file) {
+        match detect_script_format(file) {
             Some(ScriptFormat::Shell) if is_script && is_posix => {
                 outline.add_possible_script(text, &StatementScope::default());
             }

@@ -19,7 +19,7 @@ use termcolor::NoColor;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::saved::changes::{Counterparts, SavedDiff};
 use crate::cli::error::Error;
-use crate::cli::error::shown;
+use crate::cli::error::path_for_display;
 use crate::cli::{terminal, write};
 use crate::deploy;
 use crate::masking::mask::stream;
@@ -84,7 +84,7 @@ pub(super) fn tip_for_report(args: &Arguments) -> Option<String> {
 fn differences(path: &Path, document: &CurrentChanges<String>) -> Result<Vec<String>, Error> {
     let text = deploy::read_text(path)?;
     let not_a_saved_diff = |why: &str| {
-        let text = format!("{} was not written by `diff --output`{why}", shown(path));
+        let text = format!("{} was not written by `diff --output`{why}", path_for_display(path));
         Error::usage(text)
     };
     let saved: Value = read_json(&text).map_err(|it| not_a_saved_diff(&format!(": {it}")))?;

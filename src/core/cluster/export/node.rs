@@ -114,7 +114,7 @@ fn lines(node: &Node, name: &str, address: &str) -> Vec<String> {
 
 /// Formats the memory of a node. A number of bytes gets a comment with the rounded amount.
 fn memory_line(bytes: i64) -> String {
-    let rounded = amount::memory(bytes);
+    let rounded = amount::format_memory(bytes);
     let line = memory(bytes);
     if line.starts_with("memory_bytes") { format!("{line}  # {rounded}") } else { line }
 }

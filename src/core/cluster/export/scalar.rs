@@ -57,7 +57,7 @@ pub(super) fn comment(text: &str) -> String {
 pub(super) fn cpus(nano: i64) -> String {
     let nano = nano.max(0);
     if nano % 10_000_000 == 0 {
-        format!("cpus: {}", amount::cpus(nano))
+        format!("cpus: {}", amount::format_cpus(nano))
     } else {
         format!("nano_cpus: {nano}")
     }

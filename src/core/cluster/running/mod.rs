@@ -37,9 +37,11 @@ use crate::swarm::newer::Api;
 use crate::swarm::spec::{Data, Driver, Map, NetworkSpec, ServiceSpec, Specs, TaskSpec};
 use crate::value::sha256::sha256;
 
-// The released API also has this name.
+// The released API also has these names.
 #[doc(hidden)]
 pub use self::DeployedState as Running;
+#[doc(hidden)]
+pub use self::belongs_to_stack as is_of;
 
 /// The services, networks, secrets and configs that exist before a deploy, by full name.
 ///
@@ -266,7 +268,8 @@ impl DeployedState {
         &'a self,
         stack: &'a str,
     ) -> impl Iterator<Item = (&'a str, &'a RunningService)> {
-        let own = self.services.iter().filter(move |(_, it)| is_of(&it.spec.labels, stack));
+        let own =
+            self.services.iter().filter(move |(_, it)| belongs_to_stack(&it.spec.labels, stack));
         own.map(|(name, it)| (name.as_str(), it))
     }
 
@@ -275,10 +278,10 @@ impl DeployedState {
     #[must_use]
     pub fn without_stack(&self, stack: &str) -> Self {
         let mut rest = self.clone();
-        rest.services.retain(|_, it| !is_of(&it.spec.labels, stack));
-        rest.networks.retain(|_, it| !is_of(&it.spec.labels, stack));
-        rest.secrets.retain(|_, it| !is_of(&it.labels, stack));
-        rest.configs.retain(|_, it| !is_of(&it.labels, stack));
+        rest.services.retain(|_, it| !belongs_to_stack(&it.spec.labels, stack));
+        rest.networks.retain(|_, it| !belongs_to_stack(&it.spec.labels, stack));
+        rest.secrets.retain(|_, it| !belongs_to_stack(&it.labels, stack));
+        rest.configs.retain(|_, it| !belongs_to_stack(&it.labels, stack));
         rest
     }
 
@@ -290,7 +293,7 @@ impl DeployedState {
 }
 
 /// Whether `labels` mark an object as part of `stack`.
-pub fn is_of(labels: &Map, stack: &str) -> bool {
+pub fn belongs_to_stack(labels: &Map, stack: &str) -> bool {
     labels.get(NAMESPACE_LABEL).is_some_and(|it| it == stack)
 }
 

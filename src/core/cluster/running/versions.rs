@@ -318,5 +318,5 @@ fn constraints(version: &TaskSpec) -> &[String] {
 }
 
 pub(super) fn is_database_image(name: &str) -> bool {
-    image::known(name).is_some_and(|it| it.product.kind == Kind::Database)
+    image::recognize_image(name).is_some_and(|it| it.product.kind == Kind::Database)
 }

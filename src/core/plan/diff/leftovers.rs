@@ -3,7 +3,7 @@
 use rustc_hash::FxHashSet;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cluster::running::{DeployedState, is_of};
+use crate::cluster::running::{DeployedState, belongs_to_stack};
 use crate::plan::diff::steps::DiffContext;
 use crate::plan::diff::users::used;
 use crate::plan::diff::{KeptVolume, Left, Object, Request, objects};
@@ -30,7 +30,7 @@ pub(super) fn objects(context: &DiffContext) -> Vec<Left> {
     for object in [Object::Network, Object::Secret, Object::Config] {
         let defined = defined_names(request.specs, object);
         for (name, labels) in existing_objects(request.running, object) {
-            if !is_of(labels, request.name) || defined.contains(name) {
+            if !belongs_to_stack(labels, request.name) || defined.contains(name) {
                 continue;
             }
 
@@ -71,7 +71,7 @@ pub(super) fn volumes(context: &DiffContext) -> Vec<KeptVolume> {
         of_stack.partition(|it| prune || context.keys.contains_key(it.name.as_str()));
 
     let others = running.services.values().map(|it| &it.spec);
-    let others = others.filter(|it| !is_of(&it.labels, name));
+    let others = others.filter(|it| !belongs_to_stack(&it.labels, name));
     let after_deploy = specs.services.values().chain(untouched).chain(others);
     let still_used: FxHashSet<&str> = after_deploy.flat_map(named).collect();
 

@@ -75,15 +75,15 @@ impl Request<'_> {
         name: &str,
         labels: &BTreeMap<String, String>,
     ) -> Option<Refusal> {
-        if !self.stack.unknown.is_final() {
+        if !self.stack.unknown.reaches_docker_unchanged() {
             return None;
         }
 
         refusals.into_iter().find(|refusal| {
             let is_of_name =
                 matches!(refusal.reason, Refused::ObjectName(..)) && name.contains("${");
-            let depends_on_variable =
-                !self.stack.given.is_empty() && (is_of_name || refusal.to_string().contains("${"));
+            let depends_on_variable = !self.stack.unknown_value_spans.is_empty()
+                && (is_of_name || refusal.to_string().contains("${"));
             !depends_on_variable && !is_from_guessed_name(self.stack, refusal, name, labels)
         })
     }

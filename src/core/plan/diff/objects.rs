@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 
-use crate::cluster::running::{Content, RunningNetwork, RunningObject, is_of};
+use crate::cluster::running::{Content, RunningNetwork, RunningObject, belongs_to_stack};
 use crate::plan::diff::compare::{Difference, compare};
 use crate::plan::diff::reveal::reveal;
 use crate::plan::diff::services::{self, name};
@@ -60,7 +60,7 @@ pub(super) fn networks(request: &Request) -> Vec<Change> {
         let refusal = request.first_certain(validate::network(spec), &spec.name, &spec.labels);
         changes.push(match (request.running.networks.get(name), refusal) {
             // Docker looks only for networks with the stack's label, and never updates them.
-            (Some(existing), _) if is_of(&existing.spec.labels, request.name) => {
+            (Some(existing), _) if belongs_to_stack(&existing.spec.labels, request.name) => {
                 let fields = network_fields(existing, spec, span);
                 Change { fields, ..change(Outcome::None) }.with_worst_outcome()
             }
@@ -172,7 +172,7 @@ fn change(
         change.remarks.extend(users_remark(request, &change));
     }
 
-    if !is_of(&old.labels, request.name) {
+    if !belongs_to_stack(&old.labels, request.name) {
         change.remarks.push(Remark::TakenOver);
     }
     change
@@ -200,7 +200,7 @@ fn same_content_remark(
             Content::Hash(other, _) => other == hash,
             _ => name.ends_with(&hash[..8]),
         };
-        is_same && name.contains(key.as_str()) && is_of(&it.labels, request.name)
+        is_same && name.contains(key.as_str()) && belongs_to_stack(&it.labels, request.name)
     };
 
     let (name, _) = kind.running(request).iter().find(is_twin)?;
@@ -353,7 +353,7 @@ impl DataKind {
 
 fn real_name<T>(request: &Request, it: &Named<T>, own: Option<&Text>) -> String {
     match text(own) {
-        "" => Namespace(request.name).name_of(&it.name.value),
+        "" => Namespace(request.name).qualify(&it.name.value),
         name => name.to_owned(),
     }
 }

@@ -200,7 +200,7 @@ pub(super) fn problems(stack: &stack::Stack, stage: Stage) -> impl Iterator<Item
     };
 
     // Another file or an earlier step may repair the stack.
-    let is_certain = stack.unknown.is_final();
+    let is_certain = stack.unknown.reaches_docker_unchanged();
     let refused = move |problem: &&Problem| {
         is_certain && problem.refusal.as_ref().is_some_and(|it| Some(it.step) == step)
     };

@@ -70,7 +70,7 @@ pub(super) fn differences(
 /// like one item that is removed and one that is added. Such pairs are joined.
 fn with_unknown_values(all: Vec<Difference>, names: &Placeholders) -> Vec<Difference> {
     let (mut open, others): (Vec<_>, _) =
-        all.into_iter().filter(|it| !it.is_order).partition(|it| names.are_in(&text(it)));
+        all.into_iter().filter(|it| !it.is_order).partition(|it| names.occur_in(&text(it)));
 
     for other in others.into_iter().filter(|it| it.old.is_none() || it.new.is_none()) {
         let is_counterpart = |item: &&mut Difference| {
@@ -88,7 +88,7 @@ fn with_unknown_values(all: Vec<Difference>, names: &Placeholders) -> Vec<Differ
 
 /// Whether an unknown value decides if the difference exists, or what it does.
 fn is_open(difference: &Difference, names: &Placeholders) -> bool {
-    if !names.are_in(&text(difference)) {
+    if !names.occur_in(&text(difference)) {
         return false;
     }
     if matches!(effect_of(difference), Effect::WhereAllowed | Effect::Scale) {

@@ -1,6 +1,6 @@
 //! The last step of a deploy: Docker creates and updates services, and Swarm can refuse them.
 
-use crate::cluster::running::{RunningService, Shortfall, is_of, shortfall};
+use crate::cluster::running::{RunningService, Shortfall, belongs_to_stack, shortfall};
 use crate::plan::diff::services::{IMAGE_PATH, ServicePair};
 use crate::plan::diff::steps::DiffContext;
 use crate::plan::diff::{
@@ -86,7 +86,10 @@ fn service_change(
 /// Returns the running version of a service, if it belongs to this stack.
 fn own_service<'a>(request: &Request<'a>, new: &ServiceSpec) -> Option<Cow<'a, RunningService>> {
     let running = request.running;
-    let own = running.services.get(&new.name).filter(|it| is_of(&it.spec.labels, request.name))?;
+    let own = running
+        .services
+        .get(&new.name)
+        .filter(|it| belongs_to_stack(&it.spec.labels, request.name))?;
     Some(if running.unseen.networks {
         Cow::Owned(in_networks_of(own, new))
     } else {

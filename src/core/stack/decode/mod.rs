@@ -151,7 +151,7 @@ impl StackDecoder<'_> {
         range: &Range<usize>,
     ) -> ValueLocation {
         let whole = match self.unknown.text(place) {
-            Some(whole) if !self.unknown.names.are_in(piece) => whole,
+            Some(whole) if !self.unknown.names.occur_in(piece) => whole,
             _ => return place.inner(range),
         };
 

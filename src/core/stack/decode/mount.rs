@@ -52,7 +52,7 @@ impl StackDecoder<'_> {
         // marks it as unknown. Otherwise the flag is known even if the paths are not: the empty piece has no
         // unknown part, and so yields a known place.
         let may_be_read_only =
-            short.ignored_options.iter().any(|it| self.unknown.names.are_in(&it.text));
+            short.ignored_options.iter().any(|it| self.unknown.names.occur_in(&it.text));
         let flag_place = if may_be_read_only {
             item.place
         } else {

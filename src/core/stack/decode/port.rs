@@ -69,7 +69,7 @@ impl StackDecoder<'_> {
             Err(_) => Spanned::new(1, place),
         };
         let protocol_place =
-            if is_one_variable || placeholders.are_in(protocol) { place } else { known_place };
+            if is_one_variable || placeholders.occur_in(protocol) { place } else { known_place };
         let protocol = placeholder::replace(protocol, "tcp").to_ascii_lowercase();
 
         Port {

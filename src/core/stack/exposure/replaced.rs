@@ -31,7 +31,7 @@ pub(super) fn remove(
         let text = &sources.get(source).text;
         let marks = marks_by_source
             .entry(source)
-            .or_insert_with(|| marks::find(text, &stack.unknown.marks));
+            .or_insert_with(|| marks::find(text, &stack.unknown.substitution_markers));
         let is_marked = is_filled_in(text, &range, marks);
 
         let value = text.get(range).unwrap_or_default();

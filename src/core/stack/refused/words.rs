@@ -7,7 +7,7 @@ use crate::stack::refused::{
     Amount, Choice, NameFault, ReferenceFault, Refused, TemplateFault, Templated,
 };
 use crate::value::number;
-use crate::value::quote::quote;
+use crate::value::quote::go_quote;
 
 impl fmt::Display for Refused {
     #[expect(clippy::too_many_lines, reason = "one table of messages")]
@@ -67,7 +67,7 @@ impl fmt::Display for Refused {
                 f.write_str("ContainerSpec: image reference must be provided")
             }
             Self::Image { image } => {
-                write!(f, "ContainerSpec: {} is not a valid repository/tag", quote(image))
+                write!(f, "ContainerSpec: {} is not a valid repository/tag", go_quote(image))
             }
             Self::MountTaken { target } => {
                 write!(f, "ContainerSpec: duplicate mount point: {target}")
@@ -109,7 +109,7 @@ impl fmt::Display for Refused {
             Self::IngressAttachable => f.write_str("ingress network cannot be attachable"),
             Self::IngressAttached { name } => {
                 let message = "Service cannot be explicitly attached to the ingress network";
-                write!(f, "{message} {}", quote(name))
+                write!(f, "{message} {}", go_quote(name))
             }
             Self::DriverName => f.write_str("secret driver must have a name"),
             Self::Size { object, limit } => {
@@ -122,12 +122,12 @@ impl fmt::Display for Refused {
 
 fn word_refused(choice: Choice, word: &str, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     match choice {
-        Choice::EndpointMode => write!(f, "invalid resolution mode: {}", quote(word)),
+        Choice::EndpointMode => write!(f, "invalid resolution mode: {}", go_quote(word)),
         Choice::FailureAction => write!(f, "unrecognized update failure action {word}"),
         Choice::UpdateOrder => write!(f, "unrecognized update order {word}"),
-        Choice::RestartCondition => write!(f, "invalid RestartCondition: {}", quote(word)),
-        Choice::MountType => write!(f, "invalid MountType: {}", quote(word)),
-        Choice::Propagation => write!(f, "invalid MountPropagation: {}", quote(word)),
+        Choice::RestartCondition => write!(f, "invalid RestartCondition: {}", go_quote(word)),
+        Choice::MountType => write!(f, "invalid MountType: {}", go_quote(word)),
+        Choice::Propagation => write!(f, "invalid MountPropagation: {}", go_quote(word)),
     }
 }
 
@@ -168,22 +168,22 @@ fn template(of: &Templated, fault: &TemplateFault, f: &mut fmt::Formatter<'_>) -
     const MOUNTS: &str = "expanding mounts failed: expanding";
     match of {
         Templated::Env(entry) => {
-            write!(f, "expanding env failed: expanding env {}: {fault}", quote(entry))
+            write!(f, "expanding env failed: expanding env {}: {fault}", go_quote(entry))
         }
         Templated::MountSource(text) => {
-            write!(f, "{MOUNTS} mount source {}: {fault}", quote(text))
+            write!(f, "{MOUNTS} mount source {}: {fault}", go_quote(text))
         }
         Templated::MountTarget(text) => {
-            write!(f, "{MOUNTS} mount target {}: {fault}", quote(text))
+            write!(f, "{MOUNTS} mount target {}: {fault}", go_quote(text))
         }
         Templated::VolumeLabel(key, value) => {
-            let key = quote(key);
-            let value = quote(value);
+            let key = go_quote(key);
+            let value = go_quote(value);
             write!(f, "{MOUNTS} volume labels: expanding map entry {key}={value}: {fault}")
         }
         Templated::DriverOption(key, value) => {
-            let key = quote(key);
-            let value = quote(value);
+            let key = go_quote(key);
+            let value = go_quote(value);
             write!(f, "{MOUNTS} volume driver config: expanding map entry {key}={value}: {fault}")
         }
         Templated::Hostname => write!(f, "expanding hostname failed: {fault}"),

@@ -178,7 +178,7 @@ impl SpecConverter<'_> {
     ///
     /// In case of doubt it counts as existing, as with an unknown variable in its name or in `external`.
     fn exists(&mut self, object: Object, name: &str, place: crate::source::ValueLocation) -> bool {
-        if self.stack.unknown_values.names.are_in(name) {
+        if self.stack.unknown_values.names.occur_in(name) {
             return true;
         }
 
@@ -241,7 +241,9 @@ impl SpecConverter<'_> {
             [] => return Privileges::default(),
             // The source is a file or the registry.
             [_] if config.is_empty() => Ok(String::new()),
-            [_] if self.stack.unknown_values.names.are_in(config) => return Privileges::default(),
+            [_] if self.stack.unknown_values.names.occur_in(config) => {
+                return Privileges::default();
+            }
             [_] => self.runtime_config(config, configs),
             _ => Err(CredentialFault::Sources(given)),
         };
@@ -265,7 +267,7 @@ impl SpecConverter<'_> {
         key: &str,
         configs: &[ConfigReference],
     ) -> Result<String, CredentialFault> {
-        let names = [key, &self.namespace.name_of(key)];
+        let names = [key, &self.namespace.qualify(key)];
         let found =
             configs.iter().find(|it| it.runtime.is_some() && names.contains(&it.name.as_str()));
         found

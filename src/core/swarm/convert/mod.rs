@@ -153,7 +153,7 @@ impl SpecConverter<'_> {
     /// Returns the name in the swarm of the definition `key`, whose own `name` overrides it.
     fn full_name(&self, key: &str, name: Option<&crate::stack::model::Text>) -> String {
         name.filter(|it| !it.value.is_empty())
-            .map_or_else(|| self.namespace.name_of(key), |it| it.value.clone())
+            .map_or_else(|| self.namespace.qualify(key), |it| it.value.clone())
     }
 
     fn namespace_label(&self, mut labels: BTreeMap<String, String>) -> BTreeMap<String, String> {

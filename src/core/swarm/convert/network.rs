@@ -164,7 +164,7 @@ fn used_networks(stack: &Stack) -> BTreeMap<&str, ValueLocation> {
             used.entry(DEFAULT).or_insert(service.name.place);
         }
         for Named { name, .. } in &service.networks {
-            if !stack.unknown_values.names.are_in(&name.value) {
+            if !stack.unknown_values.names.occur_in(&name.value) {
                 used.entry(&name.value).or_insert(name.place);
             }
         }

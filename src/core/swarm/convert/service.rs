@@ -44,7 +44,7 @@ impl SpecConverter<'_> {
         labels.insert(IMAGE_LABEL.to_owned(), owned(service.image.as_ref()));
 
         ServiceSpec {
-            name: self.namespace.name_of(&service.name.value),
+            name: self.namespace.qualify(&service.name.value),
             labels,
             task_template: TaskSpec {
                 container_spec,

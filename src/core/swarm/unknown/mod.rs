@@ -75,7 +75,7 @@ impl ServiceUnknowns {
             port["TargetPort"] = 0.into();
             let text = port.to_string();
             names.extend(self.names.names_in(&text).map(str::to_owned));
-            if !self.names.are_in(&text) {
+            if !self.names.occur_in(&text) {
                 known.extend(serde_json::from_value(port).ok());
             }
         }

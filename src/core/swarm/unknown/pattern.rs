@@ -11,7 +11,7 @@ pub(crate) fn is_within(sent: &Value, stored: &Value) -> bool {
 
 fn has_unknown(value: &Value, names: &Placeholders) -> bool {
     match value {
-        Value::String(text) => names.are_in(text),
+        Value::String(text) => names.occur_in(text),
         Value::Array(items) => items.iter().any(|it| has_unknown(it, names)),
         Value::Object(fields) => fields.values().any(|it| has_unknown(it, names)),
         _ => false,
@@ -23,7 +23,7 @@ fn has_unknown(value: &Value, names: &Placeholders) -> bool {
 pub(crate) fn may_equal(pattern: &Value, value: &Value, names: &Placeholders) -> bool {
     match (pattern, value) {
         (Value::String(one), Value::String(other)) => names.may_equal(one, other),
-        (Value::String(text), _) | (_, Value::String(text)) => names.are_in(text),
+        (Value::String(text), _) | (_, Value::String(text)) => names.occur_in(text),
         (Value::Object(fields), Value::Object(others)) => fields.iter().all(|(key, it)| {
             let other = others.get(key).unwrap_or(&Value::Null);
             key.ends_with("ID") && key.len() > 3 || may_equal(it, other, names)

@@ -22,11 +22,11 @@ pub fn withdraw(stack: &Stack, namespace: &str, specs: &mut Specs, facts: &mut S
     }
 
     let names = Arc::new(stack.unknown_values.names.clone());
-    for network in specs.networks.values_mut().filter(|it| names.are_in(&it.driver)) {
+    for network in specs.networks.values_mut().filter(|it| names.occur_in(&it.driver)) {
         "overlay".clone_into(&mut network.driver);
     }
 
-    let has_unknown_driver = |it: &&Named<Volume>| names.are_in(text(it.driver.as_ref()));
+    let has_unknown_driver = |it: &&Named<Volume>| names.occur_in(text(it.driver.as_ref()));
     let volumes = stack.volumes.iter().filter(has_unknown_driver);
     let drivers = volumes.map(|it| (it.name.value.as_str(), text(it.driver.as_ref()))).collect();
     let mut work = Withdrawal { stack, namespace, names: &names, drivers, parts: Vec::new() };
@@ -116,14 +116,14 @@ impl<'a> Withdrawal<'a> {
         let task = &mut spec.task_template;
         if let Some(placement) = &mut task.placement {
             let names = self.names;
-            let is_unknown = |it: &mut String| names.are_in(it) && may_be_valid(it);
+            let is_unknown = |it: &mut String| names.occur_in(it) && may_be_valid(it);
             for constraint in placement.constraints.extract_if(.., is_unknown) {
                 self.add_item(CONSTRAINTS, constraint.into());
             }
         }
 
         // The converter has left out the networks that it cannot look up.
-        for network in service.networks.iter().filter(|it| self.names.are_in(&it.name.value)) {
+        for network in service.networks.iter().filter(|it| self.names.occur_in(&it.name.value)) {
             self.add_item("/TaskTemplate/Networks", network.name.value.as_str().into());
         }
 
@@ -203,7 +203,7 @@ impl<'a> Withdrawal<'a> {
 
         // A short port has one text, so each unknown number is named after its variables.
         let only_variables = |value: Value| match value.as_str() {
-            Some(text) if port.short && self.names.are_in(text) => {
+            Some(text) if port.short && self.names.occur_in(text) => {
                 let variables = self.names.names_in(text).map(|name| ["${", name, "}"].concat());
                 variables.collect::<String>().into()
             }
@@ -231,20 +231,20 @@ impl<'a> Withdrawal<'a> {
 
         let has_unknown_flag = self.unknown(at(mount.read_only.as_ref())).is_some();
         let has_unknown_type = self.unknown(at(mount.kind.as_ref())).is_some() && !is_short_bind;
-        let has_unknown_volume = is_volume && (self.names.are_in(source) || driver.is_some());
+        let has_unknown_volume = is_volume && (self.names.occur_in(source) || driver.is_some());
         if !(has_unknown_flag || has_unknown_type || has_unknown_volume) {
             return false;
         }
 
         // The part names the source only if it is unknown. A volume's name gets the stack's prefix.
-        let source = if !self.names.are_in(source) {
+        let source = if !self.names.occur_in(source) {
             String::new()
         } else if is_volume && !source.starts_with('$') {
-            Namespace(self.namespace).name_of(source)
+            Namespace(self.namespace).qualify(source)
         } else {
             source.to_owned()
         };
-        let kind = mount.kind.as_ref().filter(|it| self.names.are_in(it));
+        let kind = mount.kind.as_ref().filter(|it| self.names.occur_in(it));
         let item = json!({
             "Type": self.value(kind),
             "Source": source,

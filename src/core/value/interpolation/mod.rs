@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use scan::{DollarScanner, DollarSyntax};
 
-use crate::value::quote::quote;
+use crate::value::quote::go_quote;
 
 /// The result of interpolating a string, and the variables that it uses.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -103,7 +103,7 @@ impl Error {
     /// Returns Docker's message for the value at `path`, such as `services.web.image`. A list item
     /// is written as `[]`.
     pub fn message(&self, path: &str) -> String {
-        let shown = quote(&self.to_string());
+        let shown = go_quote(&self.to_string());
         format!(
             "invalid interpolation format for {path}: {shown}; you may need to escape any $ with another $"
         )

@@ -6,7 +6,7 @@ mod float;
 pub use crate::compat::{atoi, parse_float};
 pub use float::read_float;
 
-use crate::value::quote::quote;
+use crate::value::quote::go_quote;
 
 /// Parses a decimal integer, like Go's `strconv.Atoi`.
 pub fn read_integer(text: &str) -> Result<i64, Error> {
@@ -50,7 +50,7 @@ fn format_general(number: f64, threshold: i32) -> String {
 
 /// The error for an invalid number, like Go's `strconv.NumError`.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("strconv.{function}: parsing {}: {fault}", quote(text))]
+#[error("strconv.{function}: parsing {}: {fault}", go_quote(text))]
 pub struct Error {
     /// The name of the Go function, which appears in the message.
     function: &'static str,

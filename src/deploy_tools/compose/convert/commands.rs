@@ -25,7 +25,7 @@ impl ComposeConverter<'_, '_> {
             let Some(line) = node.as_text() else { continue };
             let (words, is_cut) = as_compose_splits(line);
             if is_cut {
-                self.decide(key, node.span(), "", NO_SHELL);
+                self.note_decision_needed(key, node.span(), "", NO_SHELL);
             }
             if words != line {
                 tree::set_text(node, words);
@@ -46,14 +46,18 @@ impl ComposeConverter<'_, '_> {
                 tree::remove(service, "command").filter(|it| !nodes::is_blank(&it.node))
             {
                 nodes::set(service, &["entrypoint"], command.node);
-                self.translated("entrypoint", span, "`command` replaces the empty `entrypoint`");
+                self.note_translation(
+                    "entrypoint",
+                    span,
+                    "`command` replaces the empty `entrypoint`",
+                );
             } else {
-                self.decide("entrypoint", span, "", NOT_EMPTIED);
+                self.note_decision_needed("entrypoint", span, "", NOT_EMPTIED);
             }
         } else if let Some(command) = service.get("command").filter(|it| is_empty(it))
             && service.get("entrypoint").is_none_or(Node::is_null)
         {
-            self.decide("command", command.span(), "", NOT_EMPTIED);
+            self.note_decision_needed("command", command.span(), "", NOT_EMPTIED);
         }
     }
 
@@ -62,7 +66,7 @@ impl ComposeConverter<'_, '_> {
         if self.value(check.get("disable")) == "true"
             && let Some(test) = tree::remove(check, "test")
         {
-            self.translated(
+            self.note_translation(
                 "healthcheck",
                 test.key.span,
                 "the test of a disabled check is removed",

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use swarm_plan_core::source::{SourceId, Sources, Span, clean};
+use swarm_plan_core::source::{SourceId, Sources, Span, normalize_path};
 use swarm_plan_core::yaml::Node;
 
 use crate::deploy_tools::compose::convert::steps::SetupStep;
@@ -31,9 +31,9 @@ const FIXED: ConversionTopic = (
 ///
 /// Each difference becomes a note on the object that [`Self::enter`] selected. There are three kinds:
 ///
-/// - [`Self::translated`]: the meaning is the same, as when `container_name` becomes a network alias.
+/// - [`Self::note_translation`]: the meaning is the same, as when `container_name` becomes a network alias.
 /// - [`Self::remark`]: a swarm behaves differently, as when a port goes through the routing mesh.
-/// - [`Self::decide`]: the user must review a choice, as when the port `127.0.0.1:80:80` is left out.
+/// - [`Self::note_decision_needed`]: the user must review a choice, as when the port `127.0.0.1:80:80` is left out.
 ///
 /// Unlike `ComposeConfigPrinter`, which predicts what `docker compose config` gives Docker, it keeps variables as
 /// references wherever it can.
@@ -140,11 +140,17 @@ impl<'a, 'r> ComposeConverter<'a, 'r> {
         self.notes.push(ConversionNote { kind, path, span, message, item, choices });
     }
 
-    pub(super) fn translated(&mut self, key: &str, span: Span, message: &str) {
+    pub(super) fn note_translation(&mut self, key: &str, span: Span, message: &str) {
         self.note(ConversionNoteKind::Translation, key, span, "", (message, ""));
     }
 
-    pub(super) fn decide(&mut self, key: &str, span: Span, item: &str, topic: ConversionTopic) {
+    pub(super) fn note_decision_needed(
+        &mut self,
+        key: &str,
+        span: Span,
+        item: &str,
+        topic: ConversionTopic,
+    ) {
         self.note(ConversionNoteKind::Decision, key, span, item, topic);
     }
 
@@ -166,7 +172,7 @@ impl<'a, 'r> ComposeConverter<'a, 'r> {
     pub(super) fn fixed(&mut self, key: &str, node: &Node) -> String {
         let names = template::names_in(node.as_text().unwrap_or_default());
         if !names.is_empty() {
-            self.decide(key, node.span(), &names.join(", "), FIXED);
+            self.note_decision_needed(key, node.span(), &names.join(", "), FIXED);
         }
         self.value(Some(node))
     }
@@ -180,8 +186,8 @@ impl<'a, 'r> ComposeConverter<'a, 'r> {
     pub(super) fn resolve(&self, value: &str) -> PathBuf {
         let home = self.request.variables.get("HOME");
         match (value.strip_prefix("~/"), home) {
-            (Some(rest), Some(home)) => clean(&Path::new(home).join(rest)),
-            _ => clean(&self.base().join(value)),
+            (Some(rest), Some(home)) => normalize_path(&Path::new(home).join(rest)),
+            _ => normalize_path(&self.base().join(value)),
         }
     }
 

@@ -66,7 +66,7 @@ impl ComposeConverter<'_, '_> {
             let is_optional =
                 item.get("required").is_some_and(|it| self.value(Some(it)) == "false");
             if is_optional && !self.exists(&path) {
-                self.decide(
+                self.note_decision_needed(
                     "env_file",
                     item.span(),
                     path_node.as_text().unwrap_or_default(),
@@ -77,7 +77,11 @@ impl ComposeConverter<'_, '_> {
 
             let source = self.read(&path, Some(path_node.span()))?;
             if item.as_map().is_some() {
-                self.translated("env_file", item.span(), "an env file is named by its path alone");
+                self.note_translation(
+                    "env_file",
+                    item.span(),
+                    "an env file is named by its path alone",
+                );
             }
 
             // A later file wins, so its variables replace those that were to move.
@@ -119,7 +123,7 @@ impl ComposeConverter<'_, '_> {
             self.has_password |= text.contains('\n') || known.iter().any(has_password);
 
             nodes::add_pair(service, "environment", &name, &text, span);
-            self.translated("env_file", span, &format!("`{name}` moves to `environment`"));
+            self.note_translation("env_file", span, &format!("`{name}` moves to `environment`"));
         }
     }
 
@@ -201,12 +205,12 @@ impl ComposeConverter<'_, '_> {
             let has_variables = !template::names_in(text).is_empty();
             let must_move = has_variables || text.contains(['\n', '\r']);
             if is_ignored && self.expand(text).contains(['\n', '\r']) {
-                self.decide("env_file", line.span, &line.name, NOT_MOVED);
+                self.note_decision_needed("env_file", line.span, &line.name, NOT_MOVED);
             } else if !is_ignored && must_move {
                 moved.push(line);
             } else {
                 if has_variables {
-                    self.decide("env_file", line.span, &line.name, FILLED_IN);
+                    self.note_decision_needed("env_file", line.span, &line.name, FILLED_IN);
                 }
                 docker_lines.push(format!(
                     "{}={}",
@@ -216,7 +220,11 @@ impl ComposeConverter<'_, '_> {
             }
         }
 
-        self.translated("env_file", item.span(), "an env file is copied in the syntax of Docker");
+        self.note_translation(
+            "env_file",
+            item.span(),
+            "an env file is copied in the syntax of Docker",
+        );
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         let copy = self.add_file(&name, docker_lines.join("\n") + "\n", true);
         // The copy has values that the user keeps out of Git, so Git must ignore it too.
@@ -235,12 +243,16 @@ impl ComposeConverter<'_, '_> {
             let path = self.resolve(&self.value(Some(item)));
             // Text that the user keeps out of Git must not end up in the stack file.
             if self.request.disk.is_ignored(&path) {
-                self.decide("label_file", item.span(), "", NOT_MOVED);
+                self.note_decision_needed("label_file", item.span(), "", NOT_MOVED);
                 continue;
             }
             let source = self.read(&path, Some(item.span()))?;
             lines.extend(self.read_and_inline_env_file(source, &mut earlier_values)?);
-            self.translated("label_file", item.span(), "`label_file` is copied into `labels`");
+            self.note_translation(
+                "label_file",
+                item.span(),
+                "`label_file` is copied into `labels`",
+            );
         }
 
         for (index, line) in lines.iter().enumerate() {

@@ -76,7 +76,7 @@ impl ComposeConverter<'_, '_> {
         service: &Node,
         targets: &[String],
     ) -> Option<(&'static str, ConversionNoteKind)> {
-        let known = image::known(name)?;
+        let known = image::recognize_image(name)?;
         let paths_of_all_versions = || known.product.data.iter().map(|(_, path)| *path);
         // The directory can depend on the version. If the tag does not tell, prefer one that the service mounts.
         let mounted = paths_of_all_versions().find(|it| is_mounted(it, targets));

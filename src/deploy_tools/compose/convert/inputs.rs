@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use swarm_plan_core::source::{SourceId, Span, clean};
+use swarm_plan_core::source::{SourceId, Span, normalize_path};
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::yaml::{Document, Node};
 
@@ -90,7 +90,7 @@ impl ComposeConverter<'_, '_> {
             ("version", "`version` is removed, because it limits the keys that Docker accepts"),
         ] {
             if let Some(entry) = tree::remove(&mut root, key) {
-                self.translated(key, entry.key.span, why);
+                self.note_translation(key, entry.key.span, why);
             }
         }
 
@@ -101,7 +101,12 @@ impl ComposeConverter<'_, '_> {
     /// Reports the files and services that were merged in, and the variables that this renamed.
     fn note_merges(&mut self, project: &ComposeProject) {
         for RenamedVariable { span, old, new } in &project.renamed {
-            self.decide("include", *span, &format!("{old} becomes {new}"), OWN_VARIABLES);
+            self.note_decision_needed(
+                "include",
+                *span,
+                &format!("{old} becomes {new}"),
+                OWN_VARIABLES,
+            );
         }
 
         for merge in &project.merges {
@@ -121,7 +126,7 @@ impl ComposeConverter<'_, '_> {
             };
             if self.compose_files.contains(&span.source) {
                 self.enter(&owner);
-                self.translated(key, span, message);
+                self.note_translation(key, span, message);
             }
         }
     }
@@ -131,7 +136,7 @@ impl ComposeConverter<'_, '_> {
     fn may_copy(&mut self, source: SourceId) -> Result<bool, InvalidProject> {
         let name = &self.sources.get(source).name;
         let disk = self.request.disk;
-        if !disk.is_ignored(&clean(&self.request.directory.join(name))) {
+        if !disk.is_ignored(&normalize_path(&self.request.directory.join(name))) {
             return Ok(true);
         }
         if disk.is_ignored(&self.request.output) {
@@ -139,7 +144,7 @@ impl ComposeConverter<'_, '_> {
             return Ok(true);
         }
         if self.overrides.contains(&source) {
-            self.decide("", Span::new(source, 0, 0), "", IGNORED_OVERRIDE);
+            self.note_decision_needed("", Span::new(source, 0, 0), "", IGNORED_OVERRIDE);
             return Ok(false);
         }
 
@@ -161,7 +166,7 @@ impl ComposeConverter<'_, '_> {
             self.read_dotenv(&here)?;
             let listed = self.expand("${COMPOSE_FILE}");
             let listed = std::env::split_paths(&listed).filter(|it| !it.as_os_str().is_empty());
-            files = listed.map(|it| clean(&here.join(it))).collect();
+            files = listed.map(|it| normalize_path(&here.join(it))).collect();
         }
 
         if files.is_empty() { self.default_files(&here) } else { Ok(files) }

@@ -147,7 +147,7 @@ impl ComposeConverter<'_, '_> {
         }
 
         if matches!(path[..], [_, _, "oom_score_adj"]) {
-            self.decide(key, span, "", OOM_SCORE);
+            self.note_decision_needed(key, span, "", OOM_SCORE);
         }
 
         // A setting of an object goes once all its keys have gone.
@@ -190,7 +190,7 @@ impl ComposeConverter<'_, '_> {
             // Docker rejects here.
             _ => {
                 let message = format!("`{name}` is removed, because it has no effect");
-                self.translated(key, span, &message);
+                self.note_translation(key, span, &message);
                 Ok(false)
             }
         }
@@ -224,7 +224,11 @@ impl ComposeConverter<'_, '_> {
         };
 
         if let Some(value) = value {
-            self.translated(key, node.span(), "a value is written in the type that Docker wants");
+            self.note_translation(
+                key,
+                node.span(),
+                "a value is written in the type that Docker wants",
+            );
             *node = nodes::new(value, node.span());
         }
     }

@@ -105,10 +105,10 @@ impl ComposeConverter<'_, '_> {
 
             self.mount_options(&mut item)?;
             if mount.kind == Some(MountType::Image) {
-                self.decide("volumes", span, &mount.source, IMAGE_MOUNT);
+                self.note_decision_needed("volumes", span, &mount.source, IMAGE_MOUNT);
             } else if mount.kind == Some(MountType::Volume) && self.expand(&mount.source).is_empty()
             {
-                self.decide("volumes", span, &mount.target, ANONYMOUS);
+                self.note_decision_needed("volumes", span, &mount.target, ANONYMOUS);
             } else if self.is_local(&mount, span, root)? {
                 let shown = format!("{}:{}", mount.source, mount.target);
                 self.note(ConversionNoteKind::Remark, "volumes", span, &shown, STORAGE);
@@ -268,7 +268,7 @@ impl ComposeConverter<'_, '_> {
         nodes::push(service, &[section], reference);
 
         self.replaced_mounts.insert(span);
-        self.translated("volumes", span, &format!("a read-only file becomes a {word}"));
+        self.note_translation("volumes", span, &format!("a read-only file becomes a {word}"));
         true
     }
 
@@ -282,7 +282,7 @@ impl ComposeConverter<'_, '_> {
             tree::get_mut(item, &["tmpfs", "size"]).filter(|it| it.as_text().is_some())
         {
             *size = self.bytes("volumes", size)?;
-            self.translated("volumes", span, "the size of a tmpfs is written in bytes");
+            self.note_translation("volumes", span, "the size of a tmpfs is written in bytes");
         }
         Ok(())
     }
@@ -315,7 +315,7 @@ impl ComposeConverter<'_, '_> {
                 if name == "selinux" {
                     self.remark("volumes", span, SELINUX);
                 } else if !is_kept && !nodes::is_blank(&option.node) {
-                    self.decide(
+                    self.note_decision_needed(
                         "volumes",
                         nodes::extent(option),
                         &format!("{group}.{name}"),
@@ -349,14 +349,18 @@ impl ComposeConverter<'_, '_> {
             let target = fields(text)[0];
             let options = text[target.len()..].trim_start_matches(':');
             let size = self.tmpfs_size(options, item.span())?;
-            self.translated("tmpfs", item.span(), "`tmpfs` becomes a mount");
+            self.note_translation("tmpfs", item.span(), "`tmpfs` becomes a mount");
             wanted.push((nodes::text(target, item.span()), size));
         }
 
         if let Some(entry) =
             tree::remove(service, "shm_size").filter(|it| !self.value(Some(&it.node)).is_empty())
         {
-            self.translated("shm_size", entry.key.span, "`shm_size` becomes a tmpfs on `/dev/shm`");
+            self.note_translation(
+                "shm_size",
+                entry.key.span,
+                "`shm_size` becomes a tmpfs on `/dev/shm`",
+            );
             wanted.push((
                 nodes::text("/dev/shm", entry.key.span),
                 Some(self.bytes("shm_size", &entry.node)?),
@@ -390,7 +394,7 @@ impl ComposeConverter<'_, '_> {
                     size = Some(self.bytes("tmpfs", &nodes::text(value, span))?);
                 }
                 _ if matches!(option, "" | "rw" | "noexec" | "nosuid" | "nodev") => {}
-                _ => self.decide("tmpfs", span, option, MOUNT_OPTION),
+                _ => self.note_decision_needed("tmpfs", span, option, MOUNT_OPTION),
             }
         }
         Ok(size)

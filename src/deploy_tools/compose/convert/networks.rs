@@ -93,7 +93,7 @@ impl ComposeConverter<'_, '_> {
             {
                 let new = nodes::free_name(&old.replace('.', "-"), |it| objects.get(it).is_some());
                 self.enter(&[section, &new]);
-                self.translated(
+                self.note_translation(
                     "",
                     span,
                     &format!("`{old}` becomes `{new}`, because Swarm rejects names with a dot"),
@@ -130,14 +130,18 @@ impl ComposeConverter<'_, '_> {
 
         self.extra_hosts(service);
         if let Some(links) = tree::remove(service, "links") {
-            self.translated(
+            self.note_translation(
                 "links",
                 links.key.span,
                 "`links` become aliases of the linked services",
             );
         }
         if let Some(name) = tree::remove(service, "container_name") {
-            self.translated("container_name", name.key.span, "`container_name` becomes an alias");
+            self.note_translation(
+                "container_name",
+                name.key.span,
+                "`container_name` becomes an alias",
+            );
             aliases.push(name.node);
         }
         aliases.retain(|it| it.as_text() != Some(self.owner()) && !self.value(Some(it)).is_empty());
@@ -216,12 +220,12 @@ impl ComposeConverter<'_, '_> {
         match mode {
             "host" => {
                 let message = "`network_mode` becomes the external network `host`";
-                self.translated("network_mode", span, message);
+                self.note_translation("network_mode", span, message);
                 let keys = [("name", nodes::text("host", span)), ("external", yes())];
                 Some(("host".to_owned(), nodes::mapping(keys, span)))
             }
             "none" => {
-                self.decide("network_mode", span, "", NO_NETWORK);
+                self.note_decision_needed("network_mode", span, "", NO_NETWORK);
                 Some((
                     format!("{}-only", self.owner()),
                     nodes::mapping([("internal", yes())], span),
@@ -233,7 +237,7 @@ impl ComposeConverter<'_, '_> {
                 None
             }
             _ => {
-                self.decide("network_mode", span, "", SHARED_MODE);
+                self.note_decision_needed("network_mode", span, "", SHARED_MODE);
                 None
             }
         }
@@ -243,7 +247,7 @@ impl ComposeConverter<'_, '_> {
         let Some(hosts) = tree::get_mut(service, &["extra_hosts"]) else { return };
         if tree::entries(hosts).iter().any(|it| it.node.as_list().is_some()) {
             hosts_to_list(hosts);
-            self.translated(
+            self.note_translation(
                 "extra_hosts",
                 hosts.span(),
                 "each address of a host gets its own item",
@@ -252,11 +256,11 @@ impl ComposeConverter<'_, '_> {
 
         tree::for_each_scalar(hosts, &mut |host| {
             if self.value(Some(host)).ends_with("host-gateway") {
-                self.decide("extra_hosts", host.span(), "", HOST_GATEWAY);
+                self.note_decision_needed("extra_hosts", host.span(), "", HOST_GATEWAY);
             }
             if let Some(text) = host.as_text().filter(|it| it.contains('=')) {
                 tree::set_text(host, text.replacen('=', ":", 1));
-                self.translated("extra_hosts", host.span(), "`=` after a host becomes `:`");
+                self.note_translation("extra_hosts", host.span(), "`=` after a host becomes `:`");
             }
         });
     }
@@ -267,7 +271,7 @@ impl ComposeConverter<'_, '_> {
             self.enter(&["networks", &entry.key.text]);
             let network = &mut entry.node;
             if self.is_external(network) && self.value(network.get("name")) != "host" {
-                self.decide("external", entry.key.span, "", EXTERNAL);
+                self.note_decision_needed("external", entry.key.span, "", EXTERNAL);
                 let old = nodes::get(network, &["external", "name"]);
                 let name =
                     network.get("name").or(old).and_then(Node::as_text).unwrap_or(&entry.key.text);
@@ -288,14 +292,14 @@ impl ComposeConverter<'_, '_> {
         {
             self.fixed("driver", driver);
             tree::set_text(driver, "overlay".to_owned());
-            self.translated("driver", driver.span(), "the driver `bridge` becomes `overlay`");
+            self.note_translation("driver", driver.span(), "the driver `bridge` becomes `overlay`");
         }
 
         if let Some(options) = tree::get_mut(network, &["driver_opts"]) {
             tree::retain(options, |option| {
                 let is_of_bridge = option.key.text.starts_with("com.docker.network.bridge.");
                 if is_of_bridge {
-                    self.translated(
+                    self.note_translation(
                         "driver_opts",
                         option.key.span,
                         "an option of bridges is removed",
@@ -313,13 +317,13 @@ impl ComposeConverter<'_, '_> {
         for (key, default) in [("enable_ipv4", "true"), ("enable_ipv6", "false")] {
             let Some(entry) = tree::remove(network, key) else { continue };
             if self.value(Some(&entry.node)) == default {
-                self.translated(
+                self.note_translation(
                     key,
                     entry.key.span,
                     &format!("`{key}` is removed, because it is the default"),
                 );
             } else {
-                self.decide(key, nodes::extent(&entry), "", ADDRESS_FAMILY);
+                self.note_decision_needed(key, nodes::extent(&entry), "", ADDRESS_FAMILY);
             }
         }
 
@@ -328,7 +332,7 @@ impl ComposeConverter<'_, '_> {
         let (dropped, kept): (Vec<_>, Vec<_>) =
             pools.partition(|it| self.value(it.get("subnet")).contains(':'));
         for pool in dropped {
-            self.decide("ipam", pool.span(), "", ADDRESS_FAMILY);
+            self.note_decision_needed("ipam", pool.span(), "", ADDRESS_FAMILY);
         }
         nodes::set_items(ipam, "config", kept);
     }

@@ -52,7 +52,7 @@ impl ComposeConverter<'_, '_> {
                     let name = object.key.text.as_str();
                     let message = format!("`{name}` is left out, because no service uses it");
                     self.enter(&[section, name]);
-                    self.translated("", object.key.span, &message);
+                    self.note_translation("", object.key.span, &message);
                 }
                 !is_orphan
             });
@@ -114,11 +114,11 @@ impl ComposeConverter<'_, '_> {
                 // The decision is noted at each service that uses the object, or else at the object.
                 let mut object_users = users.iter().filter(|(used, _)| *used == name).peekable();
                 if object_users.peek().is_none() {
-                    self.decide("", span, "", topic);
+                    self.note_decision_needed("", span, "", topic);
                 }
                 for (_, service) in object_users {
                     self.enter(&["services", service]);
-                    self.decide(section, span, &name, topic);
+                    self.note_decision_needed(section, span, &name, topic);
                 }
             }
         }
@@ -168,7 +168,7 @@ impl ComposeConverter<'_, '_> {
         if entry.key.text == "content" && !names.iter().any(is_set) {
             let file = self.add_file(&object.key.text, self.expand(&text), word == "secret");
             nodes::set(&mut object.node, &["file"], nodes::text(file, span));
-            self.translated("content", span, "`content` moves to a file");
+            self.note_translation("content", span, "`content` moves to a file");
             return (!names.is_empty()).then_some((span, WITH_DEFAULTS));
         }
 
@@ -199,7 +199,7 @@ impl ComposeConverter<'_, '_> {
     /// Leaves only `name` and `external` of an object. Without a name, it gets the one that the stack would give it.
     fn make_external(&self, object: &mut Entry, span: Span) {
         if object.node.get("name").is_none() {
-            let name = nodes::text(Namespace(&self.name).name_of(&object.key.text), span);
+            let name = nodes::text(Namespace(&self.name).qualify(&object.key.text), span);
             nodes::set(&mut object.node, &["name"], name);
         }
         tree::retain(&mut object.node, |it| it.key.text == "name");

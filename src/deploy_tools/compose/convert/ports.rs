@@ -58,26 +58,26 @@ impl ComposeConverter<'_, '_> {
             let is_on_all_addresses =
                 matches!(port.address.as_str(), "" | "0.0.0.0" | "::" | "[::]");
             if !is_on_all_addresses {
-                self.decide("ports", span, &shown, PRIVATE);
+                self.note_decision_needed("ports", span, &shown, PRIVATE);
                 continue;
             }
 
             // Without their addresses, `0.0.0.0:80:80` and `[::]:80:80` are the same port.
             let key = (port.published.clone(), port.target.clone(), port.protocol.clone());
             if !seen.insert(key) {
-                self.translated("ports", span, "one port serves IPv4 and IPv6");
+                self.note_translation("ports", span, "one port serves IPv4 and IPv6");
                 continue;
             }
 
             let mut item = item.clone();
             if take_address(&mut item).is_some_and(|it| !template::names_in(&it).is_empty()) {
-                self.decide("ports", span, &shown, ADDRESS_VARIABLE);
+                self.note_decision_needed("ports", span, &shown, ADDRESS_VARIABLE);
             }
             self.published_port(&mut item, &port, &shown);
 
             if is_on_host {
                 // The routing mesh cannot reach the network of the host, where Compose needs no ports.
-                self.translated(
+                self.note_translation(
                     "ports",
                     span,
                     "a port on the network of the host bypasses the mesh",
@@ -106,7 +106,7 @@ impl ComposeConverter<'_, '_> {
         if !port.target.contains('-')
             && let Some((first, _)) = port.published.split_once('-')
         {
-            self.decide("ports", span, shown, RANGE);
+            self.note_decision_needed("ports", span, shown, RANGE);
             self.lengthen(item, port);
             nodes::set(item, &["published"], nodes::text(first, span));
         } else if port.published.is_empty() {

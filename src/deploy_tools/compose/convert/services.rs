@@ -81,7 +81,7 @@ impl ComposeConverter<'_, '_> {
         tree::retain(&mut services, |service| {
             let Some(entry) = tree::remove(&mut service.node, "provider") else { return true };
             self.enter(&["services", &service.key.text]);
-            self.decide("provider", nodes::extent(&entry), "", PROVIDER);
+            self.note_decision_needed("provider", nodes::extent(&entry), "", PROVIDER);
             left_out.push(service.clone());
             false
         });
@@ -121,7 +121,7 @@ impl ComposeConverter<'_, '_> {
             let is_active =
                 profiles.is_empty() || active.iter().any(|it| it == "*" || profiles.contains(it));
             if is_active {
-                self.translated("profiles", entry.key.span, "the profile is active");
+                self.note_translation("profiles", entry.key.span, "the profile is active");
             } else {
                 self.note(
                     ConversionNoteKind::Remark,
@@ -196,16 +196,16 @@ impl ComposeConverter<'_, '_> {
         }
 
         if let Some(build) = &build {
-            self.decide("build", nodes::extent(build), "", BUILD);
+            self.note_decision_needed("build", nodes::extent(build), "", BUILD);
             self.steps.insert(SetupStep::Build);
         }
 
         if let Some(policy) = tree::remove(service, "pull_policy") {
             if build.is_none() && matches!(&*self.value(Some(&policy.node)), "never" | "build") {
-                self.decide("pull_policy", nodes::extent(&policy), "", BUILD);
+                self.note_decision_needed("pull_policy", nodes::extent(&policy), "", BUILD);
             } else {
                 let message = "`pull_policy` is removed, because a deploy resolves the tag";
-                self.translated("pull_policy", policy.key.span, message);
+                self.note_translation("pull_policy", policy.key.span, message);
             }
         }
         Ok(())
@@ -215,7 +215,11 @@ impl ComposeConverter<'_, '_> {
     pub(super) fn limits(&mut self, service: &mut Node) {
         for (key, path) in MOVED_KEYS {
             let Some(entry) = tree::remove(service, key) else { continue };
-            self.translated(key, entry.key.span, &format!("`{key}` becomes `{}`", path.join(".")));
+            self.note_translation(
+                key,
+                entry.key.span,
+                &format!("`{key}` becomes `{}`", path.join(".")),
+            );
             if nodes::get(service, path).is_none() {
                 nodes::set(service, path, entry.node);
             }
@@ -241,7 +245,7 @@ impl ComposeConverter<'_, '_> {
             let cpus = (share / period * 1e6).round() / 1e6;
             nodes::set(service, &path, nodes::text(cpus.to_string(), quota.key.span));
         }
-        self.translated(
+        self.note_translation(
             "cpu_quota",
             quota.key.span,
             "`cpu_quota` becomes `deploy.resources.limits.cpus`",
@@ -285,7 +289,7 @@ impl ComposeConverter<'_, '_> {
         }
         nodes::set(service, &path, nodes::text(condition, span));
         let message = format!("the service gets `condition: {condition}`, so that it can end");
-        self.translated("restart", span, &message);
+        self.note_translation("restart", span, &message);
     }
 
     /// Makes a job of a service that is meant to end, such as a migration.
@@ -308,7 +312,11 @@ impl ComposeConverter<'_, '_> {
                 &["deploy", "mode"],
                 nodes::text(ServiceMode::ReplicatedJob.as_str(), span),
             );
-            self.translated("mode", span, "the service becomes a job, which each deploy runs once");
+            self.note_translation(
+                "mode",
+                span,
+                "the service becomes a job, which each deploy runs once",
+            );
         }
     }
 
@@ -317,7 +325,7 @@ impl ComposeConverter<'_, '_> {
         let names: Vec<_> =
             nodes::names(Some(&entry.node)).into_iter().map(|(name, _)| name).collect();
         if names.is_empty() {
-            self.translated("depends_on", entry.key.span, "an empty `depends_on` is removed");
+            self.note_translation("depends_on", entry.key.span, "an empty `depends_on` is removed");
         } else {
             let waits = |it: &Entry| {
                 !matches!(&*self.value(it.node.get("condition")), "" | "service_started")

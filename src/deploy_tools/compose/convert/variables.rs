@@ -79,14 +79,14 @@ impl ComposeConverter<'_, '_> {
         let mut lost = writer.lost;
         lost.dedup();
         if !lost.is_empty() {
-            self.decide(key, node.span(), &lost.join(", "), NO_EFFECT);
+            self.note_decision_needed(key, node.span(), &lost.join(", "), NO_EFFECT);
         } else if new != text {
-            self.translated(key, node.span(), "a `$` is rewritten for Docker's variables");
+            self.note_translation(key, node.span(), "a `$` is rewritten for Docker's variables");
         }
 
         if is_templated && new.contains("{{") {
             new = without_templates(&new);
-            self.translated(
+            self.note_translation(
                 key,
                 node.span(),
                 "`{{` is escaped, because Swarm reads it as a template",

@@ -4,7 +4,7 @@ use std::io;
 use std::ops::Range;
 use std::path::Path;
 
-use swarm_plan_core::source::{Files, SourceId, Span, clean};
+use swarm_plan_core::source::{Files, SourceId, Span, normalize_path};
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::{self, Input, config_verdict};
 use swarm_plan_core::yaml::{self, Document, Node};
@@ -64,7 +64,7 @@ struct Planned<'a> {
 
 impl Planned<'_> {
     fn text(&self, path: &Path) -> Option<&str> {
-        self.files.iter().find(|it| it.path == clean(path)).map(|it| it.text.as_str())
+        self.files.iter().find(|it| it.path == normalize_path(path)).map(|it| it.text.as_str())
     }
 }
 

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
-use swarm_plan_core::source::{self, Files, SourceId, Sources, Span, clean, go_error};
+use swarm_plan_core::source::{self, Files, SourceId, Sources, Span, go_error, normalize_path};
 use swarm_plan_core::stack::marks;
 use swarm_plan_core::stack::unknown::PartialStack;
 use swarm_plan_core::yaml::{Entry, Map, Node, Value};
@@ -93,7 +93,7 @@ struct Reader<'a> {
 
 impl Reader<'_> {
     fn parse(&mut self, source: SourceId) {
-        let marks = &self.request.environment.unknown().marks;
+        let marks = &self.request.environment.unknown().substitution_markers;
         let mut document = marks::parse(source, &self.sources.get(source).text, marks);
         // Compose accepts an empty override.
         if document.root.is_null() && !self.project.documents.is_empty() {
@@ -266,7 +266,7 @@ impl Reader<'_> {
         services: &mut BTreeSet<String>,
     ) -> Vec<ProjectFile> {
         let outer = Rc::clone(&self.scopes[file.document]);
-        let resolve = |it: &Node| clean(&file.directory.join(value(it, &outer)));
+        let resolve = |it: &Node| normalize_path(&file.directory.join(value(it, &outer)));
         let paths = tree::items(item.get("path").or(Some(item)));
         let Some(first) = paths.first() else {
             self.refuse(Some(item.span()), "`include` needs a path".to_owned());
@@ -349,7 +349,7 @@ impl Reader<'_> {
         while bases.len() < MAX_EXTENDS {
             let file_node = extends.node.get("file");
             if let Some(written) = file_node {
-                let path = clean(&file.directory.join(value(written, &scope)));
+                let path = normalize_path(&file.directory.join(value(written, &scope)));
                 let Some(document) = self.document(&path, written, &scope) else { return bases };
                 file = LocatedDocument { document, directory: parent(&path) };
             }

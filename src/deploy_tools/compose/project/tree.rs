@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use swarm_plan_core::source::{Sources, clean};
+use swarm_plan_core::source::{Sources, normalize_path};
 use swarm_plan_core::value::keyword::MountType;
 use swarm_plan_core::value::path::is_absolute;
 use swarm_plan_core::yaml::{Entry, Key, Map, Node, Value};
@@ -131,7 +131,7 @@ impl PathStyle<'_> {
             {
                 let directory = self.escape(&directory.to_string_lossy());
                 let joined = Path::new(&directory).join(path);
-                let joined = if path.contains('$') { joined } else { clean(&joined) };
+                let joined = if path.contains('$') { joined } else { normalize_path(&joined) };
                 tree::set_text(device, joined.to_string_lossy().into_owned());
             }
         }

@@ -68,7 +68,7 @@ fn find(
 
     // If a whole directory such as `/etc/nginx` is mounted, no target names the file, so known paths are tried too.
     let mounted = mounts.all.iter().map(|it| it.target.as_str());
-    let named = stack.surroundings.config_targets.iter().map(String::as_str);
+    let named = stack.context.config_targets.iter().map(String::as_str);
     mounted.chain(USUAL_PATHS.iter().copied()).chain(named).for_each(&mut add_if_config);
 
     // nginx and Grafana also load all files with a certain ending from some directories.
@@ -86,7 +86,7 @@ fn find(
 
 /// Returns the configuration files of a service that were read, each with its content.
 pub(super) fn mounted<'s>(service: &Service, stack: &'s Stack) -> Vec<(MountedConfig, &'s str)> {
-    let contents = &stack.surroundings.config_contents;
+    let contents = &stack.context.config_contents;
     if contents.is_empty() {
         return Vec::new();
     }

@@ -5,11 +5,12 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::yaml::{self, Node};
 
 use crate::models::calls::config::ConfigReading;
-use crate::models::services::variable;
+use crate::models::services::known_env_value;
 
 /// Returns the directory in the container whose YAML files define data sources.
 pub(super) fn data_source_directory(service: &Service) -> String {
-    let moved = variable(service, "GF_PATHS_PROVISIONING").map(|it| it.trim_end_matches('/'));
+    let moved =
+        known_env_value(service, "GF_PATHS_PROVISIONING").map(|it| it.trim_end_matches('/'));
     format!("{}/datasources", moved.unwrap_or("/etc/grafana/provisioning"))
 }
 

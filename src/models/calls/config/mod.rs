@@ -18,7 +18,7 @@ pub(crate) use files::{contents, read_bytes};
 pub(crate) use prometheus::record_types;
 pub(crate) use words::{ProxyConfigFile, config_files};
 
-use swarm_plan_core::image::repository;
+use swarm_plan_core::image::image_repository_name;
 use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
@@ -43,7 +43,7 @@ impl ConfiguredProgram {
     /// Returns the program that reads the file at `target` in the containers of a service.
     fn of(target: &str, service: &Service) -> Option<Self> {
         let (directory, name) = target.rsplit_once('/').unwrap_or(("", target));
-        let image = repository(text(service.image.as_ref()));
+        let image = image_repository_name(text(service.image.as_ref()));
         let runs = |program| image.rsplit('/').next() == Some(program);
         match name.rsplit('.').next()? {
             "conf" | "template" if target.starts_with("/etc/nginx/") => Some(Self::Nginx),
@@ -137,12 +137,12 @@ pub(crate) fn given_up(stack: &Stack) -> Vec<(String, usize)> {
     let first = readings.filter_map(|(file, content, reading)| {
         Some((file.path, reading.given_up.into_iter().map(lines(content)).min()?))
     });
-    first.chain(stack.surroundings.unread_configs.iter().map(|it| (it.clone(), 1))).collect()
+    first.chain(stack.context.unread_configs.iter().map(|it| (it.clone(), 1))).collect()
 }
 
 /// Returns the configs and mounts that give nginx a file with a byte order mark.
 pub(crate) fn marked_for_nginx(service: &Service, stack: &Stack) -> Vec<ValueLocation> {
-    let marked = &stack.surroundings.marked_configs;
+    let marked = &stack.context.marked_configs;
     if marked.is_empty() {
         return Vec::new();
     }

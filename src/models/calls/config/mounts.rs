@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-pub(crate) use swarm_plan_core::plan::holds;
+pub(crate) use swarm_plan_core::plan::path_contains;
 use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::model::{self, FileReference, is_true, text};
@@ -80,7 +80,10 @@ impl<'a> ContainerMounts<'a> {
 
     /// Returns the innermost mount that has an absolute path of the container.
     pub(crate) fn holder(&self, path: &str) -> Option<&Mount<'a>> {
-        self.all.iter().filter(|it| holds(&it.target, path)).max_by_key(|it| it.target.len())
+        self.all
+            .iter()
+            .filter(|it| path_contains(&it.target, path))
+            .max_by_key(|it| it.target.len())
     }
 }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::plan::diff::{self, Change, FieldNote, Object, Outcome};
 use swarm_plan_core::plan::effect::Unit;
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
@@ -16,7 +16,7 @@ use crate::output::changes::report::line::EditLine;
 use crate::output::changes::report::{resolved, written};
 use crate::output::changes::words::top_key;
 use crate::output::place;
-use crate::output::text::listed;
+use crate::output::text::join_with_and;
 
 /// The keys whose items refer to a top-level declaration.
 const DECLARED: [&str; 4] = ["volumes", "secrets", "configs", "networks"];
@@ -118,8 +118,10 @@ impl<'a> EditWriter<'a> {
             && variable_count > MAX_FROM_ENV_FILE
             && !self.shows_locations
         {
-            line.remarks
-                .push(format!("changes {}; -v lists them", count(variable_count, "variable")));
+            line.remarks.push(format!(
+                "changes {}; -v lists them",
+                format_count(variable_count, "variable")
+            ));
             unexplained_fields.retain(|(_, it)| !is_variable(it));
         }
 
@@ -194,15 +196,16 @@ impl<'a> EditWriter<'a> {
             let files = service.at("env_file").map(Setting::texts).unwrap_or_default();
             let files: Vec<_> = files.iter().map(|it| it.trim_start_matches("./")).collect();
             let is_in_one_of_several = field.new.is_some() && !files.is_empty() && files.len() > 1;
-            let names = if is_in_one_of_several { own_file.clone() } else { listed(&files) };
-            return (!files.is_empty()).then(|| format!("from {}", self.mask.text(&names)));
+            let names = if is_in_one_of_several { own_file.clone() } else { join_with_and(&files) };
+            return (!files.is_empty()).then(|| format!("from {}", self.mask.redact(&names)));
         }
 
         let variables = variables_in(setting?);
         if DECLARED.contains(&key) && variables.is_empty() {
             Some(format!("from the top-level `{key}`"))
         } else {
-            (!variables.is_empty()).then(|| format!("from {}", listed(&Vec::from_iter(variables))))
+            (!variables.is_empty())
+                .then(|| format!("from {}", join_with_and(&Vec::from_iter(variables))))
         }
     }
 }

@@ -1,9 +1,9 @@
 //! What a deploy does to one object. Each row has one such effect, and the verdict counts them.
 
-use swarm_plan_core::amount::time;
+use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::plan::diff::{Change, FieldNote, Object, Outcome, Remark, ServiceNote};
 use swarm_plan_core::plan::{OneShot, Service};
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
 use crate::analysis::requests::RequestPath;
@@ -11,7 +11,7 @@ use crate::output::changes::restart::{RestartImpact, parallelism};
 use crate::output::changes::{ReviewedComparison, words};
 use crate::output::forecast::{Downtime, UpdateEffect, UpdateForecast};
 use crate::output::status_symbols::StatusSymbol;
-use crate::output::text::either;
+use crate::output::text::join_abbreviated_with_or;
 use crate::rules::framework::rule::FailureScope;
 
 /// The kinds of effects, in the order of the rows.
@@ -104,7 +104,7 @@ impl Effect {
     pub(super) fn if_variables(names: &[impl AsRef<str>], condition: &str) -> Self {
         Self::new(
             EffectKind::MightRestart,
-            format!("might restart if {} {condition}", either(names)),
+            format!("might restart if {} {condition}", join_abbreviated_with_or(names)),
         )
     }
 
@@ -221,7 +221,7 @@ impl ReviewedComparison<'_> {
     fn with_failure(&self, change: &Change, effect: Effect) -> Effect {
         match self.planned(change).map(Service::missing) {
             Some(pending @ 1..) => {
-                effect.followed_by(&format!(", but {} cannot run", count(pending, "task")))
+                effect.followed_by(&format!(", but {} cannot run", format_count(pending, "task")))
             }
             _ if self.fails(change) => effect.followed_by(", but {will} fail"),
             _ => effect,
@@ -289,7 +289,7 @@ impl ReviewedComparison<'_> {
             let kind = downtime.map_or(EffectKind::Restarts, |it| effect_of_downtime(it).kind);
             return Some(Effect::new(kind, "{will} restart, and might fail"));
         }
-        self.plan.is_none().then(|| stalled_update(finding.breaks))
+        self.plan.is_none().then(|| stalled_update(finding.fails_deploy))
     }
 
     /// Returns the words for an update that starts each new task before it stops the old one.
@@ -317,14 +317,14 @@ fn effect_of_downtime(downtime: &Downtime) -> Effect {
         }
         Downtime::OnEachNode(length) => format!(
             "because a port in host mode closes for {} on each node",
-            length.map_or("a while".to_owned(), time)
+            length.map_or("a while".to_owned(), format_duration)
         ),
         Downtime::PortMoves => "because a port in host mode moves to another node".to_owned(),
         Downtime::StaleRoutes { refresh, .. } => {
-            format!("because Traefik refreshes only every {}", time(refresh))
+            format!("because Traefik refreshes only every {}", format_duration(refresh))
         }
         Downtime::Unready => "because {it} {has} no health check".to_owned(),
-        Downtime::Partial(length) => format!("for {}", time(length)),
+        Downtime::Partial(length) => format!("for {}", format_duration(length)),
     };
     Effect::new(
         EffectKind::FailedRequests,
@@ -356,11 +356,11 @@ fn pace(spec: &ServiceSpec, change: &Change) -> String {
     match (parallelism(spec), change.replaced().zip(change.tasks)) {
         _ if spec.mode.is_job() || change.replaced() == Some(0) => String::new(),
         (_, Some((some, all))) if some < all && words::scaling(change).is_none() => {
-            format!(" {some} of {}", count(all, "task"))
+            format!(" {some} of {}", format_count(all, "task"))
         }
         (0, _) => String::new(),
         (1, _) => format!(" one {noun} at a time"),
-        (several, _) => format!(" {} at a time", count(several, noun)),
+        (several, _) => format!(" {} at a time", format_count(several, noun)),
     }
 }
 
@@ -368,7 +368,10 @@ fn possible_restart(change: &Change) -> Effect {
     if !change.depends_on.is_empty() {
         let names: Vec<_> =
             words::deciding_variables(change).iter().map(|it| format!("`{it}`")).collect();
-        let text = format!("might restart, depending on the value of {}", either(&names));
+        let text = format!(
+            "might restart, depending on the value of {}",
+            join_abbreviated_with_or(&names)
+        );
         return Effect::new(EffectKind::MightRestart, text);
     }
 

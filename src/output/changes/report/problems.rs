@@ -6,8 +6,8 @@ use crate::analysis::verdict::{Effect, Entry, ProblemAssessment};
 use crate::masking::mask::Mask;
 use crate::output::changes::document::{DiffJson, JsonChange};
 use crate::output::changes::{ReviewedComparison, words};
-use crate::output::few;
 use crate::output::finding::{FindingBlock, HelpLine};
+use crate::output::join_abbreviated;
 use crate::output::plan::causes;
 use crate::output::reported_finding::ReportedFinding;
 use crate::rules::SEE_STEPS;
@@ -29,8 +29,8 @@ impl Problem {
         let mut block = finding.block();
         block.is_existing = !finding.is_new();
         if !finding.outages.is_empty() {
-            let verb = if finding.breaks { "will" } else { "might" };
-            let routes = few(&finding.outages);
+            let verb = if finding.fails_deploy { "will" } else { "might" };
+            let routes = join_abbreviated(&finding.outages);
             block.message = format!("{routes} {verb} go down: {}", block.message);
         }
         Self { weight: finding.weight, finding: Some(finding), block }
@@ -108,7 +108,7 @@ fn failure_of_plan(
     mask: &Mask,
 ) -> Option<FindingBlock> {
     let cause = causes(reviewed.plan?).into_iter().next()?;
-    Some(FindingBlock::new(weight.severity(), mask.text(&cause)))
+    Some(FindingBlock::new(weight.severity(), mask.redact(&cause)))
 }
 
 /// Describes a change that Docker rejects, or might reject, although no finding says so.

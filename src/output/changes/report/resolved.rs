@@ -5,7 +5,7 @@ use swarm_plan_core::plan::effect::Unit;
 use swarm_plan_core::value::sha256;
 
 use crate::change::settings::has_named_entries;
-use crate::deploy::relative;
+use crate::deploy::relativize_path;
 use crate::output::changes::document::FieldChangeJson;
 use crate::output::changes::report::line::{EditLine, Mark, Slot};
 use crate::output::changes::value::{SAVED_AS_HASH, written};
@@ -136,7 +136,7 @@ fn text(field: &FieldChangeJson, value: &Value) -> String {
 
 /// Turns the source of a bind mount back into a relative path, if it is below the current directory.
 fn short_path(path: &str) -> String {
-    let short = relative(path.into());
+    let short = relativize_path(path.into());
     let is_below = path.starts_with('/') && short.is_relative() && !short.starts_with("..");
     if is_below { format!("./{}", short.display()) } else { path.to_owned() }
 }

@@ -17,7 +17,7 @@ use crate::output::changes::report::effect::{Effect, EffectKind};
 use crate::output::changes::report::line::{EditLine, Mark};
 use crate::output::changes::report::{unedited, written};
 use crate::output::changes::{ReviewedComparison, words};
-use crate::output::text::few;
+use crate::output::text::join_abbreviated;
 use crate::rules::advice::dependents::Dependents;
 use crate::rules::framework::change::WrittenEdit;
 
@@ -160,7 +160,7 @@ pub(super) fn as_written(writer: EditWriter) -> Vec<Row> {
         let [before, after] = [old, new].map(|it| it.get(section, key));
         let is_part_of_new_stack = section != "services" && old.keys().next().is_none();
         let effect = Effect::without_claim(before.is_some(), after.is_some());
-        let mut row = Row::new(section.trim_end_matches('s'), writer.mask.text(key), effect);
+        let mut row = Row::new(section.trim_end_matches('s'), writer.mask.redact(key), effect);
         row.edits = writer.as_written(section, key);
 
         if !is_part_of_new_stack && (before.is_none() || after.is_none() || !row.edits.is_empty()) {
@@ -193,12 +193,12 @@ fn of_repair(mut rows: Vec<Row>) -> Vec<Row> {
 fn add_text_edit(rows: &mut Vec<Row>, edit: &WrittenEdit, effect: Effect, mask: &Mask) {
     let (noun, name, keys) = match &edit.keys[..] {
         [section, service, keys @ ..] if section == "services" => {
-            (SERVICE, mask.text(service), keys)
+            (SERVICE, mask.redact(service), keys)
         }
         [section, key, keys @ ..] if !keys.is_empty() && SECTIONS.contains(&section.as_str()) => {
             // Take the name from the constant, because a row's noun must outlive the edit.
             let known = SECTIONS.into_iter().find(|it| it == section).unwrap_or_default();
-            (known.trim_end_matches('s'), mask.text(key), keys)
+            (known.trim_end_matches('s'), mask.redact(key), keys)
         }
         keys => ("", "the rest of the file".to_owned(), keys),
     };
@@ -254,7 +254,11 @@ impl RowBuilder<'_> {
         if let Some(spec) = self.reviewed.spec(change) {
             let image = &spec.task_template.container_spec.image;
             if change.outcome == Outcome::Create && row.edits.is_empty() && !image.is_empty() {
-                row.edits.push(EditLine::new(Mark::Added, "image", &self.writer.mask.text(image)));
+                row.edits.push(EditLine::new(
+                    Mark::Added,
+                    "image",
+                    &self.writer.mask.redact(image),
+                ));
             }
             if change.outcome == Outcome::Create && self.writer.versions.old.is_none() {
                 edits::fill_in_variables(&mut row.edits, spec, self.writer.mask);
@@ -315,7 +319,7 @@ impl RowBuilder<'_> {
     /// Returns the key of an object, because its full name can have a guessed stack name or a stand-in.
     fn name_of(&self, change: &Change) -> String {
         let name = change.key.as_deref().unwrap_or_else(|| self.namespace().strip(&change.name));
-        self.writer.mask.text(name)
+        self.writer.mask.redact(name)
     }
 
     fn namespace(&self) -> Namespace<'_> {
@@ -335,7 +339,7 @@ impl RowBuilder<'_> {
             host.is_some_and(|host| affected.routes.iter().any(|it| it == host))
         };
         let routes = affected.routes.iter().filter(|it| !is_below_other(it));
-        routes.cloned().chain(callers).map(|it| self.writer.mask.text(&it)).collect()
+        routes.cloned().chain(callers).map(|it| self.writer.mask.redact(&it)).collect()
     }
 
     /// Returns a row for each service that will keep running, unless a finding says so.
@@ -364,7 +368,7 @@ impl RowBuilder<'_> {
                 [section, service, ..]
                     if section == "services" && !unshown.variables.is_empty() =>
                 {
-                    let names = unshown.variables.iter().map(|it| format!("`{}`", mask.text(it)));
+                    let names = unshown.variables.iter().map(|it| format!("`{}`", mask.redact(it)));
                     variables.entry(service).or_default().extend(names);
                 }
                 _ => self.add_unevaluated_edit(rows, &unshown.edit),
@@ -375,7 +379,7 @@ impl RowBuilder<'_> {
             if !rows.iter().any(|it| it.is_of_service(service)) {
                 let effect = Effect::if_variables(&Vec::from_iter(names), "is set");
                 let edits = self.writer.as_written("services", service);
-                rows.push(Row { edits, ..Row::new(SERVICE, mask.text(service), effect) });
+                rows.push(Row { edits, ..Row::new(SERVICE, mask.redact(service), effect) });
             }
         }
     }
@@ -391,7 +395,7 @@ impl RowBuilder<'_> {
         {
             let mut written = self.writer.as_written("services", service);
             written.retain(|it| it.key == *key);
-            let name = self.writer.mask.text(service);
+            let name = self.writer.mask.redact(service);
             if !written.is_empty() {
                 if !rows.iter().any(|it| it.is_of_service(&name)) {
                     rows.push(Row::new(SERVICE, name.clone(), effect));
@@ -422,7 +426,7 @@ impl RowBuilder<'_> {
                 }
                 RouteEvent::Moves => {
                     let [old, new] = [&route.old_services, &route.new_services]
-                        .map(|it| few(&Vec::from_iter(it)));
+                        .map(|it| join_abbreviated(&Vec::from_iter(it)));
                     let text = format!("{} will move from {old} to {new}", route.address);
                     row.edits.push(EditLine::new(Mark::Changed, "route", &text));
                 }

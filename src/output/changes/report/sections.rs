@@ -2,7 +2,7 @@
 
 use indexmap::{IndexMap, IndexSet};
 use rustc_hash::{FxHashMap, FxHashSet};
-use swarm_plan_core::plural::{count, plural};
+use swarm_plan_core::plural::{format_count, plural};
 
 use crate::output::changes::View;
 use crate::output::changes::report::edits::NO_EFFECT;
@@ -10,7 +10,7 @@ use crate::output::changes::report::line::EditLine;
 use crate::output::changes::report::rows::{Row, SERVICE};
 use crate::output::changes::report::stack::ComparedStack;
 use crate::output::status_symbols::StatusSymbol;
-use crate::output::text::{few, listed, shortened};
+use crate::output::text::{join_abbreviated, join_at_most, join_with_and};
 
 /// The most rows of a stack, edits of a row, and names in a row. The rest is counted.
 const MAX_ROWS: usize = 12;
@@ -88,7 +88,7 @@ pub(super) fn of(all: &[ComparedStack], view: View) -> Vec<Section> {
                 .map(|it| folder.show(it, &stacks[0].label, *is_hypothetical))
                 .collect(),
             omitted: (omitted > 0)
-                .then(|| format!("and {} (-v lists them)", count(omitted, "more change"))),
+                .then(|| format!("and {} (-v lists them)", format_count(omitted, "more change"))),
         }
     });
     sections.chain(omitted_stacks(&hidden_stacks)).collect()
@@ -98,12 +98,16 @@ pub(super) fn of(all: &[ComparedStack], view: View) -> Vec<Section> {
 fn omitted_stacks(stacks: &[&ComparedStack]) -> Option<Section> {
     let edits = stacks.iter().flat_map(|it| &it.rows).flat_map(|it| &it.edits);
     let keys = Vec::from_iter(edits.map(|it| &it.key).collect::<IndexSet<_>>());
-    let edited =
-        if keys.is_empty() { String::new() } else { format!(", with edits of {}", few(&keys)) };
+    let edited = if keys.is_empty() {
+        String::new()
+    } else {
+        format!(", with edits of {}", join_abbreviated(&keys))
+    };
 
-    let heading = format!("and {}{edited} (-v shows them)", count(stacks.len(), "more stack"));
+    let heading =
+        format!("and {}{edited} (-v shows them)", format_count(stacks.len(), "more stack"));
     let names = Vec::from_iter(stacks.iter().map(|it| &it.about.name).collect::<IndexSet<_>>());
-    let omitted = Some(shortened(&names, MAX_OMITTED_NAMES, "and"));
+    let omitted = Some(join_at_most(&names, MAX_OMITTED_NAMES, "and"));
     (!stacks.is_empty()).then(|| Section { heading, rows: Vec::new(), omitted })
 }
 
@@ -148,7 +152,7 @@ fn heading(stacks: &[&ComparedStack], all: &[ComparedStack], shows_all: bool) ->
         by_files.entry(files_of(stack, stacks, all)).or_default().insert(name);
     }
     let headings = by_files.into_iter().map(|(files, names)| {
-        let names = listed(&Vec::from_iter(names));
+        let names = join_with_and(&Vec::from_iter(names));
         match files {
             _ if stacks[0].is_hypothetical => format!("{files} (if you deploy this file)"),
             _ if files.is_empty() => names,
@@ -159,23 +163,23 @@ fn heading(stacks: &[&ComparedStack], all: &[ComparedStack], shows_all: bool) ->
     let mut headings: Vec<_> = headings.collect();
     if !shows_all && headings.len() > MAX_HEADINGS + 1 {
         let others = headings.split_off(MAX_HEADINGS).len();
-        headings.push(format!("and {} with the same changes", count(others, "more stack")));
+        headings.push(format!("and {} with the same changes", format_count(others, "more stack")));
         return headings.join(", ");
     }
-    listed(&headings)
+    join_with_and(&headings)
 }
 
 /// Lists the files of a stack, as in `production: stack.yml`. The environment is named if the name and the files also fit
 /// one of `all` stacks that is not among the `alike` ones.
 fn files_of(stack: &ComparedStack, alike: &[&ComparedStack], all: &[ComparedStack]) -> String {
-    let shortened = few(&stack.about.files);
+    let shortened = join_abbreviated(&stack.about.files);
     // The file that tells two deploys apart is usually the last one.
     let is_ambiguous = all.iter().any(|it| {
         it.about.name == stack.about.name
             && it.about.files != stack.about.files
-            && few(&it.about.files) == shortened
+            && join_abbreviated(&it.about.files) == shortened
     });
-    let files = if is_ambiguous { listed(&stack.about.files) } else { shortened };
+    let files = if is_ambiguous { join_with_and(&stack.about.files) } else { shortened };
 
     let is_twin = |other: &ComparedStack| {
         other.about.name == stack.about.name && other.about.files == stack.about.files
@@ -208,7 +212,7 @@ impl<'a> RowFolder<'a> {
             row.affected.iter().filter(|it| !row.names.contains(it)).collect();
         if !affected.is_empty() {
             let most = if self.shows_all { usize::MAX } else { MAX_AFFECTED };
-            let names = shortened(&Vec::from_iter(affected), most, "and");
+            let names = join_at_most(&Vec::from_iter(affected), most, "and");
             // "Which" would refer to the cause.
             let link =
                 if predicate.contains("because") { "; this affects" } else { ", which affects" };
@@ -229,9 +233,9 @@ impl<'a> RowFolder<'a> {
 
     fn subject(&self, row: &Row) -> String {
         let names = if self.shows_all {
-            listed(&row.names)
+            join_with_and(&row.names)
         } else {
-            shortened(&row.names, MAX_NAMES, "and")
+            join_at_most(&row.names, MAX_NAMES, "and")
         };
         match row.noun {
             SERVICE | "" => names,
@@ -278,8 +282,9 @@ impl<'a> RowFolder<'a> {
         kept.sort_by_key(|(index, _)| *index);
 
         let keys: IndexSet<_> = omitted.iter().map(|(_, it)| &it.key).collect();
-        let edits = count(omitted.len(), "more edit");
-        let note = format!("(and {edits} of {}; -v lists them)", few(&Vec::from_iter(keys)));
+        let edits = format_count(omitted.len(), "more edit");
+        let note =
+            format!("(and {edits} of {}; -v lists them)", join_abbreviated(&Vec::from_iter(keys)));
         (kept.into_iter().map(|(_, it)| it.clone()).collect(), Some(note))
     }
 }

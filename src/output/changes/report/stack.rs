@@ -26,7 +26,7 @@ use crate::output::needs;
 use crate::output::plan::{UpdateChart, left_out, lost_managers, placement_table};
 use crate::output::table::ColumnTable;
 use crate::output::views::order::CaptionedLines;
-use crate::output::{PlanFormat, StackDescription, few};
+use crate::output::{PlanFormat, StackDescription, join_abbreviated};
 use crate::repository::discovery::Qualifier;
 use crate::rules::framework::change::ChangeDoubt;
 
@@ -194,7 +194,11 @@ impl ComparedStack {
         // A new file has all its findings as new ones, even if it is only a part of a stack.
         let is_edited = rows.iter().any(|it| it.effect.kind == EffectKind::Changed);
         let notes = rejections.next().filter(|_| is_edited).map(|it| {
-            format!("On its own, Docker would reject {}: {}.", few(&about.files), it.message)
+            format!(
+                "On its own, Docker would reject {}: {}.",
+                join_abbreviated(&about.files),
+                it.message
+            )
         });
         if notes.is_none() {
             rows.iter_mut().for_each(Row::assume_accepted);
@@ -313,7 +317,7 @@ impl ComparedStack {
         let is_partial = diff.reach(Stage::Services) == Reach::Part
             || diff.changes().any(|it| it.outcome == Outcome::Delete);
         if is_partial && !applied_before_error.is_empty() && !diff.running.services.is_empty() {
-            self.notes.push(mask.text(&applied_before_error.join(" ")));
+            self.notes.push(mask.redact(&applied_before_error.join(" ")));
         }
 
         if diff.succeeds() && reviewed.might_be_rejected() {
@@ -326,8 +330,8 @@ impl ComparedStack {
         self.notes
             .extend(reviewed.plan.and_then(lost_managers).map(|it| format!("Note that {it}.")));
         self.notes.extend(reviewed.plan.and_then(left_out).map(|it| it + "."));
-        self.notes.extend(reviewed.review.asides.iter().map(|it| mask.text(it)));
-        self.notes.extend(unedited::image_caveat(&self.rows, reviewed).map(|it| mask.text(&it)));
+        self.notes.extend(reviewed.review.asides.iter().map(|it| mask.redact(it)));
+        self.notes.extend(unedited::image_caveat(&self.rows, reviewed).map(|it| mask.redact(&it)));
         self.notes.extend(unedited::placement_caveat(reviewed).map(str::to_owned));
 
         // This note doesn't depend on the edit, so it would repeat for every commit. A diff of revisions only has
@@ -348,7 +352,7 @@ fn needs(reviewed: &ReviewedComparison, mask: &Mask) -> NotChecked {
         match review.external_objects.get(&(kind, gap.name.clone())) {
             _ if review.is_untouched => {}
             Some(object) if is_new && !object.was_used || object.is_newly_used => {
-                needs.add(kind, [mask.text(&object.name)]);
+                needs.add(kind, [mask.redact(&object.name)]);
             }
             None if review.new_variables.contains(&gap.name) => needs.add(kind, [&gap.name]),
             _ => {}

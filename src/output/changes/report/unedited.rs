@@ -11,7 +11,7 @@ use crate::masking::mask::Mask;
 use crate::output::changes::report::effect::{Effect, EffectKind};
 use crate::output::changes::report::rows::{Row, SERVICE};
 use crate::output::changes::{ReviewedComparison, words};
-use crate::output::text::shortened;
+use crate::output::text::join_at_most;
 
 /// The most services, and the most variables, that a caveat names.
 const MAX_NAMES: usize = 3;
@@ -30,13 +30,13 @@ pub(super) fn add_fresh_restarts(rows: &mut Vec<Row>, reviewed: &ReviewedCompari
         };
         let restart = reviewed.plain_restart(&variable.service);
         let effect =
-            restart.followed_by(&format!(", because {} is {source}", mask.text(&variable.name)));
+            restart.followed_by(&format!(", because {} is {source}", mask.redact(&variable.name)));
         match rows.iter_mut().find(|it| it.is_of_service(&variable.service)) {
             Some(row) if row.effect.kind == EffectKind::Scales => {
                 row.effect = Effect::both(&row.effect, &effect);
             }
             Some(row) => row.effect = effect,
-            None => rows.push(Row::new(SERVICE, mask.text(&variable.service), effect)),
+            None => rows.push(Row::new(SERVICE, mask.redact(&variable.service), effect)),
         }
     }
 }
@@ -52,8 +52,8 @@ pub(super) fn image_caveat(rows: &[Row], reviewed: &ReviewedComparison) -> Optio
         return None;
     }
 
-    let services = shortened(&Vec::from_iter(services), MAX_NAMES, "and");
-    let names = shortened(&Vec::from_iter(names), MAX_NAMES, "or");
+    let services = join_at_most(&Vec::from_iter(services), MAX_NAMES, "and");
+    let names = join_at_most(&Vec::from_iter(names), MAX_NAMES, "or");
     Some(format!("If {names} has changed, {services} will restart."))
 }
 

@@ -1,7 +1,7 @@
 //! Puts the verdict of a comparison into words. It counts the findings, and then the services by their effect.
 
 use indexmap::IndexSet;
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 
 use crate::analysis::verdict::{
     Blame, DeployFailure, Effect, Objection, ProblemAssessment, Reason, Verdict,
@@ -10,7 +10,7 @@ use crate::output::changes::report::effect::EffectKind;
 use crate::output::changes::report::stack::{ComparedStack, StackState};
 use crate::output::doubts::sentence;
 use crate::output::summary::finding_counts;
-use crate::output::text::{either, few, shortened};
+use crate::output::text::{join_abbreviated, join_abbreviated_with_or, join_at_most};
 use crate::rules::framework::diagnostic::Severity;
 
 /// The most stacks that the verdict names.
@@ -49,7 +49,10 @@ pub(super) fn text(verdict: &Verdict, counts: &Counts) -> (String, Option<String
     }
 
     if counts.troubles > 0 {
-        parts.push(format!("the swarm needs attention in {}", count(counts.troubles, "place")));
+        parts.push(format!(
+            "the swarm needs attention in {}",
+            format_count(counts.troubles, "place")
+        ));
     }
 
     let stacks: Vec<_> = counts.stacks.iter().collect();
@@ -143,7 +146,7 @@ fn problem_clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
             let them = if errors == 1 { "it" } else { "them" };
             parts.push(format!(
                 "{} that will not stop the deploy (--fail-on error makes {them} fail)",
-                count(errors, "error")
+                format_count(errors, "error")
             ));
             parts.extend((new.len() > errors).then(warnings));
         }
@@ -160,7 +163,7 @@ fn problem_clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
     }
     if !existing.is_empty() {
         let are_warnings = existing.iter().all(|it| it.severity() == Severity::Warning);
-        parts.push(count(
+        parts.push(format_count(
             existing.len(),
             if are_warnings { "existing warning" } else { "existing problem" },
         ));
@@ -171,7 +174,7 @@ fn problem_clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
 /// Says which deploys fail. `causes` is the number of findings in the report that make them fail.
 fn failed_deploy(failure: &DeployFailure, counts: &Counts, causes: usize) -> String {
     let stacks = counts.stack_names(&failure.stacks);
-    let errors = count(causes.max(1), "error");
+    let errors = format_count(causes.max(1), "error");
     match (failure.blame, failure.effect) {
         (Blame::UnchangedStack | Blame::UnchangedGuess, effect) => {
             let (noun, them) =
@@ -186,7 +189,7 @@ fn failed_deploy(failure: &DeployFailure, counts: &Counts, causes: usize) -> Str
         (_, Effect::MightStop) => format!("the deploy of {stacks} might fail"),
         (Blame::Past, Effect::Rejects) => format!("Docker still rejects {stacks}"),
         (Blame::Past, _) => {
-            format!("{} will still break {stacks}", count(causes.max(1), "existing error"))
+            format!("{} will still break {stacks}", format_count(causes.max(1), "existing error"))
         }
         (_, Effect::Rejects) => format!("Docker will reject {stacks} because of {errors}"),
         _ => format!("{errors} will break {stacks}"),
@@ -206,7 +209,7 @@ impl Counts<'_> {
         };
         let names: Vec<_> =
             labels.iter().map(AsRef::as_ref).map(|it| name_of(it).unwrap_or(it)).collect();
-        shortened(&names, MAX_STACKS, "and")
+        join_at_most(&names, MAX_STACKS, "and")
     }
 }
 
@@ -223,9 +226,9 @@ pub(super) fn effects(stacks: &[&ComparedStack]) -> String {
         let counts = service_counts(&hypothetical, "would");
         let counts = counts.unwrap_or_else(|| "no service would restart".to_owned());
         let files = if edited.len() == 1 {
-            few(&edited[0].about.files)
+            join_abbreviated(&edited[0].about.files)
         } else {
-            count(edited.len(), "such file")
+            format_count(edited.len(), "such file")
         };
         // A clause such as "1 service has changed" predicts nothing, so it takes no condition.
         let link = if counts.contains("would") || counts.contains("might") {
@@ -239,7 +242,8 @@ pub(super) fn effects(stacks: &[&ComparedStack]) -> String {
     let removed = real.iter().filter(|it| it.state == StackState::Gone).count();
     if removed > 0 {
         let verb = if removed == 1 { "is" } else { "are" };
-        parts.push(format!("{} {verb} no longer in the repository", count(removed, "stack")));
+        parts
+            .push(format!("{} {verb} no longer in the repository", format_count(removed, "stack")));
     }
 
     let mut rows = stacks.iter().flat_map(|it| &it.rows);
@@ -257,7 +261,9 @@ fn no_changes(stacks: &[&ComparedStack]) -> String {
     let names = Vec::from_iter(names);
     match names.len() {
         0 => "no changes".to_owned(),
-        1..=MAX_VARIABLES => format!("no changes, unless {} has changed", either(&names)),
+        1..=MAX_VARIABLES => {
+            format!("no changes, unless {} has changed", join_abbreviated_with_or(&names))
+        }
         many => format!("no changes, unless one of {many} variables has changed"),
     }
 }
@@ -327,7 +333,7 @@ fn effect_clauses(stacks: &[&ComparedStack], will: &str) -> Vec<String> {
     let clauses = clauses.into_iter().filter(|(number, _)| *number > 0).enumerate();
     let clauses = clauses.map(|(index, (number, text))| {
         if index == 0 {
-            format!("{} {text}", count(number, "service"))
+            format!("{} {text}", format_count(number, "service"))
         } else {
             format!("{number} {text}")
         }

@@ -1,7 +1,7 @@
 //! Shows edits as the user wrote them. Their values pass through the same masks as those of the specs.
 
 use serde_json::Value;
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 use swarm_plan_core::secret::with_joined_lines;
 
 use crate::change::settings::{self, Setting, SettingEdit, SettingValue};
@@ -39,7 +39,7 @@ const LABEL_KEYS: [&str; 2] = ["labels", "deploy.labels"];
 /// `edit.name` is set for a named entry, such as `DEBUG` under `environment`. The values then follow a prefix such as
 /// `DEBUG=`.
 pub(super) fn lines(edit: &SettingEdit, mask: &Mask) -> Vec<EditLine> {
-    let key = mask.text(&edit.key);
+    let key = mask.redact(&edit.key);
     if !settings::is_harmless(&edit.key) && engine_path(&edit.key).is_none() {
         // Docker does not load this key, so nothing has searched it for secrets.
         return vec![EditLine::without_value(
@@ -56,7 +56,7 @@ pub(super) fn lines(edit: &SettingEdit, mask: &Mask) -> Vec<EditLine> {
         return Slot { key: &key, prefix: "" }.command(&old, &new);
     }
 
-    let Some(name) = edit.name.map(|it| mask.text(it)) else {
+    let Some(name) = edit.name.map(|it| mask.redact(it)) else {
         let [old, new] = [old, new].map(|it| it.as_ref().map(flow));
         return Slot { key: &key, prefix: "" }.edit(old.as_deref(), new.as_deref());
     };
@@ -88,7 +88,7 @@ pub(super) fn take_moved_labels(edits: &mut Vec<SettingEdit>) -> Vec<EditLine> {
 
         if !names.is_empty() {
             edits.retain(|it| !(LABEL_KEYS.contains(&it.key.as_str()) && names.contains(&it.name)));
-            let text = format!("{} moved to {to}", count(names.len(), "label"));
+            let text = format!("{} moved to {to}", format_count(names.len(), "label"));
             lines.push(EditLine::new(Mark::Changed, from, &text));
         }
     }
@@ -113,7 +113,7 @@ pub(super) fn of_new_service(service: &Setting, mask: &Mask) -> Vec<EditLine> {
 pub(super) fn of_text(edit: &WrittenEdit, keys: &[String], mask: &Mask) -> Vec<EditLine> {
     // A merge key changes the mapping that it is in.
     let keys: Vec<_> = keys.iter().map(String::as_str).filter(|it| *it != "<<").collect();
-    let key = if keys.is_empty() { "a line".to_owned() } else { mask.text(&keys.join(".")) };
+    let key = if keys.is_empty() { "a line".to_owned() } else { mask.redact(&keys.join(".")) };
     let values = |lines: &[WrittenLine]| -> Option<Vec<String>> {
         lines.iter().map(|it| Some(mask.values(it.value.as_ref()?))).collect()
     };
@@ -170,7 +170,7 @@ fn masked(setting: &Setting, key: &str, name: &str, mask: &Mask) -> Value {
         SettingValue::List(items) => items.iter().map(|it| masked(it, key, name, mask)).collect(),
         SettingValue::Map(entries) => entries
             .iter()
-            .map(|(name, it)| (mask.text(name), masked(it, &format!("{key}.{name}"), name, mask)))
+            .map(|(name, it)| (mask.redact(name), masked(it, &format!("{key}.{name}"), name, mask)))
             .collect(),
     }
 }

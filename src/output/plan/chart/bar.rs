@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use swarm_plan_core::amount::time;
+use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::plan::{Happens, Track, Update};
 
 use crate::output::status_symbols::StatusSymbol;
@@ -110,7 +110,7 @@ pub(super) fn time_axis(end: u64, columns: usize) -> String {
     let mut axis = "0s".to_owned();
     for tick in (1..=end / interval).map(|number| number * interval) {
         let column = (tick.saturating_mul(columns as u64) / end) as usize;
-        let label = time(tick);
+        let label = format_duration(tick);
         if column > axis.len() && column + label.len() <= columns {
             axis = padded(&axis, column) + &label;
         }

@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 use std::io;
 
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 use termcolor::{NoColor, WriteColor};
 
 use crate::output::WIDTH;
-use crate::output::markdown::block;
+use crate::output::markdown::fenced_code_block;
 use crate::output::plan::chart::bar::{SlotState, time_axis};
 use crate::output::plan::chart::{UpdateChart, ordinal};
 use crate::output::plan::page::TerminalPage;
@@ -29,7 +29,7 @@ impl UpdateChart {
         page.blank()?;
         let states = self.write_bars(page)?;
         if self.omitted_services > 0 {
-            page.line(0, &format!("and {}", count(self.omitted_services, "more service")))?;
+            page.line(0, &format!("and {}", format_count(self.omitted_services, "more service")))?;
         }
 
         page.blank()?;
@@ -57,7 +57,7 @@ impl UpdateChart {
         let mut text = NoColor::new(Vec::new());
         // Writing to memory cannot fail.
         let _ = self.write(WIDTH, &mut text);
-        format!("\n{}", block(String::from_utf8_lossy(text.get_ref()).trim()))
+        format!("\n{}", fenced_code_block(String::from_utf8_lossy(text.get_ref()).trim()))
     }
 
     /// Writes the services and the time axis. Returns the states that appear in the bars.

@@ -6,16 +6,16 @@ mod bar;
 mod draw;
 
 use indexmap::IndexMap;
-use swarm_plan_core::amount::time;
+use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::plan::{Plan, Track, Update};
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::analysis::requests::InboundRoutes;
 use crate::output::forecast::Downtime;
 use crate::output::plan::chart::bar::Handover;
 use crate::output::plan::words;
-use crate::output::text::column;
+use crate::output::text::comma_list_abbreviated;
 
 /// The maximum number of services in a chart.
 const MAX_SERVICES: usize = 60;
@@ -83,7 +83,7 @@ impl ChartService {
         let omitted = tracks.len() - shown;
 
         let notes = [
-            (omitted > 0).then(|| format!("and {}", count(omitted, "more task"))),
+            (omitted > 0).then(|| format!("and {}", format_count(omitted, "more task"))),
             // The bars cannot show this, because requests can fail while tasks are running.
             entrances
                 .downtime(plan, update)
@@ -131,7 +131,7 @@ pub(super) fn ordinal(index: usize) -> String {
 /// Returns a heading such as `shop_api: stop-first, 1 task at a time, takes about 45s`.
 pub(super) fn update_title(plan: &Plan, update: &Update) -> String {
     let duration = match update.course.done_at {
-        Some(done) if !update.never_ends() => format!("takes about {}", time(done)),
+        Some(done) if !update.never_ends() => format!("takes about {}", format_duration(done)),
         _ => "cannot finish".to_owned(),
     };
     format!("{}: {}, {duration}", plan.services[update.service].name, words::pace(update))
@@ -163,5 +163,5 @@ fn by_result(
             groups.entry(result).or_default().push(plan.services[update.service].name);
         }
     }
-    groups.into_iter().map(|(result, names)| (column(&names), result)).collect()
+    groups.into_iter().map(|(result, names)| (comma_list_abbreviated(&names), result)).collect()
 }

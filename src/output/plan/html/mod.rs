@@ -10,7 +10,7 @@ use std::io::{self, Write};
 
 use serde_json::{Value, json};
 use swarm_plan_core::plan::Plan;
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 use termcolor::{NoColor, WriteColor};
 
 use crate::analysis::requests::InboundRoutes;
@@ -74,7 +74,7 @@ pub(super) fn write(
             let title = only.content.as_ref().map_or(only.name.as_str(), |it| it.planned.title());
             (title.to_owned(), documents.into_iter().next().unwrap_or_else(|| "[]".to_owned()))
         }
-        several => (count(several.len(), "swarm"), format!("[{}]", documents.join(","))),
+        several => (format_count(several.len(), "swarm"), format!("[{}]", documents.join(","))),
     };
 
     let mut gaps = String::new();
@@ -188,7 +188,7 @@ fn rows_json(rows: &[Vec<TableCell>]) -> Value {
 /// Returns the findings of a swarm in the same blocks as in the terminal, each with the names of the `stacks` that have it.
 fn findings(planned: &SwarmPlan) -> Value {
     let mut findings = Vec::from_iter(planned.status_findings);
-    findings.sort_by_key(|it| (!it.breaks, std::cmp::Reverse(it.severity)));
+    findings.sort_by_key(|it| (!it.fails_deploy, std::cmp::Reverse(it.severity)));
     let blocks = findings.into_iter().map(|finding| FindingBlock {
         stacks: planned
             .deploys_with(finding)

@@ -5,16 +5,16 @@ use std::io;
 use std::mem::discriminant;
 use std::slice;
 
-use swarm_plan_core::amount::time;
+use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::plan::{DisplacedTask, Failure, Lost, Outcome, Plan};
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::plan::page::TerminalPage;
 use crate::output::plan::words::{self, FailureRow};
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::{ColumnTable, TableCell};
-use crate::output::text::{either, few};
+use crate::output::text::{join_abbreviated, join_abbreviated_with_or};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::advice::dependents::Dependents;
 
@@ -53,7 +53,7 @@ pub(super) fn write_asked(
     page.items(2, &rows, MAX_NAME_WIDTH)?;
 
     if failure.hits.len() > MOST {
-        page.line(2, &format!("and {}", count(failure.hits.len() - MOST, "more service")))?;
+        page.line(2, &format!("and {}", format_count(failure.hits.len() - MOST, "more service")))?;
     }
     if plan.first_moved_port().is_some() {
         page.line(0, words::KEEP_ADDRESS)?;
@@ -76,7 +76,7 @@ fn write_rebalance_advice(
     // Spreading restarts the service. Don't suggest that if it has a cost, such as leaving data behind on a node.
     let can_spread = |task: &DisplacedTask| {
         SuggestedAction::Spread(&plan.services[task.service], slice::from_ref(task))
-            .offer(task.service)
+            .if_harmless(task.service)
     };
     let services: BTreeSet<usize> = relocated.filter_map(can_spread).collect();
     if services.is_empty() {
@@ -92,7 +92,7 @@ fn write_rebalance_advice(
     if others.is_empty() {
         Ok(())
     } else {
-        page.line(0, &format!("Do the same for {}.", few(others)))
+        page.line(0, &format!("Do the same for {}.", join_abbreviated(others)))
     }
 }
 
@@ -116,14 +116,14 @@ pub(super) fn write(
     if omitted_services > 0 {
         page.line(
             0,
-            &format!("and {} (use --format json)", count(omitted_services, "more service")),
+            &format!("and {} (use --format json)", format_count(omitted_services, "more service")),
         )?;
     }
     let omitted_failures = rows.len().saturating_sub(MOST) + plan.failures_left_out;
     if omitted_failures > 0 {
         page.line(
             0,
-            &format!("and {} (use --format json)", count(omitted_failures, "more failure")),
+            &format!("and {} (use --format json)", format_count(omitted_failures, "more failure")),
         )?;
     }
 
@@ -226,8 +226,8 @@ fn explain(listed_failures: &[&Failure], page: &mut TerminalPage) -> io::Result<
     let after = hit.after;
     let text = format!(
         "{now} → {after} means that {} will run after the failure, and {after} after the recovery (about {}).",
-        count(now, "task"),
-        time(back)
+        format_count(now, "task"),
+        format_duration(back)
     );
     page.blank()?;
     page.line(0, &text)
@@ -253,7 +253,7 @@ fn rows<'l>(
 
     let named = |(lost, names, line): (&Lost, Vec<String>, &'l FailureRow)| {
         let is_any = matches!(lost, Lost::Managers(..)) && names.len() > 1 && names.len() == pairs;
-        (if is_any { "any 2 managers".to_owned() } else { either(&names) }, line)
+        (if is_any { "any 2 managers".to_owned() } else { join_abbreviated_with_or(&names) }, line)
     };
     rows.into_iter().map(named).collect()
 }

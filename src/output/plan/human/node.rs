@@ -4,16 +4,16 @@
 use std::collections::BTreeMap;
 use std::io;
 
-use swarm_plan_core::amount::{cpus, memory_next_to};
+use swarm_plan_core::amount::{format_cpus, memory_next_to};
 use swarm_plan_core::plan::{Load, Plan, Share};
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 use swarm_plan_core::value::constraint::Role;
 
 use crate::output::plan::page::TerminalPage;
 use crate::output::plan::words;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::{ColumnTable, TableCell};
-use crate::output::text::few;
+use crate::output::text::join_abbreviated;
 
 /// The maximum number of rows.
 const SHOWN: usize = 60;
@@ -27,7 +27,7 @@ pub(super) fn write(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
     page.blank()?;
     page.table(&table)?;
     if more > 0 {
-        page.line(0, &format!("and {} (use --format json)", count(more, "more node")))?;
+        page.line(0, &format!("and {} (use --format json)", format_count(more, "more node")))?;
     }
 
     write_limits(plan, page)?;
@@ -65,7 +65,11 @@ fn reserved(load: &Load) -> String {
         Some(total) => part_of(&unit(it.reserved, total), &unit(total, it.reserved)),
         None => unit(it.reserved, it.reserved),
     };
-    format!("{} CPUs, {}", share(load.cpus, |it, _| cpus(it)), share(load.memory, memory_next_to))
+    format!(
+        "{} CPUs, {}",
+        share(load.cpus, |it, _| format_cpus(it)),
+        share(load.memory, memory_next_to)
+    )
 }
 
 /// Formats a share such as `4 of 8 GiB`. Omits the unit of `part` if it is the same or if `part` is
@@ -85,13 +89,13 @@ fn write_limits(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
             Some(format!("{}{what}, but it has {}", words(it.limit, total), words(total, it.limit)))
         };
         let parts = [
-            over(" CPUs", load.cpus, |it, _| cpus(it)),
+            over(" CPUs", load.cpus, |it, _| format_cpus(it)),
             over(" of memory", load.memory, memory_next_to),
         ];
 
         for excess in parts.into_iter().flatten() {
             let name = &node.name.value;
-            page.marked(
+            page.status_line(
                 0,
                 StatusSymbol::Risk,
                 &format!("The limits of the tasks on {name} allow {excess}."),
@@ -113,9 +117,12 @@ fn write_busy_managers(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
     let text = if busy.len() == 1 {
         format!("{} is a manager and runs tasks. Limit their memory, or drain it.", busy[0])
     } else {
-        format!("{} are managers and run tasks. Limit their memory, or drain them.", few(&busy))
+        format!(
+            "{} are managers and run tasks. Limit their memory, or drain them.",
+            join_abbreviated(&busy)
+        )
     };
-    page.marked(0, StatusSymbol::Risk, &text)
+    page.status_line(0, StatusSymbol::Risk, &text)
 }
 
 /// Explains the placement of each service.
@@ -142,11 +149,11 @@ fn write_messages(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
         page.blank()?;
         let who = plan.services[pending.service].name;
         for (message, _) in pending.messages() {
-            page.entry(0, &format!("Docker reports for {who}: {message}"))?;
+            page.hanging_line(0, &format!("Docker reports for {who}: {message}"))?;
         }
         for reason in &pending.reasons {
             for line in words::holders(plan, reason) {
-                page.entry(2, &format!("{}: {line}", words::nodes(plan, &reason.nodes)))?;
+                page.hanging_line(2, &format!("{}: {line}", words::nodes(plan, &reason.nodes)))?;
             }
         }
     }

@@ -43,7 +43,7 @@ pub(super) fn write(planned: &SwarmPlan, page: &mut TerminalPage) -> io::Result<
     for update in &plan.updates {
         for (_, risk) in words::dead_ends(plan, update).into_iter().filter(|(blocks, _)| !blocks) {
             page.blank()?;
-            page.entry(0, &format!("{}: {risk}", name(update)))?;
+            page.hanging_line(0, &format!("{}: {risk}", name(update)))?;
         }
     }
 
@@ -61,7 +61,7 @@ fn write_list(
             page.blank()?;
             page.line(0, heading)?;
         }
-        page.entry(2, &item)?;
+        page.hanging_line(2, &item)?;
     }
     Ok(())
 }

@@ -38,14 +38,14 @@ fn write_step(
     for effect in &step.services {
         let text = format!("{}: {}", effect.service, effect.text);
         match effect.status().min(verdict) {
-            DeployStatus::Works => page.entry(2, &text)?,
-            status => page.marked(2, status.into(), &text)?,
+            DeployStatus::Works => page.hanging_line(2, &text)?,
+            status => page.status_line(2, status.into(), &text)?,
         }
     }
 
     match &step.quorum {
-        Some(text) if step.has_quorum => page.entry(2, text)?,
-        Some(text) => page.marked(2, StatusSymbol::Risk, text)?,
+        Some(text) if step.has_quorum => page.hanging_line(2, text)?,
+        Some(text) => page.status_line(2, StatusSymbol::Risk, text)?,
         None => {}
     }
 
@@ -58,7 +58,7 @@ fn write_step(
                 page.line(2, "- Run:")?;
                 page.command(6, command)?;
             }
-            MaintenanceAction::Wait(text) => page.entry(2, &format!("- {text}"))?,
+            MaintenanceAction::Wait(text) => page.hanging_line(2, &format!("- {text}"))?,
         }
     }
     Ok(())

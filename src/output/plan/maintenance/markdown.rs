@@ -3,18 +3,18 @@
 use std::io::{self, Write};
 
 use crate::analysis::outcome::DeployStatus;
-use crate::output::markdown::{block, code, plain, with_code};
+use crate::output::markdown::{code, escape_markdown, fenced_code_block, message_to_markdown};
 use crate::output::plan::maintenance::step::{MaintenanceAction, ShownMaintenanceStep};
 use crate::output::plan::maintenance::{SPREAD, SwarmMaintenance};
 
 /// Writes the notes, the steps, and the services that end up on other nodes.
 pub(super) fn write(report: &SwarmMaintenance, out: &mut dyn Write) -> io::Result<()> {
     for note in &report.notes {
-        writeln!(out, "\n{}", with_code(note))?;
+        writeln!(out, "\n{}", message_to_markdown(note))?;
     }
 
     for (index, step) in report.steps.iter().enumerate() {
-        writeln!(out, "\n#### {}\n", plain(&step.title(index)))?;
+        writeln!(out, "\n#### {}\n", escape_markdown(&step.title(index)))?;
         write_step(step, report.status, out)?;
     }
 
@@ -22,14 +22,14 @@ pub(super) fn write(report: &SwarmMaintenance, out: &mut dyn Write) -> io::Resul
         writeln!(out, "\n| service | before | at the end |\n|---|---|---|")?;
     }
     for row in report.table().rows {
-        let cells: Vec<String> = row.iter().map(|it| plain(&it.text)).collect();
+        let cells: Vec<String> = row.iter().map(|it| escape_markdown(&it.text)).collect();
         writeln!(out, "| {} |", cells.join(" | "))?;
     }
 
     if report.spread.is_empty() {
         return Ok(());
     }
-    write!(out, "\n{SPREAD}\n\n{}", block(&report.spread.join("\n")))
+    write!(out, "\n{SPREAD}\n\n{}", fenced_code_block(&report.spread.join("\n")))
 }
 
 /// Writes a step, with no status that is worse than the `verdict` of the report.
@@ -40,16 +40,22 @@ fn write_step(
 ) -> io::Result<()> {
     for effect in &step.services {
         let status = effect.status().min(verdict);
-        writeln!(out, "- {}{}: {}", mark(status), code(effect.service), with_code(&effect.text))?;
+        writeln!(
+            out,
+            "- {}{}: {}",
+            mark(status),
+            code(effect.service),
+            message_to_markdown(&effect.text)
+        )?;
     }
     if let Some(text) = &step.quorum {
         let status = DeployStatus::of_quorum(step.has_quorum);
-        writeln!(out, "- {}{}", mark(status), plain(text))?;
+        writeln!(out, "- {}{}", mark(status), escape_markdown(text))?;
     }
 
     step.actions.iter().try_for_each(|action| match action {
         MaintenanceAction::Run(command) => writeln!(out, "- [ ] {}", code(command)),
-        MaintenanceAction::Wait(text) => writeln!(out, "- [ ] {}", with_code(text)),
+        MaintenanceAction::Wait(text) => writeln!(out, "- [ ] {}", message_to_markdown(text)),
     })
 }
 

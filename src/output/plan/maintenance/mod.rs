@@ -15,7 +15,7 @@ use serde::Serialize;
 use swarm_plan_core::cluster::{Availability, NodeStatus};
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::maintenance::{Maintenance, TasksPerNode};
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
@@ -25,7 +25,7 @@ use crate::output::plan::maintenance::step::{ShownMaintenanceStep, set_availabil
 use crate::output::plan::{PlanFormat, SwarmPlan, words};
 use crate::output::swarm_report::{Conclusion, SwarmResult, Swarms};
 use crate::output::table::ColumnTable;
-use crate::output::text::{column, either, few};
+use crate::output::text::{comma_list_abbreviated, join_abbreviated, join_abbreviated_with_or};
 use crate::rules::advice::SuggestedAction;
 
 const SCHEMA: &str = "swarm-plan/maintenance/1";
@@ -184,7 +184,7 @@ impl<'a> SwarmMaintenance<'a> {
                 _ => format!("{node} ×{tasks}"),
             };
             let names: Vec<String> = tasks.iter().map(name).collect();
-            if names.is_empty() { "-".to_owned() } else { column(&names) }
+            if names.is_empty() { "-".to_owned() } else { comma_list_abbreviated(&names) }
         };
 
         let mut table = ColumnTable::new(&["SERVICE", "BEFORE", "AT THE END"], &[]);
@@ -216,7 +216,7 @@ fn spread_commands(plan: &Plan, swarm: &SwarmSelection, maintenance: &Maintenanc
         let moves: Vec<_> =
             maintenance.steps.iter().flat_map(|it| it.drain.moves_of(index)).cloned().collect();
         SuggestedAction::Spread(service, &moves)
-            .offer(SuggestedCommand::restart_service(swarm, service.name).into())
+            .if_harmless(SuggestedCommand::restart_service(swarm, service.name).into())
     });
     commands.collect()
 }
@@ -249,7 +249,7 @@ fn summary(swarm: &SwarmSelection, steps: &[ShownMaintenanceStep], deploy_fails:
     let mut parts = Vec::new();
     for (text, nodes) in &impacts {
         if !nodes.is_empty() {
-            parts.push(format!("{text} {}", either(nodes)));
+            parts.push(format!("{text} {}", join_abbreviated_with_or(nodes)));
         }
     }
 
@@ -260,7 +260,7 @@ fn summary(swarm: &SwarmSelection, steps: &[ShownMaintenanceStep], deploy_fails:
     if parts.is_empty() {
         return format!(
             "no service will be down during the maintenance of {}",
-            count(steps.len(), "node")
+            format_count(steps.len(), "node")
         );
     }
     parts.join("; ")
@@ -336,14 +336,14 @@ fn uncertainties(planned: &SwarmPlan, maintenance: &Maintenance) -> Vec<String> 
         notes.push(format!(
             "Each move uses one of the `max_attempts` of {}. Earlier restarts count too, and the plan \
              does not know them.",
-            few(&limited)
+            join_abbreviated(&limited)
         ));
     }
 
     if !planned.unknown_names().is_empty() {
         notes.push(format!(
             "The placement depends on unknown values: {}.",
-            few(&planned.unknown_names())
+            join_abbreviated(&planned.unknown_names())
         ));
     }
     if maintenance.before != maintenance.after {

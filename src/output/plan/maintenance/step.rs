@@ -4,18 +4,18 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
 
 use serde::Serialize;
-use swarm_plan_core::amount::time;
+use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::cluster::Availability;
 use swarm_plan_core::cluster::running::VersionState;
 use swarm_plan_core::plan::maintenance::{self, TasksPerNode};
 use swarm_plan_core::plan::{DisplacedTask, Hit, Outcome, Plan};
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 
 use crate::analysis::outcome::DeployStatus;
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::plan::maintenance::ManagerFacts;
 use crate::output::plan::words;
-use crate::output::text::{few, listed};
+use crate::output::text::{join_abbreviated, join_with_and};
 use crate::rules::advice::dependents::Dependents;
 use crate::rules::advice::known_as;
 use crate::rules::advice::{self, ActionCost, Drain};
@@ -180,7 +180,7 @@ fn shows(
 ) -> Option<String> {
     let counts: Vec<String> = counts.map(|(name, to)| format!("{name} at {to}")).collect();
     let list = SuggestedCommand::docker(swarm, "service ls");
-    (!counts.is_empty()).then(|| format!("`{list}` shows {}", listed(&counts)))
+    (!counts.is_empty()).then(|| format!("`{list}` shows {}", join_with_and(&counts)))
 }
 
 /// Returns the action that reboots a node, which may be done if the node `is_drained` already.
@@ -212,7 +212,7 @@ fn quorum_sentence(plan: &Plan, node: u32, loss: Option<&ActionCost>) -> Option<
     match loss {
         None if plan.quorum.managers.contains(&node) => {
             let left = plan.quorum.without(&[node]);
-            let total = count(plan.quorum.managers.len(), "manager");
+            let total = format_count(plan.quorum.managers.len(), "manager");
             Some(format!("The quorum will hold, with {left} of {total}."))
         }
         None => None,
@@ -325,7 +325,7 @@ impl<'a> Effect<'a> {
         if is_down_needlessly {
             sentences.extend(
                 advice::SuggestedAction::Spread(service, moves)
-                    .offer(format!("To avoid this, run `{restart}` first.")),
+                    .if_harmless(format!("To avoid this, run `{restart}` first.")),
             );
         }
         effect.text = sentences.join(" ");
@@ -356,8 +356,16 @@ impl<'a> Effect<'a> {
         if let Some(duration) = self.back_after_ms {
             let tasks = self.drained - self.at_once;
             let nodes = self.moves_to.keys().collect::<Vec<_>>();
-            parts.push(format!("{} will move to {}", count(tasks, "task"), few(&nodes)));
-            parts.push(format!("{} for about {}", running(self.at_once), time(duration)));
+            parts.push(format!(
+                "{} will move to {}",
+                format_count(tasks, "task"),
+                join_abbreviated(&nodes)
+            ));
+            parts.push(format!(
+                "{} for about {}",
+                running(self.at_once),
+                format_duration(duration)
+            ));
         }
 
         if self.drained < self.before {

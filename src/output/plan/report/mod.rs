@@ -147,7 +147,7 @@ fn first_step(findings: &[FindingBlock]) -> Option<String> {
 /// Returns the findings of the rules, starting with those that fail the deploy.
 fn findings(planned: &SwarmPlan) -> Vec<FindingBlock> {
     let mut findings = Vec::from_iter(planned.status_findings);
-    findings.sort_by_key(|it| !it.breaks);
+    findings.sort_by_key(|it| !it.fails_deploy);
     let blocks = findings.into_iter().map(|finding| FindingBlock {
         stacks: planned.deploys_with(finding).map(|it| planned.labels[it].to_owned()).collect(),
         ..finding.block()

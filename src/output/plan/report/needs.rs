@@ -1,11 +1,11 @@
 //! What a service needs from a node. A plan shows this in place of the nodes if those are not known.
 
-use swarm_plan_core::amount::{cpus_named, memory};
-use swarm_plan_core::plural::count;
+use swarm_plan_core::amount::{format_cpus_with_unit, format_memory};
+use swarm_plan_core::plural::format_count;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
 use crate::models::constraints::with_spaces;
-use crate::output::text::few;
+use crate::output::text::join_abbreviated;
 
 /// Lists what a node must offer a task: its constraints, its reservations, and its ports in host mode.
 pub(super) fn node_needs(spec: &ServiceSpec) -> Vec<String> {
@@ -14,8 +14,8 @@ pub(super) fn node_needs(spec: &ServiceSpec) -> Vec<String> {
     let mut needs: Vec<_> = constraints.map(|it| with_spaces(it)).collect();
 
     if let Some(reserved) = task.resources.as_ref().and_then(|it| it.reservations.as_ref()) {
-        needs.extend((reserved.nano_cpus > 0).then(|| cpus_named(reserved.nano_cpus)));
-        needs.extend((reserved.memory_bytes > 0).then(|| memory(reserved.memory_bytes)));
+        needs.extend((reserved.nano_cpus > 0).then(|| format_cpus_with_unit(reserved.nano_cpus)));
+        needs.extend((reserved.memory_bytes > 0).then(|| format_memory(reserved.memory_bytes)));
         let generic = reserved.generic_resources.iter();
         let generic = generic.filter_map(|it| it.discrete_resource_spec.as_ref());
         needs.extend(generic.map(|it| format!("{} {}", it.value, it.kind)));
@@ -29,7 +29,7 @@ pub(super) fn node_needs(spec: &ServiceSpec) -> Vec<String> {
     match &numbers[..] {
         [] => {}
         [only] => needs.push(format!("free port {only}")),
-        several => needs.push(format!("free ports {}", few(several))),
+        several => needs.push(format!("free ports {}", join_abbreviated(several))),
     }
 
     let most = task.placement.as_ref().map_or(0, |it| it.max_replicas);
@@ -37,7 +37,7 @@ pub(super) fn node_needs(spec: &ServiceSpec) -> Vec<String> {
         && most > 0
         && let Some(replicas) = mode.replicas.filter(|it| *it > most)
     {
-        needs.push(format!("at least {}", count(replicas.div_ceil(most), "node")));
+        needs.push(format!("at least {}", format_count(replicas.div_ceil(most), "node")));
     }
     needs
 }

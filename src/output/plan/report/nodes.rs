@@ -2,16 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use swarm_plan_core::amount::time;
+use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::cluster::{Availability, NodeStatus};
 use swarm_plan_core::plan::{Failure, Hit, Load, Lost, Outcome, Share};
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 use swarm_plan_core::swarm::unknown::ServiceUnknowns;
 
 use crate::output::plan::{SwarmPlan, words};
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::{ColumnTable, TableCell};
-use crate::output::text::{few, listed};
+use crate::output::text::{join_abbreviated, join_with_and};
 
 /// If more nodes than this can fail without an outage, they share a row.
 const MAX_HARMLESS: usize = 3;
@@ -245,9 +245,9 @@ fn clause(outage: Outage, hits: &[&Hit], planned: &SwarmPlan) -> String {
 
     // Lost data always gets all names. An outage that ends by itself needs none if there are many.
     let subject = match outage {
-        Outage::WithoutData | Outage::WithoutHostPath => listed(&names),
-        Outage::UntilReplaced if names.len() > 2 => count(names.len(), "service"),
-        _ => few(&names),
+        Outage::WithoutData | Outage::WithoutHostPath => join_with_and(&names),
+        Outage::UntilReplaced if names.len() > 2 => format_count(names.len(), "service"),
+        _ => join_abbreviated(&names),
     };
     let predicate = match outage {
         Outage::WithoutData => format!("move{s} without {its} data"),
@@ -263,12 +263,15 @@ fn clause(outage: Outage, hits: &[&Hit], planned: &SwarmPlan) -> String {
                 .filter(|it| !it.is_ingress() && it.published_port > 0);
             let ports: BTreeSet<_> =
                 on_host.map(|it| format!("port {}", it.published_port)).collect();
-            return format!("{} will move away with {subject}", few(&Vec::from_iter(ports)));
+            return format!(
+                "{} will move away with {subject}",
+                join_abbreviated(&Vec::from_iter(ports))
+            );
         }
         Outage::FewerTasks => format!("run{s} fewer tasks"),
         Outage::UntilReplaced => format!(
             "{is} down for {}",
-            time(hits.iter().filter_map(|it| it.back_after).max().unwrap_or_default())
+            format_duration(hits.iter().filter_map(|it| it.back_after).max().unwrap_or_default())
         ),
     };
     format!("{subject} {predicate}")

@@ -14,7 +14,7 @@ use crate::output::plan::{SwarmPlan, words};
 use crate::output::reported_finding::DisprovedPart;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::TableCell;
-use crate::output::text::few;
+use crate::output::text::join_abbreviated;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{FailureScope, Group};
@@ -56,7 +56,7 @@ pub(super) fn rows<'a>(planned: &SwarmPlan<'a>) -> Vec<ServiceRow<'a>> {
         // An info-level finding can be good news, such as a return to the old volume.
         let problems = own.iter().filter(|it| it.severity >= Severity::Warning);
         for (key, finding) in problems.filter_map(|it| Some((it.service.as_ref()?, it))) {
-            findings.entry(Namespace(stack).name_of(key)).or_default().push(finding);
+            findings.entry(Namespace(stack).qualify(key)).or_default().push(finding);
         }
     }
 
@@ -65,7 +65,7 @@ pub(super) fn rows<'a>(planned: &SwarmPlan<'a>) -> Vec<ServiceRow<'a>> {
     let rows = services.map(|(index, service)| {
         let findings = findings.get(service.name).map_or(&[][..], Vec::as_slice);
         // An unknown value elsewhere makes the simulation a guess, but a rule can still be certain about this service.
-        let is_certain = findings.iter().any(|it| it.breaks && is_of_placement(it));
+        let is_certain = findings.iter().any(|it| it.fails_deploy && is_of_placement(it));
         let fault = if is_certain { StatusSymbol::Fails } else { planned.fault() };
         RowBuilder { planned, index, service, replaces_tasks, fault }.row(findings)
     });
@@ -100,9 +100,9 @@ impl<'a> RowBuilder<'_, 'a> {
                 || it.rule == rules::id::SERVICE_NOT_RUNNING;
             !(has_simulated_problem && is_simulated)
         };
-        if let Some(worst) = findings.iter().filter(is_news).min_by_key(|it| !it.breaks) {
+        if let Some(worst) = findings.iter().filter(is_news).min_by_key(|it| !it.fails_deploy) {
             let cause = worst.short_cause();
-            let status = if worst.breaks { StatusSymbol::Fails } else { StatusSymbol::Risk };
+            let status = if worst.fails_deploy { StatusSymbol::Fails } else { StatusSymbol::Risk };
             // A forecast such as "no downtime" assumes that the new tasks work.
             update = if worst.stops == FailureScope::Tasks && update.status.is_none() {
                 TableCell::of_problem(status, cause).with_detail(&self.configured().method())
@@ -189,7 +189,7 @@ impl<'a> RowBuilder<'_, 'a> {
         let service = self.service;
         let mut needs = node_needs(service.spec);
         if let Some(unknown) = self.planned.unknown_placement.get(service.name) {
-            needs.push(format!("depends on {}", few(&unknown.names_of_placement())));
+            needs.push(format!("depends on {}", join_abbreviated(&unknown.names_of_placement())));
         }
 
         let mut cell = TableCell::from(if needs.is_empty() {

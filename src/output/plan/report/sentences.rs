@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 
 use crate::analysis::outcome::DeployStatus;
 use crate::analysis::requests::{RequestPath, can_overlap, stops_all_tasks};
@@ -10,7 +10,7 @@ use crate::output::doubts::sentence;
 use crate::output::forecast::Downtime;
 use crate::output::plan::report::{ServiceRow, ServiceTable, SwarmSummary};
 use crate::output::plan::{SwarmPlan, words};
-use crate::output::text::few;
+use crate::output::text::join_abbreviated;
 
 /// The most stacks of which a report says that they come before others.
 const MAX_EARLIER_STACKS: usize = 3;
@@ -52,7 +52,7 @@ pub(super) fn about_services(planned: &SwarmPlan, services: &ServiceTable) -> Ve
     if !guessed.is_empty() && !planned.hides_nodes() {
         sentences.push(format!(
             "The nodes of {} are a guess, because a constraint has an unknown value.",
-            few(&guessed)
+            join_abbreviated(&guessed)
         ));
     }
 
@@ -62,7 +62,8 @@ pub(super) fn about_services(planned: &SwarmPlan, services: &ServiceTable) -> Ve
         .map(|it| planned.name_of(it.service))
         .collect();
     if !varying.is_empty() && !planned.hides_nodes() && planned.plan.cluster.nodes.len() > 1 {
-        let subject = if varying.len() > 2 { "some tasks".to_owned() } else { few(&varying) };
+        let subject =
+            if varying.len() > 2 { "some tasks".to_owned() } else { join_abbreviated(&varying) };
         sentences.push(format!(
             "Swarm chooses at random among equal nodes, so {subject} might run elsewhere."
         ));
@@ -96,7 +97,7 @@ fn order_of_stacks(planned: &SwarmPlan, services: &ServiceTable) -> Option<Strin
     let mut users = Vec::from_iter(users);
     users.sort_by_key(|(_, users)| std::cmp::Reverse(users.len()));
     let clauses = users.iter().take(MAX_EARLIER_STACKS).map(|(first, users)| match users.len() {
-        ..=3 => format!("{first} before {}", few(&Vec::from_iter(users))),
+        ..=3 => format!("{first} before {}", join_abbreviated(&Vec::from_iter(users))),
         many => format!("{first} before the {many} stacks that use it"),
     });
     let clauses = clauses.reduce(|all, next| format!("{all}; {next}"))?;
@@ -131,8 +132,10 @@ pub(super) fn about_swarm(planned: &SwarmPlan) -> Vec<String> {
         let others: usize =
             plan.services.iter().filter(|it| it.key.is_none()).map(words::running).sum();
         if others > 0 && plan.what_if.is_none() {
-            sentences
-                .push(format!("The nodes also run {} of other services.", count(others, "task")));
+            sentences.push(format!(
+                "The nodes also run {} of other services.",
+                format_count(others, "task")
+            ));
         }
         sentences.extend(words::left_out(plan).map(|it| it + "."));
     }
@@ -181,7 +184,7 @@ impl SwarmSummary<'_> {
         (!names.is_empty()).then(|| {
             format!(
                 "To reduce the downtime of {}, use `order: start-first` and a health check.",
-                few(&names)
+                join_abbreviated(&names)
             )
         })
     }

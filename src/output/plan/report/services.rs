@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use indexmap::IndexMap;
 use swarm_plan_core::plan::{Failure, Hit, Outcome, Service};
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 
 use crate::output::plan::report::rows::{ServiceRow, rows};
 use crate::output::plan::words::{loses_data, running};
@@ -158,9 +158,9 @@ impl<'a> ServiceTable<'a> {
         } else if let [only] = interrupted[..] {
             format!("interrupts {only}")
         } else {
-            format!("interrupts {}", count(interrupted.len(), "service"))
+            format!("interrupts {}", format_count(interrupted.len(), "service"))
         };
-        let name = TableCell::from(stack).with_detail(&count(rows.len(), "service"));
+        let name = TableCell::from(stack).with_detail(&format_count(rows.len(), "service"));
         self.without_unused_order([name, tasks.into(), nodes.into(), "".into(), update.into()])
     }
 }

@@ -1,7 +1,7 @@
 //! The last line of a plan. It gives the worst outcome for the stacks that Docker accepts, and names up to three services.
 
 use indexmap::IndexSet;
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 
 use crate::analysis::outcome::DeployStatus;
 use crate::output::ReportedFinding;
@@ -11,7 +11,7 @@ use crate::output::plan::words::{
 };
 use crate::output::plan::{PlanSection, ShownSections, SwarmPlan};
 use crate::output::swarm_report::{SwarmResult, Swarms};
-use crate::output::text::{few, listed};
+use crate::output::text::{join_abbreviated, join_with_and};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{FailureScope, Group};
@@ -32,7 +32,7 @@ pub(super) fn result(
 
     let mut result = if all_work && all.len() > 1 {
         SwarmResult {
-            subject: (!has_rejections).then(|| count(all.len(), "swarm")),
+            subject: (!has_rejections).then(|| format_count(all.len(), "swarm")),
             text: success(&all),
         }
     } else {
@@ -79,9 +79,9 @@ fn add_accepted_risk(
     };
 
     let with = |services: String| format!("{}; {start} {services}{end}", result.text);
-    let in_full = with(few(names));
+    let in_full = with(join_abbreviated(names));
     let fits = in_full.len() + result.subject.as_ref().map_or(0, String::len) <= LONGEST_VERDICT;
-    result.text = if fits { in_full } else { with(count(names.len(), "service")) };
+    result.text = if fits { in_full } else { with(format_count(names.len(), "service")) };
 }
 
 /// Returns the result of one swarm, such as `1 warning; all 3 tasks can run`.
@@ -90,7 +90,7 @@ pub(in crate::output::plan) fn swarm_result(planned: &SwarmPlan) -> String {
     let findings = planned.other_findings();
     let simulated = simulated_causes(planned);
     let is_finding_worst = findings.first().is_some_and(|worst| {
-        if worst.breaks {
+        if worst.fails_deploy {
             simulated.iter().all(|(cause, _)| !cause.is_fatal())
         } else {
             simulated.is_empty() && planned.status != DeployStatus::Fails
@@ -113,15 +113,17 @@ pub(in crate::output::plan) fn swarm_result(planned: &SwarmPlan) -> String {
 
 /// Counts the findings that fail the deploy, or else all.
 fn counted(findings: &[&ReportedFinding]) -> String {
-    let failing: Vec<_> = findings.iter().filter(|it| it.breaks).collect();
+    let failing: Vec<_> = findings.iter().filter(|it| it.fails_deploy).collect();
     if failing.is_empty() {
         let errors = findings.iter().filter(|it| it.severity == Severity::Error).count();
         let counts = [(errors, "error"), (findings.len() - errors, "warning")];
         let counts = counts.into_iter().filter(|(number, _)| *number > 0);
-        return listed(&counts.map(|(number, noun)| count(number, noun)).collect::<Vec<_>>());
+        return join_with_and(
+            &counts.map(|(number, noun)| format_count(number, noun)).collect::<Vec<_>>(),
+        );
     }
 
-    let errors = count(failing.len(), "error");
+    let errors = format_count(failing.len(), "error");
     let services: IndexSet<_> = failing.iter().filter_map(|it| it.service.as_deref()).collect();
     if failing.iter().any(|it| it.stops == FailureScope::Deploy) {
         format!("{errors} will make the deploy fail")
@@ -133,7 +135,7 @@ fn counted(findings: &[&ReportedFinding]) -> String {
         let cause = causes[0].filter(|_| causes.len() == 1).map(|it| format!(": {it}"));
         format!(
             "{errors} will break {}{}",
-            few(&Vec::from_iter(services)),
+            join_abbreviated(&Vec::from_iter(services)),
             cause.unwrap_or_default()
         )
     }
@@ -144,7 +146,7 @@ fn counted(findings: &[&ReportedFinding]) -> String {
 fn despite(planned: &SwarmPlan, findings: &[&ReportedFinding]) -> Option<String> {
     let (missing, others): (Vec<&ReportedFinding>, Vec<_>) =
         findings.iter().partition(|it| rules::id::MISSING_EXTERNAL_OBJECTS.contains(&it.rule));
-    if others.iter().any(|it| it.breaks) || tasks(planned.plan) == 0 {
+    if others.iter().any(|it| it.fails_deploy) || tasks(planned.plan) == 0 {
         return None;
     }
 
@@ -164,13 +166,13 @@ fn despite(planned: &SwarmPlan, findings: &[&ReportedFinding]) -> Option<String>
                     .collect();
                 format!(
                     "some tasks might not start, because {} will be deployed without some variables",
-                    few(&Vec::from_iter(stacks))
+                    join_abbreviated(&Vec::from_iter(stacks))
                 )
             }
             None if services.is_empty() => "some tasks might not start".to_owned(),
             None => format!(
                 "the tasks of {} might not start: {}",
-                few(&Vec::from_iter(services)),
+                join_abbreviated(&Vec::from_iter(services)),
                 risks[0].short_cause()
             ),
         }
@@ -196,6 +198,6 @@ fn data_at_risk(findings: &[&ReportedFinding]) -> String {
     if services.is_empty() {
         String::new()
     } else {
-        format!(", but the data of {} is at risk", few(&Vec::from_iter(services)))
+        format!(", but the data of {} is at risk", join_abbreviated(&Vec::from_iter(services)))
     }
 }

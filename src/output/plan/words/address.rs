@@ -3,7 +3,7 @@
 use swarm_plan_core::plan::{DisplacedTask, Plan};
 use swarm_plan_core::plural::plural;
 
-use crate::output::text::few;
+use crate::output::text::join_abbreviated;
 
 /// What keeps an address alive when tasks move.
 pub(in crate::output::plan) const KEEP_ADDRESS: &str = "A host-mode port is only reachable on the node that runs the task. \
@@ -15,7 +15,10 @@ pub(super) fn moved_ports(plan: &Plan, tasks: &[DisplacedTask]) -> Option<(Strin
         tasks.iter().filter(|it| !plan.moved_ports(it).is_empty()).collect();
     let ports: Vec<String> = plan.moved_ports(moved.first()?).iter().map(u32::to_string).collect();
     let nodes: Vec<&str> = moved.iter().map(|it| plan.node(it.from)).collect();
-    Some((format!("{} {}", plural(ports.len(), "port"), few(&ports)), few(&nodes)))
+    Some((
+        format!("{} {}", plural(ports.len(), "port"), join_abbreviated(&ports)),
+        join_abbreviated(&nodes),
+    ))
 }
 
 /// Says in a sentence which address these tasks of one service leave.

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use swarm_plan_core::amount::time;
+use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::plan::{Breach, Failure, Hit, Limit, Lost, Plan};
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 
 use crate::output::plan::words::changed;
 use crate::output::plan::words::loss::{reason, starts_with_empty_volume};
-use crate::output::text::{either, few, listed};
+use crate::output::text::{join_abbreviated, join_abbreviated_with_or, join_with_and};
 use crate::rules::advice::dependents::Dependents;
 
 /// Returns a short label for a failure, such as `w1`, `zone a` or `m1 + m2`.
@@ -24,7 +24,8 @@ pub(in crate::output::plan) fn lost_short(plan: &Plan, lost: &Lost) -> String {
 
 /// Describes a failure as a clause, such as `w1 fails and w2 is drained`.
 pub(in crate::output::plan) fn lost(plan: &Plan, lost: &Lost) -> String {
-    let names = |them: &[u32]| listed(&them.iter().map(|it| plan.node(*it)).collect::<Vec<_>>());
+    let names =
+        |them: &[u32]| join_with_and(&them.iter().map(|it| plan.node(*it)).collect::<Vec<_>>());
     let verb = |them: &[u32], one: &str, more: &str| {
         let verb = if them.len() == 1 { one } else { more };
         (!them.is_empty()).then(|| format!("{} {verb}", names(them)))
@@ -44,9 +45,9 @@ pub(in crate::output::plan) fn lost(plan: &Plan, lost: &Lost) -> String {
 pub(in crate::output::plan) fn hit(plan: &Plan, failure: &Failure, hit: &Hit) -> String {
     // The running tasks before the failure, right after it, and once Swarm has replaced what it can.
     let Hit { before, at_once, after, .. } = *hit;
-    let running = |tasks: usize| format!("{tasks} of {} will run", count(before, "task"));
+    let running = |tasks: usize| format!("{tasks} of {} will run", format_count(before, "task"));
     let duration_suffix =
-        hit.back_after.map(|it| format!(" for about {}", time(it))).unwrap_or_default();
+        hit.back_after.map(|it| format!(" for about {}", format_duration(it))).unwrap_or_default();
     let moves = failure.moves_of(hit.service);
     let gets_empty_volume = moves.iter().any(starts_with_empty_volume);
 
@@ -104,7 +105,7 @@ pub(in crate::output::plan) fn chance(plan: &Plan) -> Option<String> {
         [] => return None,
         [name] => format!("it varies how many tasks of {name} are left pending"),
         [one, other] => format!("either {one} or {other} might be left pending"),
-        _ => format!("any of {} might be left pending", few(&names)),
+        _ => format!("any of {} might be left pending", join_abbreviated(&names)),
     };
     Some(format!("Swarm schedules services in random order, so {result}."))
 }
@@ -130,7 +131,7 @@ impl BreachText {
     fn of(plan: &Plan, breach: &Breach) -> Self {
         let name = |failure: usize| plan.failures.get(failure).map(|it| lost_short(plan, &it.lost));
         let duration = |lasts: Option<u64>| {
-            lasts.map(|it| format!(", for about {}", time(it))).unwrap_or_default()
+            lasts.map(|it| format!(", for about {}", format_duration(it))).unwrap_or_default()
         };
         let rule = |service: usize, wanted: u64| {
             format!("min-available {} = {wanted}", plan.services[service].name)
@@ -167,7 +168,7 @@ impl BreachText {
     fn sentence(&self) -> String {
         let when = match self.failures.as_slice() {
             [] => String::new(),
-            failures => format!(" if {} fails", either(failures)),
+            failures => format!(" if {} fails", join_abbreviated_with_or(failures)),
         };
         format!("{}{when}{}", self.result, self.duration)
     }
@@ -175,7 +176,7 @@ impl BreachText {
 
 /// Names a resource that limits scaling, such as `CPUs on 3 nodes`.
 pub(in crate::output::plan) fn limit((limit, nodes): &(Limit, usize)) -> String {
-    let on = format!("on {}", count(*nodes, "node"));
+    let on = format!("on {}", format_count(*nodes, "node"));
     match limit {
         Limit::Cpus => format!("CPUs {on}"),
         Limit::Memory => format!("memory {on}"),

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use swarm_plan_core::amount::{cpus_named, memory};
+use swarm_plan_core::amount::{format_cpus_with_unit, format_memory};
 use swarm_plan_core::plan::{Plan, Reason, Service, is_running};
 use swarm_plan_core::scheduler::{HostPort, UnmetNodeRequirement};
 use swarm_plan_core::swarm::spec::{PortConfig, Reservations};
 
-use crate::output::text::shortened;
+use crate::output::text::join_at_most;
 
 /// Returns a suffix such as ` (3 GiB each)` if a service's tasks hold a resource, otherwise `None`.
 type Held<'h> = Box<dyn Fn(&Service) -> Option<String> + 'h>;
@@ -28,10 +28,10 @@ pub(in crate::output::plan) fn holders(plan: &Plan, reason: &Reason) -> Vec<Stri
     for lack in lacks {
         let (what, held) = match lack {
             UnmetNodeRequirement::Cpus { .. } => {
-                ("CPUs are reserved".to_owned(), reserves(|it| it.nano_cpus, cpus_named))
+                ("CPUs are reserved".to_owned(), reserves(|it| it.nano_cpus, format_cpus_with_unit))
             }
             UnmetNodeRequirement::Memory { .. } => {
-                ("memory is reserved".to_owned(), reserves(|it| it.memory_bytes, memory))
+                ("memory is reserved".to_owned(), reserves(|it| it.memory_bytes, format_memory))
             }
             UnmetNodeRequirement::HostPort(port) => {
                 (format!("port {}/{} is used", port.port, port.transport), uses(port))
@@ -41,7 +41,7 @@ pub(in crate::output::plan) fn holders(plan: &Plan, reason: &Reason) -> Vec<Stri
 
         let parts = tasks(plan, reason, &held);
         if !parts.is_empty() {
-            lines.push(format!("{what} by {}", shortened(&parts, NAMED, "and")));
+            lines.push(format!("{what} by {}", join_at_most(&parts, NAMED, "and")));
         }
     }
     lines

@@ -1,14 +1,14 @@
 //! The wording of the reasons why nodes cannot run a task.
 
-use swarm_plan_core::amount::{cpus_named, memory, memory_next_to};
+use swarm_plan_core::amount::{format_cpus_with_unit, format_memory, memory_next_to};
 use swarm_plan_core::plan::{Plan, Reason};
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 use swarm_plan_core::scheduler::{HostPort, UnmetNodeRequirement};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::models::constraints::with_spaces;
 use crate::output::plan::words::holder::port_users;
-use crate::output::text::{listed, shortened};
+use crate::output::text::{join_at_most, join_with_and};
 
 /// Describes one reason for a single node, such as `has only 1 CPU free (2 CPUs needed)`.
 pub(in crate::output::plan) fn lack(lack: &UnmetNodeRequirement) -> String {
@@ -27,7 +27,11 @@ fn words(lack: &UnmetNodeRequirement, is_one: bool, users: &[String]) -> String 
         UnmetNodeRequirement::Active { availability: "drain" } => format!("{is} drained"),
         UnmetNodeRequirement::Active { .. } => format!("{is} paused"),
         UnmetNodeRequirement::Cpus { wanted, free } => {
-            format!("{has} {} free ({} needed)", few(*free, cpus_named), cpus_named(*wanted))
+            format!(
+                "{has} {} free ({} needed)",
+                few(*free, format_cpus_with_unit),
+                format_cpus_with_unit(*wanted)
+            )
         }
         UnmetNodeRequirement::Memory { wanted, free } => {
             let left = few(*free, |it| format!("{} of memory", memory_next_to(it, *wanted)));
@@ -51,11 +55,11 @@ fn words(lack: &UnmetNodeRequirement, is_one: bool, users: &[String]) -> String 
         }
         UnmetNodeRequirement::HostPort(it) => {
             let by = if users.is_empty() { "" } else { " for " };
-            let users = shortened(users, USERS, "and");
+            let users = join_at_most(users, USERS, "and");
             format!("already {} port {}/{}{by}{users}", verb("uses", "use"), it.port, it.transport)
         }
         UnmetNodeRequirement::MaxReplicas { limit } => {
-            let tasks = count(*limit, "task");
+            let tasks = format_count(*limit, "task");
             format!("already {} {tasks} (`max_replicas_per_node`)", verb("runs", "run"))
         }
         UnmetNodeRequirement::Volumes { sources } => {
@@ -99,18 +103,18 @@ fn joined(reason: &Reason, users: &dyn Fn(&HostPort) -> Vec<String>) -> String {
     if parts.is_empty() {
         return if is_one { "is suitable" } else { "are suitable" }.to_owned();
     }
-    listed(&parts)
+    join_with_and(&parts)
 }
 
 /// Describes the reservations of a task, such as `1 CPU and 512 MiB of memory`. Returns `None` if
 /// there are none.
 pub(in crate::output::plan) fn needs(spec: &ServiceSpec) -> Option<String> {
     let reserved = spec.task_template.resources.as_ref()?.reservations.as_ref()?;
-    let cpus = Some(reserved.nano_cpus).filter(|it| *it > 0).map(cpus_named);
+    let cpus = Some(reserved.nano_cpus).filter(|it| *it > 0).map(format_cpus_with_unit);
     let memory = Some(reserved.memory_bytes).filter(|it| *it > 0);
-    let memory = memory.map(|it| format!("{} of memory", self::memory(it)));
+    let memory = memory.map(|it| format!("{} of memory", self::format_memory(it)));
     let parts: Vec<String> = cpus.into_iter().chain(memory).collect();
-    (!parts.is_empty()).then(|| listed(&parts))
+    (!parts.is_empty()).then(|| join_with_and(&parts))
 }
 
 #[cfg(test)]

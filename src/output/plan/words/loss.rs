@@ -9,7 +9,7 @@ use swarm_plan_core::value::namespace::Namespace;
 use crate::models::constraints::with_spaces;
 use crate::output::plan::words::address::moved_ports;
 use crate::output::plan::words::needs;
-use crate::output::text::listed;
+use crate::output::text::join_with_and;
 
 /// Returns whether a failure is worth listing. A worker without tasks is not.
 pub(in crate::output::plan) fn is_worth_listing(plan: &Plan, failure: &Failure) -> bool {
@@ -50,9 +50,9 @@ pub(in crate::output::plan) fn reason(plan: &Plan, task: &DisplacedTask) -> Opti
         Outcome::To(_) if volumes.is_empty() => None,
         Outcome::To(_) if !starts_with_empty_volume(task) => Some(format!(
             "the data in {} is only on {home}, unless the nodes share it",
-            listed(&volumes)
+            join_with_and(&volumes)
         )),
-        Outcome::To(_) => Some(format!("{} stays on {home}", listed(&volumes))),
+        Outcome::To(_) => Some(format!("{} stays on {home}", join_with_and(&volumes))),
         Outcome::Pending(.., is_full) => {
             let others = others(plan, task, *is_full);
             let data = if volumes.is_empty() {
@@ -101,7 +101,7 @@ fn others(plan: &Plan, task: &DisplacedTask, is_full: bool) -> String {
     if constraints.is_empty() {
         return "no other node is suitable".to_owned();
     }
-    format!("no other node matches {}", listed(&constraints))
+    format!("no other node matches {}", join_with_and(&constraints))
 }
 
 /// With more failures than this, those that are survived are not described service by service.

@@ -1,6 +1,6 @@
 //! Short reasons for pending tasks, such as `no node has disk=ssd`.
 
-use swarm_plan_core::amount::{cpus_named, memory_next_to};
+use swarm_plan_core::amount::{format_cpus_with_unit, memory_next_to};
 use swarm_plan_core::plan::{Pending, Plan, Reason};
 use swarm_plan_core::scheduler::UnmetNodeRequirement;
 use swarm_plan_core::value::constraint::{Key, Operator, read};
@@ -97,7 +97,7 @@ fn none_has(lack: &UnmetNodeRequirement) -> String {
             }
         }
         UnmetNodeRequirement::Cpus { wanted, .. } => {
-            format!("no node has {} free", cpus_named(*wanted))
+            format!("no node has {} free", format_cpus_with_unit(*wanted))
         }
         UnmetNodeRequirement::Memory { wanted, free } => {
             format!("no node has {} of memory free", memory_next_to(*wanted, *free))

@@ -3,7 +3,7 @@
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::scheduler::OrderMatters;
 
-use crate::output::text::few;
+use crate::output::text::join_abbreviated;
 
 /// Describes how many simulated orders leave tasks pending, and of which services.
 pub(in crate::output::plan) fn order(plan: &Plan, order: &OrderMatters) -> String {
@@ -13,7 +13,7 @@ pub(in crate::output::plan) fn order(plan: &Plan, order: &OrderMatters) -> Strin
     if order.is_luck {
         return format!(
             "Swarm chooses randomly between equally good nodes, and some choices leave {more} of {} pending",
-            few(&names)
+            join_abbreviated(&names)
         );
     }
     format!(
@@ -21,6 +21,6 @@ pub(in crate::output::plan) fn order(plan: &Plan, order: &OrderMatters) -> Strin
          pending",
         order.failing,
         order.tried,
-        few(&names)
+        join_abbreviated(&names)
     )
 }

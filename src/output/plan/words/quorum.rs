@@ -3,16 +3,16 @@
 use swarm_plan_core::cluster::NodeStatus;
 use swarm_plan_core::cluster::quorum::WeakSpot;
 use swarm_plan_core::plan::{Failure, Plan, Quorum};
-use swarm_plan_core::plural::{count, plural};
+use swarm_plan_core::plural::{format_count, plural};
 
 use crate::output::plan::{AssumedNodes, SwarmPlan};
-use crate::output::text::{few, listed};
+use crate::output::text::{join_abbreviated, join_with_and};
 
 /// Says how many managers can fail, or returns `None` if no manager is known.
 pub(in crate::output) fn quorum(quorum: &Quorum) -> Option<String> {
     let all = quorum.managers.len();
     let reachable = quorum.reachable.len();
-    let mut managers = count(all, "manager");
+    let mut managers = format_count(all, "manager");
     if reachable < all {
         managers = format!("{reachable} of {managers} reachable");
     }
@@ -53,9 +53,14 @@ pub(in crate::output::plan) fn quorum_after(quorum: &Quorum, failure: &Failure) 
         _ if left == quorum.reachable.len() => return None,
         None => format!("but the quorum is {needed}. {NO_QUORUM}"),
         Some(0) => "so the swarm will lose its quorum if another fails.".to_owned(),
-        Some(spare) => format!("so the quorum can survive {}.", count(spare, "more failure")),
+        Some(spare) => {
+            format!("so the quorum can survive {}.", format_count(spare, "more failure"))
+        }
     };
-    Some(format!("{left} of {} will be left, {result}", count(quorum.managers.len(), "manager")))
+    Some(format!(
+        "{left} of {} will be left, {result}",
+        format_count(quorum.managers.len(), "manager")
+    ))
 }
 
 /// Names the nodes that are not ready, such as `the manager m2 and the worker w1 are down`.
@@ -80,12 +85,13 @@ fn in_state(plan: &Plan, lost: &[u32], state: &str) -> Option<String> {
     let group = |(role, is_manager): (&str, bool)| {
         let own = lost.iter().filter(|it| plan.quorum.managers.contains(it) == is_manager);
         let names: Vec<&str> = own.map(|it| plan.node(*it)).collect();
-        (!names.is_empty()).then(|| format!("the {} {}", plural(names.len(), role), few(&names)))
+        (!names.is_empty())
+            .then(|| format!("the {} {}", plural(names.len(), role), join_abbreviated(&names)))
     };
     let groups: Vec<_> =
         [("manager", true), ("worker", false)].into_iter().filter_map(group).collect();
     let verb = if lost.len() == 1 { "is" } else { "are" };
-    (!lost.is_empty()).then(|| format!("{} {verb} {state}", listed(&groups)))
+    (!lost.is_empty()).then(|| format!("{} {verb} {state}", join_with_and(&groups)))
 }
 
 /// Describes zones and hosts with several managers. The flag is set if their failure breaks the
@@ -94,7 +100,7 @@ pub(in crate::output::plan) fn shared(plan: &Plan) -> Vec<(bool, String)> {
     let quorum = &plan.quorum;
     let names = |them: &[u32]| {
         let names: Vec<&str> = them.iter().map(|it| plan.node(*it)).collect();
-        listed(&names)
+        join_with_and(&names)
     };
     let without = ": if it fails, the managers will have no quorum";
 

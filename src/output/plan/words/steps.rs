@@ -7,7 +7,7 @@ use swarm_plan_core::value::namespace::Namespace;
 
 use crate::output::plan::SwarmPlan;
 use crate::output::plan::words::replaces;
-use crate::output::text::shortened;
+use crate::output::text::join_at_most;
 use crate::rules::shared::order::Dependencies;
 
 /// The most steps in a sentence, and the most services in each.
@@ -48,7 +48,7 @@ pub(in crate::output) fn order_sentence(
             .iter()
             .map(|&name| if is_one_stack { namespace.strip(name) } else { name })
             .collect();
-        shortened(&keys, MAX_NAMES, "and")
+        join_at_most(&keys, MAX_NAMES, "and")
     };
 
     let mut shown: Vec<String> = steps.iter().take(MAX_STEPS).map(describe).collect();

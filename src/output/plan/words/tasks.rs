@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use swarm_plan_core::plan::{DisplacedTask, Failure, Outcome, Plan, Service, is_running};
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 
-use crate::output::text::few;
+use crate::output::text::join_abbreviated;
 
 /// With more nodes than this, a cell names only the first [`NAMED_OF_MANY`].
 const MAX_NAMED: usize = 8;
@@ -50,7 +50,7 @@ pub(in crate::output::plan) fn new_nodes(plan: &Plan, moves: &[DisplacedTask]) -
         .into_iter()
         .map(|(node, tasks)| times(plan.node(node), tasks))
         .collect();
-    (!nodes.is_empty()).then(|| format!("Will move to {}.", few(&nodes)))
+    (!nodes.is_empty()).then(|| format!("Will move to {}.", join_abbreviated(&nodes)))
 }
 
 /// Names the `nodes` of some tasks, such as `w1, w2 ×2` or `every worker`.
@@ -64,7 +64,7 @@ pub(in crate::output::plan) fn placement(plan: &Plan, nodes: impl Iterator<Item 
     let mut names: Vec<_> =
         counts.iter().take(shown).map(|(node, tasks)| times(plan.node(*node), *tasks)).collect();
     if shown < counts.len() {
-        names.push(format!("and {}", count(counts.len() - shown, "more node")));
+        names.push(format!("and {}", format_count(counts.len() - shown, "more node")));
     }
     names.join(", ")
 }

@@ -1,14 +1,14 @@
 //! The wording of rolling updates and jobs.
 
-use swarm_plan_core::amount::time;
+use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::plan::{Assumptions, Happens, Job, Plan, Service, Update, usual};
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 use swarm_plan_core::rollout::{DeadEnd, DeadEndKind, PATIENCE, SlotOrNode, UpdateState};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::image;
 
 use crate::analysis::requests::InboundRoutes;
-use crate::output::text::listed;
+use crate::output::text::join_with_and;
 
 /// Names a task, such as `shop_api.2` or `shop_agent on w1`.
 pub(in crate::output::plan) fn place(plan: &Plan, update: &Update, place: SlotOrNode) -> String {
@@ -25,7 +25,7 @@ pub(in crate::output::plan) fn pace(update: &Update) -> String {
     if update.tracks.len() == 1 {
         return order.to_owned();
     }
-    format!("{order}, {} at a time", count(update.at_once, "task"))
+    format!("{order}, {} at a time", format_count(update.at_once, "task"))
 }
 
 /// Swarm's default for `monitor`, in milliseconds.
@@ -44,9 +44,9 @@ pub(in crate::output::plan) fn delay(spec: &ServiceSpec) -> Option<String> {
     (delay > 0 || monitor != MONITOR).then(|| {
         let wait = match delay {
             0 => String::new(),
-            it => format!("Swarm waits {} after each task. ", time(it)),
+            it => format!("Swarm waits {} after each task. ", format_duration(it)),
         };
-        format!("{wait}A task that stops within {} counts as failed.", time(watched))
+        format!("{wait}A task that stops within {} counts as failed.", format_duration(watched))
     })
 }
 
@@ -71,7 +71,7 @@ pub(in crate::output::plan) fn health(
         runs.at.checked_sub(ready.max()?).filter(|it| it.abs_diff(assumptions.start) >= 1000)?
     };
 
-    let after = time(start);
+    let after = format_duration(start);
     (start != assumptions.start).then(|| {
         format!("A new task will be ready after {after}, when its first health check passes.")
     })
@@ -123,14 +123,14 @@ fn overlap(spec: &ServiceSpec, shared: &[String]) -> String {
     let both = if shared.is_empty() {
         "both can run".to_owned()
     } else {
-        format!("both can write to {}", listed(&volumes))
+        format!("both can write to {}", join_with_and(&volumes))
     };
 
     format!(
         "`stop_grace_period` is {}, but Swarm starts the new task after {}: for up to {}, {both}",
-        time(grace),
-        time(PATIENCE),
-        time(grace.saturating_sub(PATIENCE))
+        format_duration(grace),
+        format_duration(PATIENCE),
+        format_duration(grace.saturating_sub(PATIENCE))
     )
 }
 
@@ -138,9 +138,9 @@ fn overlap(spec: &ServiceSpec, shared: &[String]) -> String {
 pub(in crate::output) fn assumed(assumptions: Assumptions) -> String {
     format!(
         "Times assume {} to pull an image, {} to start and {} to stop a container.",
-        time(assumptions.pull),
-        time(assumptions.start),
-        time(assumptions.stop)
+        format_duration(assumptions.pull),
+        format_duration(assumptions.start),
+        format_duration(assumptions.stop)
     )
 }
 
@@ -235,7 +235,7 @@ pub(in crate::output::plan) fn change(service: &Service) -> Option<String> {
         other => other.to_owned(),
     };
     let fields: Vec<String> = fields.map(field).collect();
-    (!fields.is_empty()).then(|| listed(&fields))
+    (!fields.is_empty()).then(|| join_with_and(&fields))
 }
 
 /// Returns `image 1.4 → 1.5` if the tag of the same image changes, and otherwise just `image`.
@@ -255,9 +255,9 @@ fn versions(old: &str, new: &str) -> String {
 /// Describes the run of a job, such as `3 tasks, 1 at a time, takes about 1m15s`.
 pub(in crate::output::plan) fn job(job: &Job) -> String {
     let pace = if job.total > 1 { format!(", {} at a time", job.at_once) } else { String::new() };
-    let tasks = count(job.total, "task");
+    let tasks = format_count(job.total, "task");
     match job.done_at {
-        Some(done) => format!("{tasks}{pace}, takes about {}", time(done)),
+        Some(done) => format!("{tasks}{pace}, takes about {}", format_duration(done)),
         None => format!("{tasks}{pace}, only {} can finish", job.completed),
     }
 }

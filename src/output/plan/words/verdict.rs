@@ -3,7 +3,7 @@
 use swarm_plan_core::plan::{
     Cause, Change, DisplacedTask, Down, Failure, Outcome, Plan, Problem, Service,
 };
-use swarm_plan_core::plural::{count, plural};
+use swarm_plan_core::plural::{format_count, plural};
 
 use crate::analysis::not_checked::GapKind;
 use crate::analysis::outcome::DeployStatus;
@@ -15,7 +15,7 @@ use crate::output::plan::words::loss::starts_with_empty_volume;
 use crate::output::plan::words::nowhere::nowhere;
 use crate::output::plan::words::{lost, lost_nodes};
 use crate::output::status_symbols::StatusSymbol;
-use crate::output::text::few;
+use crate::output::text::join_abbreviated;
 use crate::rules;
 use crate::rules::framework::rule::FailureScope;
 
@@ -54,7 +54,7 @@ pub(in crate::output::plan) fn with_down_nodes(plan: &Plan, text: String) -> Str
 fn all_causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
     let mut all = simulated_causes(planned);
     for reported in planned.other_findings() {
-        let cause = if reported.breaks { Cause::Rejected } else { Cause::NotRunning };
+        let cause = if reported.fails_deploy { Cause::Rejected } else { Cause::NotRunning };
         all.push((cause, reported.message.clone()));
     }
 
@@ -65,7 +65,7 @@ fn all_causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
             several @ 2.. if planned.hides_nodes() => {
                 format!("their placement depends on {several} unknown values")
             }
-            _ => format!("this depends on an assumption about {}", few(&unknown)),
+            _ => format!("this depends on an assumption about {}", join_abbreviated(&unknown)),
         };
         all.push((Cause::NotRunning, text));
     }
@@ -74,7 +74,7 @@ fn all_causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
     let nowhere: Vec<&str> = planned.plan.without_node().map(|it| it.name).collect();
     if !nowhere.is_empty() {
         let verb = if planned.hides_nodes() { "might match" } else { "matches" };
-        all.push((Cause::NotRunning, format!("no node {verb} {}", few(&nowhere))));
+        all.push((Cause::NotRunning, format!("no node {verb} {}", join_abbreviated(&nowhere))));
     }
 
     all.sort_by_key(|(cause, _)| !cause.is_fatal());
@@ -97,7 +97,7 @@ pub(in crate::output::plan) fn simulated_causes(planned: &SwarmPlan) -> Vec<(Cau
     }
 
     if !planned.rejected.is_empty() {
-        let stacks = few(planned.rejected);
+        let stacks = join_abbreviated(planned.rejected);
         all.push((
             Cause::Refused,
             format!("the plan leaves out {stacks}, which Docker will reject"),
@@ -140,7 +140,7 @@ fn headline(planned: &SwarmPlan, causes: &[(Cause, String)]) -> String {
     if fatal_count == 2 && text.len() + causes[1].1.len() <= LONGEST_VERDICT {
         format!("{text}; {}", causes[1].1)
     } else if fatal_count > 1 {
-        format!("{text}, and {}", count(fatal_count - 1, "more problem"))
+        format!("{text}, and {}", format_count(fatal_count - 1, "more problem"))
     } else if cause.is_fatal() {
         text.clone()
     } else if *cause == Cause::OrderMatters {
@@ -223,7 +223,7 @@ pub(in crate::output::plan) fn changed(plan: &Plan) -> Option<String> {
         service.key.is_some() && service.change.as_ref().is_none_or(|it| !it.fields.is_empty())
     };
     let names: Vec<&str> = plan.services.iter().filter(is_changed).map(|it| it.name).collect();
-    (plan.cluster.running.is_some() && !names.is_empty()).then(|| few(&names))
+    (plan.cluster.running.is_some() && !names.is_empty()).then(|| join_abbreviated(&names))
 }
 
 fn diff_command(swarm: &SwarmSelection) -> SuggestedCommand {
@@ -237,10 +237,10 @@ pub(in crate::output) fn left_out(plan: &Plan) -> Option<String> {
         let all = "updates, jobs, other orders of the deploy, reasons for the placement and fixes";
         parts.push(all.to_owned());
     } else if let Some(most) = plan.fixes_limited_to() {
-        parts.push(format!("fixes for more than {}", count(most, "service")));
+        parts.push(format!("fixes for more than {}", format_count(most, "service")));
     }
     if plan.failures_left_out > 0 {
-        parts.push(format!("the failure of {}", count(plan.failures_left_out, "node")));
+        parts.push(format!("the failure of {}", format_count(plan.failures_left_out, "node")));
     }
     (!parts.is_empty())
         .then(|| format!("The swarm is large, so these are not simulated: {}", parts.join(", ")))
@@ -260,13 +260,16 @@ fn causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
 /// Returns a clause such as `2 of 9 tasks cannot run (shop_db): w1 is drained`. Several causes are left to the table.
 fn pending_clause(plan: &Plan, problems: &[Problem]) -> String {
     let names: Vec<_> = problems.iter().map(|it| plan.services[it.at].name).collect();
-    let mut services = few(&names);
+    let mut services = join_abbreviated(&names);
     if services.len() > LONGEST_CLAUSE && names.len() > 1 {
         services = format!("{} and {} more", names[0], names.len() - 1);
     }
 
-    let shortage =
-        format!("{} of {} cannot run ({services})", plan.waiting(), count(tasks(plan), "task"));
+    let shortage = format!(
+        "{} of {} cannot run ({services})",
+        plan.waiting(),
+        format_count(tasks(plan), "task")
+    );
     let mut causes = problems.iter().filter_map(|it| Some(nowhere(plan, plan.pending_of(it.at)?)));
     match causes.next() {
         Some(cause) if cause.len() <= LONGEST_CLAUSE && causes.all(|it| it == cause) => {
@@ -286,9 +289,10 @@ fn clause(planned: &SwarmPlan, cause: Cause, problems: &[Problem]) -> String {
         }
         _ => plan.services[problem.at].name,
     };
-    let services = || few(&problems.iter().map(service).collect::<Vec<_>>());
-    let networks =
-        || few(&problems.iter().map(|it| &plan.addresses[it.at].name).collect::<Vec<_>>());
+    let services = || join_abbreviated(&problems.iter().map(service).collect::<Vec<_>>());
+    let networks = || {
+        join_abbreviated(&problems.iter().map(|it| &plan.addresses[it.at].name).collect::<Vec<_>>())
+    };
     let update = plural(problems.len(), "update");
     let network = plural(problems.len(), "network");
     let has = if problems.len() == 1 { "has" } else { "have" };
@@ -346,7 +350,7 @@ fn not_survived(plan: &Plan, failure: &Failure) -> String {
         return format!("not all tasks will recover if {event}");
     }
 
-    format!("{} will start with an empty volume if {event}", few(&names))
+    format!("{} will start with an empty volume if {event}", join_abbreviated(&names))
 }
 
 /// Describes a service that is down, such as `0 of 3 tasks of shop_web run now`, with its error.
@@ -354,14 +358,14 @@ fn not_running(service: &Service) -> String {
     let Some(Down { running, tasks, error }) = &service.down else { return String::new() };
     let verb = if *tasks == 1 { "runs" } else { "run" };
     let why = error.as_ref().map(|it| format!(" ({it})")).unwrap_or_default();
-    format!("{running} of {} of {} {verb} now{why}", count(*tasks, "task"), service.name)
+    format!("{running} of {} of {} {verb} now{why}", format_count(*tasks, "task"), service.name)
 }
 
 /// Explains that the deploy continues an unfinished update. `tasks` is the number it replaces, or
 /// `None` if unknown.
 pub(in crate::output) fn resumes(service: Option<&str>, tasks: Option<usize>) -> String {
     let of = service.map(|it| format!(" of {it}")).unwrap_or_default();
-    let tasks = tasks.map_or_else(|| "all tasks".to_owned(), |it| count(it, "task"));
+    let tasks = tasks.map_or_else(|| "all tasks".to_owned(), |it| format_count(it, "task"));
     format!(
         "The last update{of} did not finish. This deploy will continue it and replace {tasks} of the old \
          version."
@@ -391,7 +395,7 @@ pub(in crate::output::plan) fn partly_known(plan: &Plan) -> Option<String> {
         format!(
             "The inventory does not contain all settings of {}, so tasks might also restart. `--live` \
              compares all of them.",
-            few(&services)
+            join_abbreviated(&services)
         )
     })
 }

@@ -1,12 +1,12 @@
 //! Explanations of the placement of tasks.
 
 use swarm_plan_core::plan::{Plan, Service, Spread, Why};
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::format_count;
 use swarm_plan_core::scheduler::UnmetNodeRequirement;
 
 use crate::models::constraints::with_spaces;
 use crate::output::plan::words;
-use crate::output::text::listed;
+use crate::output::text::join_with_and;
 
 /// Swarm's rule for choosing among suitable nodes, which is printed once per plan.
 pub(in crate::output::plan) const RULE: &str = "Among suitable nodes, Swarm prefers the one with the fewest tasks of the service, then the one with \
@@ -36,7 +36,7 @@ pub(in crate::output::plan) fn why(plan: &Plan, service: &Service) -> Option<Str
     parts.extend(why.spread.iter().map(spread));
     if why.full.len() > REASONS {
         let nodes: usize = why.full.iter().map(|it| it.nodes.len()).sum();
-        parts.push(format!("{} are full", count(nodes, "node")));
+        parts.push(format!("{} are full", format_count(nodes, "node")));
         return Some(parts.join("; "));
     }
     for reason in &why.full {
@@ -79,7 +79,7 @@ fn conditions(why: &Why, nodes: usize) -> String {
     }
     if !why.constraints.is_empty() {
         let texts = why.constraints.iter().map(|(text, _)| format!("`{}`", with_spaces(text)));
-        push("match", "matches", &listed(&texts.collect::<Vec<_>>()));
+        push("match", "matches", &join_with_and(&texts.collect::<Vec<_>>()));
     }
     for (lack, _) in &why.lacks {
         match lack {
@@ -91,7 +91,7 @@ fn conditions(why: &Why, nodes: usize) -> String {
     }
 
     all.dedup();
-    listed(&all)
+    join_with_and(&all)
 }
 
 fn spread(spread: &Spread) -> String {
@@ -130,6 +130,6 @@ fn why_uneven(spread: &Spread) -> Option<String> {
     Some(format!(
         " (uneven: when Swarm divides the tasks, it also counts the nodes {}, although \
          they cannot run any)",
-        listed(&idle)
+        join_with_and(&idle)
     ))
 }

@@ -13,7 +13,7 @@ use std::path::Path;
 
 use rustc_hash::FxHashMap;
 
-use crate::repository::discovery::words::{GENERIC, spelled_out, words};
+use crate::repository::discovery::words::{GENERIC, spelled_out, split_lowercase_words};
 use crate::repository::discovery::{
     DeployEvidence, DeployFacts, DeployRoute, Origin, StackDefinition, name_of, path,
 };
@@ -52,7 +52,7 @@ const FILLERS: [&str; 8] = ["yml", "yaml", "env", "sh", "nodes", "github", "work
 
 /// Returns the words of some paths that can tell deploys apart, each once.
 pub(super) fn telling_words<'a>(paths: impl IntoIterator<Item = &'a String>) -> Vec<String> {
-    let all = paths.into_iter().flat_map(|it| words(it));
+    let all = paths.into_iter().flat_map(|it| split_lowercase_words(it));
     let telling = all.filter(|it| !GENERIC.iter().chain(&FILLERS).any(|word| word == it));
     telling.collect::<indexmap::IndexSet<_>>().into_iter().collect()
 }
@@ -65,7 +65,7 @@ fn run_words(stack: &StackDefinition, facts: &DeployFacts) -> Vec<String> {
     }
 
     let route = facts.routes.first();
-    let own: Vec<_> = stack.name.iter().flat_map(|it| words(it)).collect();
+    let own: Vec<_> = stack.name.iter().flat_map(|it| split_lowercase_words(it)).collect();
     let mut found = telling_words(route.map(|it| &it.run));
     found.retain(|it| !own.contains(it));
     found
@@ -161,8 +161,8 @@ pub(crate) fn label(name: &str, qualifier: Option<&str>) -> String {
 
 /// Returns whether the words of `text` follow each other in a label, in any spelling.
 pub(crate) fn is_in_label(text: &str, label: &str) -> bool {
-    let wanted = words(text);
-    let all = words(label);
+    let wanted = split_lowercase_words(text);
+    let all = split_lowercase_words(label);
     let is_same = |(one, other): (&String, &String)| spelled_out(one) == spelled_out(other);
     !wanted.is_empty() && all.windows(wanted.len()).any(|it| it.iter().zip(&wanted).all(is_same))
 }

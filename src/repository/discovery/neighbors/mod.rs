@@ -25,7 +25,7 @@ use swarm_plan_core::stack::neighbors::{NeighborStack, Neighbors, SameSwarmEvide
 
 use crate::repository::discovery::DeployEvidence;
 use crate::repository::discovery::deployment::Origin;
-use crate::repository::discovery::kind::{ScriptFormat, kind};
+use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::neighbors::variants::{Numbering, StackTraits, common_folder};
 use crate::repository::discovery::route::{DeployRoute, DeploySite, DeployTarget};
 
@@ -48,7 +48,11 @@ pub struct Home {
 /// because their commands are only examples.
 pub fn deployed_by(origin: &Origin) -> Option<&str> {
     match origin {
-        Origin::Deployed { path, .. } if kind(path) == Some(ScriptFormat::Document) => None,
+        Origin::Deployed { path, .. }
+            if detect_script_format(path) == Some(ScriptFormat::Document) =>
+        {
+            None
+        }
         Origin::Deployed { path, .. } | Origin::Settings { path, .. } => Some(path),
         Origin::Look => None,
     }

@@ -12,7 +12,7 @@ use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack, SameSwar
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::repository::discovery::neighbors::Home;
-use crate::repository::discovery::words::{EnvironmentSet, environment, words};
+use crate::repository::discovery::words::{EnvironmentSet, environment, split_lowercase_words};
 
 /// Returns the deepest directory that contains all of the files.
 pub(super) fn common_folder<'a>(files: impl Iterator<Item = &'a PathBuf>) -> PathBuf {
@@ -79,14 +79,14 @@ fn claims(NeighborService { service, .. }: &NeighborService) -> Option<String> {
     let labels = service.deploy.iter().flat_map(|it| &it.labels);
     let labels: Vec<_> = labels.flat_map(|it| [it.name.as_str(), it.value.as_str()]).collect();
     let name = &service.name.value;
-    let image = image::repository(text(service.image.as_ref()));
+    let image = image::image_repository_name(text(service.image.as_ref()));
     (!ports.is_empty() || !labels.is_empty())
         .then(|| format!("{name} {image} {ports:?} {}", labels.join(" ")))
 }
 
 /// Describes the labels of the service that a `file` is named after, such as `site` in `site-simple.yml`, if it has any.
 fn main_labels(stack: &NeighborStack, file: &Path) -> Option<String> {
-    let in_name = words(&file.file_name()?.to_string_lossy());
+    let in_name = split_lowercase_words(&file.file_name()?.to_string_lossy());
     let service =
         stack.services.iter().map(|it| &it.service).find(|it| in_name.contains(&it.name.value))?;
     let labels = service.deploy.iter().flat_map(|it| &it.labels);
@@ -114,14 +114,15 @@ impl StackTraits {
         numbers: &mut Numbering,
     ) -> Self {
         let file = home.files.first().map_or(Path::new(""), PathBuf::as_path);
-        let mut words = words(&file.strip_prefix(folder).unwrap_or(file).to_string_lossy());
+        let mut words =
+            split_lowercase_words(&file.strip_prefix(folder).unwrap_or(file).to_string_lossy());
         let environments = EnvironmentSet::named_in(words.iter().chain([&home.name]));
         let all_words = numbers.of(&words.join(" "));
         // Without these words, `shop/prod.yml` and `shop/staging.yml` have the same `own_words`.
         words.retain(|it| environment(it).is_none() && !VARIANTS.contains(&it.as_str()));
 
         let services = stack.services.iter().map(|NeighborService { service, .. }| {
-            let repository = image::repository(text(service.image.as_ref()));
+            let repository = image::image_repository_name(text(service.image.as_ref()));
             (numbers.of(&service.name), numbers.of(repository))
         });
         let services: Vec<_> = services.collect::<BTreeSet<_>>().into_iter().collect();
@@ -150,7 +151,7 @@ impl StackTraits {
             full_names: stack
                 .services
                 .iter()
-                .map(|it| numbers.of(&Namespace(&stack.name).name_of(&it.service.name.value)))
+                .map(|it| numbers.of(&Namespace(&stack.name).qualify(&it.service.name.value)))
                 .collect(),
         }
     }

@@ -10,7 +10,7 @@ use crate::repository::discovery::marks::without_template_ending;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::script::budget::ScriptBudget;
-use crate::repository::discovery::script::scope::expressions;
+use crate::repository::discovery::script::scope::replace_template_expressions;
 use crate::repository::discovery::script::{calls, read_script};
 use crate::repository::discovery::script::{flag, scalar};
 use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, StackFileArgument};
@@ -39,7 +39,7 @@ pub(super) fn removal(
 
     let name = argument("name")?;
     let waits = argument("absent_retries").is_some_and(|it| it != "0");
-    Some((state.resolve(&expressions(&name), budget), waits))
+    Some((state.resolve(&replace_template_expressions(&name), budget), waits))
 }
 
 /// Returns the type and the name of the object that a module such as `docker_secret` creates in a swarm.
@@ -55,7 +55,7 @@ pub(super) fn created_object(module: &str, arguments: &Map) -> Option<(Object, S
         return None;
     }
 
-    let mut name = expressions(&argument("name")?);
+    let mut name = replace_template_expressions(&argument("name")?);
     if argument("rolling_versions").and_then(|it| flag(&it)) == Some(true) {
         name.extend(["_v", &placeholder::unknown()]);
     }
@@ -73,7 +73,9 @@ pub(super) fn task(
     state: &ShellState,
     budget: &ScriptBudget,
 ) -> Option<Task> {
-    let text = |node: &Node| scalar(node).map(|it| state.resolve(&expressions(&it), budget));
+    let text = |node: &Node| {
+        scalar(node).map(|it| state.resolve(&replace_template_expressions(&it), budget))
+    };
     let argument = |key: &str| arguments.get(key).and_then(text);
     if argument("state").as_deref() == Some("absent") {
         return None;
@@ -237,7 +239,9 @@ pub(super) fn group_of_role(
             let runs_role =
                 play.split_once("role").is_some_and(|(_, roles)| calls(roles, path::name(role)));
             if runs_role && let Some((_, rest)) = play.split_once("hosts:") {
-                groups.extend(rest.lines().next().map(|hosts| group(&expressions(hosts))));
+                groups.extend(
+                    rest.lines().next().map(|hosts| group(&replace_template_expressions(hosts))),
+                );
             }
         }
     }

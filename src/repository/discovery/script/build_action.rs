@@ -5,7 +5,7 @@ use swarm_plan_core::yaml::Node;
 use crate::repository::discovery::builds::BuildCommand;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::script::scalar;
-use crate::repository::discovery::script::scope::expressions;
+use crate::repository::discovery::script::scope::replace_template_expressions;
 use crate::repository::discovery::script_facts::ScriptFacts;
 use crate::repository::discovery::shell::ShellState;
 use crate::repository::discovery::world::DiscoveryFiles;
@@ -43,11 +43,12 @@ impl DockerBuildAction {
         let repository = [("github.repository".to_owned(), format!("*/{name}"))];
 
         let input = |key: &str, state: &ShellState| {
-            let text = expressions(&scalar(inputs.get(key)?)?);
+            let text = replace_template_expressions(&scalar(inputs.get(key)?)?);
             Some(placeholder::bind(&state.resolve(&text, &facts.budget), &repository))
         };
         let images = |key: &str, state: &ShellState| -> Vec<String> {
-            let list = placeholder::shown(&input(key, state).unwrap_or_default()).to_lowercase();
+            let list = placeholder::display_with_wildcards(&input(key, state).unwrap_or_default())
+                .to_lowercase();
             list.split([',', '\n'])
                 .map(str::trim)
                 .filter(|it| !it.is_empty())

@@ -4,7 +4,7 @@ use crate::repository::discovery::placeholder;
 use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::script::{ScriptFile, mentions_deploy, start};
 use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource};
-use crate::repository::discovery::shell::{ShellInterpreter, ShellState, is_name};
+use crate::repository::discovery::shell::{ShellInterpreter, ShellState, is_shell_identifier};
 use crate::repository::discovery::world::DiscoveryFiles;
 
 /// The maximum length of a line in bytes. Longer lines are machine-generated.
@@ -48,7 +48,7 @@ fn constants(path: &str, lines: &[&str]) -> ShellState {
         let is_text =
             value.len() > 1 && value.starts_with(['"', '\'']) && value.ends_with(['"', '\'']);
         let value = value.trim_matches(['"', '\'']);
-        if is_name(name) && is_text && !value.contains(['"', '\'', '$', '{', ' ']) {
+        if is_shell_identifier(name) && is_text && !value.contains(['"', '\'', '$', '{', ' ']) {
             state.variables.insert(name, value);
         }
     }

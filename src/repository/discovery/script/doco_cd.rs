@@ -73,7 +73,7 @@ fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptF
     let target =
         script.path.trim_start_matches(".doco-cd.").rsplit_once('.').map(|(target, _)| target);
     for (line, Deployment { name, files, mut state, prunes, directory }) in found {
-        state.trail.host = target.map(|it| format!("doco-cd/{it}"));
+        state.run_state.host = target.map(|it| format!("doco-cd/{it}"));
         let file = |path: String| {
             StackFileArgument::File(ScriptPath { path, folders: vec![String::new()].into() })
         };

@@ -53,7 +53,7 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
 
         // Recipes run in separate shells, so no variable passes between them. Only the trail does, which has
         // effects such as a `docker stack rm`.
-        let mut trail = base.trail.clone();
+        let mut trail = base.run_state.clone();
         for recipe in order {
             // A deploy in a dependency counts as reached by a call.
             if recipe.name != goal.name {
@@ -62,10 +62,10 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
 
             let mut state = base.clone();
             scope.bind_parameters(recipe, &mut state);
-            state.trail = trail;
+            state.run_state = trail;
             scope.run_body(world, &script.path, recipe, &mut state, facts);
 
-            trail = state.trail;
+            trail = state.run_state;
             facts.calls.clear();
         }
     }

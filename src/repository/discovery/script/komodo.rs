@@ -106,7 +106,7 @@ impl Config {
     /// Returns a state with the target of the deploy, and the variables of its additional env files.
     fn state(&self, world: &DiscoveryFiles, directory: &str, budget: &ScriptBudget) -> ShellState {
         let mut state = ShellState::default();
-        state.trail.host = Some(format!("komodo/{}", self.swarm));
+        state.run_state.host = Some(format!("komodo/{}", self.swarm));
 
         for file in self.additional_env_files.items() {
             let file = path::join(directory, file);

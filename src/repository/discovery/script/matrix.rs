@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use swarm_plan_core::yaml::Node;
 
 use crate::repository::discovery::placeholder;
-use crate::repository::discovery::script::scope::{TURNS, expressions};
+use crate::repository::discovery::script::scope::{TURNS, replace_template_expressions};
 use crate::repository::discovery::script::{entries, scalar};
 
 /// The values of one turn, by names such as `matrix.target.host`.
@@ -44,7 +44,7 @@ pub(super) fn flatten(name: &str, node: &Node) -> Values {
             .collect(),
         None => [(
             spelling(name),
-            scalar(node).map_or_else(placeholder::unknown, |it| expressions(&it)),
+            scalar(node).map_or_else(placeholder::unknown, |it| replace_template_expressions(&it)),
         )]
         .into(),
     }

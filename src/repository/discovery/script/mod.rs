@@ -36,7 +36,7 @@ pub(super) use text::read_script;
 use swarm_plan_core::yaml::{Entry, Node, Value};
 
 use crate::analysis::not_checked::UnreadFilePart;
-use crate::repository::discovery::kind::{ScriptFormat, kind};
+use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::path;
 use crate::repository::discovery::script_facts::{DeployCommand, ScriptFacts, ScriptSource};
 use crate::repository::discovery::shell::{ShellInterpreter, ShellState};
@@ -93,7 +93,7 @@ pub(crate) fn recipes(kind: ScriptFormat, text: &str) -> Vec<make::MakeRule> {
 
 /// Returns the word with which a shell script or a Makefile is called.
 pub(super) fn command_name(path: &str) -> &str {
-    if kind(path) == Some(ScriptFormat::Make) { "make" } else { path::name(path) }
+    if detect_script_format(path) == Some(ScriptFormat::Make) { "make" } else { path::name(path) }
 }
 
 /// Returns whether `text` has `command` as a whole word.

@@ -2,7 +2,7 @@
 //!
 //! Conditions are not evaluated, so every branch is followed.
 
-use swarm_plan_core::shell::is_name;
+use swarm_plan_core::shell::is_shell_identifier;
 
 /// The maximum depth of nested brackets.
 const MAX_DEPTH: usize = 24;
@@ -462,7 +462,7 @@ fn as_export(words: &[String]) -> Option<String> {
     };
 
     // A loop over the lines of an env file computes the name, so it might export any variable.
-    Some(if is_name(&name) {
+    Some(if is_shell_identifier(&name) {
         format!("export {name}={UNKNOWN}")
     } else {
         format!("export {UNKNOWN}")

@@ -4,7 +4,9 @@ use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Node};
 
 use crate::repository::discovery::script::budget::ScriptBudget;
-use crate::repository::discovery::script::scope::{CommandScope, exact, expressions, turns};
+use crate::repository::discovery::script::scope::{
+    CommandScope, exact, replace_template_expressions, turns,
+};
 use crate::repository::discovery::script::{entries, read_script, scalar};
 use crate::repository::discovery::shell::ShellState;
 use crate::repository::discovery::world::DiscoveryFiles;
@@ -88,7 +90,8 @@ fn with_defaults(start: &ShellState, declaration: &Node) -> ShellState {
     let mut state = start.clone();
     for input in entries(declaration.get("inputs")) {
         let name = format!("inputs.{}", input.key.text);
-        let default = input.node.get("default").and_then(scalar).map(|it| expressions(&it));
+        let default =
+            input.node.get("default").and_then(scalar).map(|it| replace_template_expressions(&it));
         state.variables.insert(&name, &placeholder::variable(&name, default.as_deref()));
     }
     state
@@ -143,7 +146,8 @@ fn pass_inputs(
 
     for (key, node) in defaults.chain(given) {
         let name = format!("inputs.{key}");
-        let value = scalar(node).map(|it| caller.resolve(&expressions(&it), budget));
+        let value =
+            scalar(node).map(|it| caller.resolve(&replace_template_expressions(&it), budget));
         inner.variables.insert(&name, &value.unwrap_or_else(placeholder::unknown));
 
         let literal = exact(node).map(|it| caller.resolve_exactly(&it));

@@ -61,7 +61,7 @@ impl CommandScope {
 
             // A job can have `environment: prod` or `environment: {name: prod}`.
             if let Some(text) = scalar(entry.node.get("name").unwrap_or(&entry.node)) {
-                self.enter_trail(&entry.key.text, expressions(&text), map);
+                self.enter_trail(&entry.key.text, replace_template_expressions(&text), map);
             }
             if entry.key.text == "dotenv" && self.has_final_values {
                 self.read_dotenv(&entry.node, world, budget);
@@ -78,12 +78,12 @@ impl CommandScope {
         let has = |keys: &[&str]| keys.iter().any(|it| map.get(it).is_some());
         match key {
             "environment" if has(&["steps", "script", "uses"]) => {
-                self.state.trail.environment = Some(value);
+                self.state.run_state.environment = Some(value);
             }
-            "hosts" | "delegate_to" => self.state.trail.host = ansible::group(&value),
+            "hosts" | "delegate_to" => self.state.run_state.host = ansible::group(&value),
             // The inputs of an action that runs a script over SSH.
             "host" if has(&["script", "command"]) => {
-                self.state.trail.host = Some(value);
+                self.state.run_state.host = Some(value);
                 let passed = map.get("envs").and_then(Node::as_text).unwrap_or_default();
                 self.forget_values_except(passed);
             }
@@ -94,7 +94,7 @@ impl CommandScope {
                     text.find("==").or(text.find("!=")).map(|it| text.split_at(it))
                 {
                     let trim = |it: &str| it.trim_matches([' ', '$', '{', '}']).to_owned();
-                    self.state.trail.take(trim(left), trim(right));
+                    self.state.run_state.take(trim(left), trim(right));
                 }
             }
             _ => {}
@@ -104,7 +104,7 @@ impl CommandScope {
     /// Reads the `dotenv` of Task. The first file takes precedence, and missing ones are skipped.
     fn read_dotenv(&mut self, list: &Node, world: &DiscoveryFiles, budget: &ScriptBudget) {
         for file in list.as_list().unwrap_or_default().iter().rev().filter_map(Node::as_text) {
-            let file = self.state.resolve(&expressions(file), budget);
+            let file = self.state.resolve(&replace_template_expressions(file), budget);
             let file = placeholder::settled(&file).unwrap_or_default();
             let mut candidates = self.state.folders.iter().map(|it| path::join(it, &file));
             match candidates.find(|it| world.has_file(it)) {
@@ -193,7 +193,8 @@ impl CommandScope {
         let name = &entry.key.text;
         if self.has_final_values {
             let value = scalar(&entry.node).unwrap_or_default();
-            self.state.export(name, &self.state.resolve(&expressions(&value), budget));
+            self.state
+                .export(name, &self.state.resolve(&replace_template_expressions(&value), budget));
             // Filters and functions are not evaluated.
             if value.contains("{{") && value.contains(['|', '(']) {
                 self.state.set_literal(name, None);
@@ -201,9 +202,10 @@ impl CommandScope {
         } else {
             self.state.given.insert(name);
             if let Some(value) = scalar(&entry.node) {
-                self.state
-                    .variables
-                    .insert(name, &self.state.resolve_exactly(&expressions(&value)));
+                self.state.variables.insert(
+                    name,
+                    &self.state.resolve_exactly(&replace_template_expressions(&value)),
+                );
             }
 
             // Other systems than GitHub expand `$NAME` in a value.
@@ -230,7 +232,7 @@ impl CommandScope {
         let files = patterns.flat_map(|pattern| {
             world.find(
                 &folders,
-                &self.state.resolve(&expressions(pattern), budget),
+                &self.state.resolve(&replace_template_expressions(pattern), budget),
                 SearchAmong::Files,
             )
         });
@@ -267,7 +269,7 @@ pub(super) fn exact(node: &Node) -> Option<String> {
         .split("{{")
         .skip(1)
         .all(|rest| rest.split_once("}}").is_some_and(|(inner, _)| is_name(inner)));
-    is_plain.then(|| expressions(&text)).filter(|it| !it.contains(path::ROOTED))
+    is_plain.then(|| replace_template_expressions(&text)).filter(|it| !it.contains(path::ROOTED))
 }
 
 /// Applies one entry that sets variables, the directory, the shell or a loop.
@@ -279,7 +281,7 @@ fn apply_scope_entry(key: &str, node: &Node, scope: &mut CommandScope, budget: &
         "vars" => set_template_variables(node, &mut scope.state),
         "working-directory" | "chdir" | "dir" | "directory" => {
             if let Some(folder) = node.as_text() {
-                scope.enter_directory(&expressions(folder));
+                scope.enter_directory(&replace_template_expressions(folder));
             }
         }
         // These nest the settings, as in Ansible's `args.chdir` and GitHub's `defaults.run.working-directory`.
@@ -316,7 +318,7 @@ fn apply_scope_entry(key: &str, node: &Node, scope: &mut CommandScope, budget: &
 fn set_template_variables(vars: &Node, state: &mut ShellState) {
     for Entry { key, node } in entries(Some(vars)) {
         if let Some(value) = scalar(node) {
-            state.variables.insert(&key.text, &expressions(&value));
+            state.variables.insert(&key.text, &replace_template_expressions(&value));
         }
     }
 }
@@ -341,9 +343,9 @@ pub(super) fn turns(scope: &CommandScope, budget: &ScriptBudget) -> Vec<ShellSta
     // The target can depend on the values of a row.
     for state in &mut states {
         state.settle(budget);
-        state.trail.host = state.trail.host.as_ref().map(|it| state.resolve(it, budget));
-        state.trail.environment =
-            state.trail.environment.as_ref().map(|it| state.resolve(it, budget));
+        state.run_state.host = state.run_state.host.as_ref().map(|it| state.resolve(it, budget));
+        state.run_state.environment =
+            state.run_state.environment.as_ref().map(|it| state.resolve(it, budget));
     }
     states
 }
@@ -355,13 +357,13 @@ fn with_row(mut state: ShellState, row: &MatrixRow) -> ShellState {
         state.set_literal(name, placeholder::is_known(value).then_some(value.as_str()));
     }
     for (name, value) in &row.branches {
-        state.trail.take(name, value);
+        state.run_state.take(name, value);
     }
     state
 }
 
 /// Replaces `${{ name }}` and `{{ name }}` with placeholders for their values.
-pub(super) fn expressions(text: &str) -> String {
+pub(super) fn replace_template_expressions(text: &str) -> String {
     let mut done = String::new();
     let mut rest = text;
     while let Some(start) = rest.find("{{") {

@@ -107,7 +107,7 @@ fn portainer_stack(
     }
 
     state.others = true;
-    state.trail.host = text("endpoint_id").map(|it| format!("portainer/{it}"));
+    state.run_state.host = text("endpoint_id").map(|it| format!("portainer/{it}"));
     let mut method = DeployMethod::with_tool(Tool::Portainer);
     method.flags.prune = arguments.get("prune").and_then(|it| flag(it));
     let name = text("name")

@@ -8,7 +8,7 @@ use crate::repository::discovery::path;
 use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::script::read_script;
 use crate::repository::discovery::script::reusable::own_path;
-use crate::repository::discovery::shell::{ShellState, is_name};
+use crate::repository::discovery::shell::{ShellState, is_shell_identifier};
 use crate::repository::discovery::world::DiscoveryFiles;
 
 /// The most files of one step that are searched.
@@ -53,7 +53,7 @@ impl OverwrittenVariables {
         for line in script.lines().filter(|it| it.contains(file) && !it.trim().starts_with('#')) {
             let echoed = line.split("echo ").skip(1).map(|it| {
                 let name = it.trim_start_matches([' ', '"', '\'']).split(['=', '<']).next();
-                name.filter(|it| is_name(it)).map(str::to_owned)
+                name.filter(|it| is_shell_identifier(it)).map(str::to_owned)
             });
             match echoed.collect::<Option<Vec<_>>>().filter(|it| !it.is_empty()) {
                 Some(names) => self.names.extend(names),

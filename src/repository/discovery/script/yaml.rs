@@ -13,7 +13,9 @@ use crate::repository::discovery::placeholder;
 use crate::repository::discovery::programs::{mentions_renderer, only_reads};
 use crate::repository::discovery::script::gitlab::{self, GitLabPipeline};
 use crate::repository::discovery::script::reusable::with_inputs;
-use crate::repository::discovery::script::scope::{CommandScope, expressions, turns};
+use crate::repository::discovery::script::scope::{
+    CommandScope, replace_template_expressions, turns,
+};
 use crate::repository::discovery::script::written::OverwrittenVariables;
 use crate::repository::discovery::script::{
     ScriptFile, ansible, build_action, flag, may_write, mentions_deploy, mentions_removal,
@@ -23,7 +25,7 @@ use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, Stac
 use crate::repository::discovery::shell::{
     FileEdit, ProgramOutput, RunState, ShellInterpreter, ShellState,
 };
-use crate::repository::discovery::words::words;
+use crate::repository::discovery::words::split_lowercase_words;
 use crate::repository::discovery::world::DiscoveryFiles;
 
 /// Parts of the names of actions that deploy a stack or build an image.
@@ -72,7 +74,7 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
     if let Some((role, _)) = script.path.rsplit_once("/tasks/") {
         state.variables.insert("role_path", &path::rooted(role));
         if mentions_deploy(&script.text) || script.text.contains("docker_stack") {
-            state.trail.host = ansible::group_of_role(world, role, &facts.budget);
+            state.run_state.host = ansible::group_of_role(world, role, &facts.budget);
         }
     }
 
@@ -84,7 +86,7 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
     let mut reader = Reader::new(world, &script.path, &sources, facts);
     for (caller, mut state) in states.into_iter().enumerate() {
         // Each set of inputs is recorded as a branch, so that their deploys don't count as one execution.
-        state.trail.take("caller", caller);
+        state.run_state.take("caller", caller);
         reader.node(
             &document.root,
             &CommandScope { state, has_final_values, ..CommandScope::default() },
@@ -117,7 +119,7 @@ fn read_jobs(
             let mut state = start(&script.path);
             state.folders = vec![String::new()].into();
             variables.apply(job.environment.as_deref(), &mut state, &reader.facts.budget);
-            state.trail.take("variant", number);
+            state.run_state.take("variant", number);
 
             reader.trail = RunState::default();
             let scope = CommandScope { state, ..CommandScope::default() };
@@ -177,7 +179,7 @@ impl<'r, 't> Reader<'r, 't> {
     fn turns(&self, scope: &CommandScope) -> Vec<ShellState> {
         let mut states = turns(scope, &self.facts.budget);
         for state in &mut states {
-            state.trail.resume(&self.trail);
+            state.run_state.resume(&self.trail);
         }
         states
     }
@@ -313,12 +315,14 @@ impl<'r, 't> Reader<'r, 't> {
         };
 
         if map.get("dest").or_else(|| map.get("regexp")).is_some() {
-            record_write(name, &|key| map.get(key).and_then(scalar).map(|it| expressions(&it)));
+            record_write(name, &|key| {
+                map.get(key).and_then(scalar).map(|it| replace_template_expressions(&it))
+            });
         }
 
         let writes = |module: &str| module.ends_with("template") || module.ends_with("copy");
         for entry in map.entries.iter().filter(|it| writes(&it.key.text)) {
-            if let Some(text) = entry.node.as_text().map(expressions) {
+            if let Some(text) = entry.node.as_text().map(replace_template_expressions) {
                 record_write(&entry.key.text, &|key| inline_argument(&text, key));
             }
         }
@@ -379,7 +383,7 @@ impl<'r, 't> Reader<'r, 't> {
         let mut lines = Vec::new();
         for (node, code) in strings {
             for (line, number) in code.lines().zip(self.first_line_of_text(node)..) {
-                text.push_str(&expressions(line));
+                text.push_str(&replace_template_expressions(line));
                 text.push('\n');
                 lines.push(number);
             }
@@ -415,7 +419,7 @@ impl<'r, 't> Reader<'r, 't> {
             .iter()
             .filter_map(Node::as_text)
             .map(|word| {
-                let word = expressions(word);
+                let word = replace_template_expressions(word);
                 if word.contains([' ', '"', '$']) { format!("'{word}'") } else { word }
             })
             .collect();
@@ -438,7 +442,7 @@ impl<'r, 't> Reader<'r, 't> {
 
         for state in self.turns(scope) {
             if let Some((name, waits)) = ansible::removal(arguments, &state, &self.facts.budget) {
-                self.trail.remove(&name, state.trail.target(), place.removal(0, waits));
+                self.trail.remove(&name, state.run_state.target(), place.removal(0, waits));
             }
 
             let Some(task) =
@@ -479,7 +483,7 @@ impl<'r, 't> Reader<'r, 't> {
             .filter(|it| !KEYS.contains(&it.key.text.as_str()))
             .filter_map(|it| it.node.as_text());
         for input in inputs.filter(|it| it.contains(".y") && !mentions_deploy(it)) {
-            for word in expressions(input).split([',', '\n', ' ', '"', '\'']) {
+            for word in replace_template_expressions(input).split([',', '\n', ' ', '"', '\'']) {
                 self.facts.unread_step(&scope.state, program, word);
             }
         }
@@ -489,7 +493,7 @@ impl<'r, 't> Reader<'r, 't> {
     fn record_writes(&mut self, action: &str, inputs: &Node, state: &ShellState) {
         let place = ScriptSource::line_of(self.path, 1);
         for input in inputs.as_map().into_iter().flat_map(|it| &it.entries) {
-            let value = expressions(input.node.as_text().unwrap_or_default());
+            let value = replace_template_expressions(input.node.as_text().unwrap_or_default());
             if input.key.text.contains("output") {
                 self.facts.made(&place, state.source(&value), ProgramOutput::default());
             }
@@ -516,7 +520,7 @@ impl<'r, 't> Reader<'r, 't> {
     /// Records the login to a registry that an action makes.
     fn record_login(&mut self, action: &str, inputs: Option<&Node>, scope: &CommandScope) {
         let input = |name: &str| {
-            let text = expressions(&scalar(inputs?.get(name)?)?);
+            let text = replace_template_expressions(&scalar(inputs?.get(name)?)?);
             Some(scope.state.resolve(&text, &self.facts.budget))
         };
         let known = |text: String| placeholder::is_known(&text).then_some(text);
@@ -598,9 +602,14 @@ impl<'r, 't> Reader<'r, 't> {
                 continue;
             }
 
-            let Some(file) = entry.node.as_text().map(expressions) else { continue };
-            let named =
-                NAMES.iter().find_map(|it| map.get(it)).and_then(Node::as_text).map(expressions);
+            let Some(file) = entry.node.as_text().map(replace_template_expressions) else {
+                continue;
+            };
+            let named = NAMES
+                .iter()
+                .find_map(|it| map.get(it))
+                .and_then(Node::as_text)
+                .map(replace_template_expressions);
             let named =
                 named.or_else(|| (has("repo") && !name.is_empty()).then(|| name.to_owned()));
 
@@ -639,7 +648,11 @@ fn inline_argument(arguments: &str, key: &str) -> Option<String> {
 
 /// Returns the input of an action under the first of its possible `names`.
 fn input(inputs: &Node, names: &[&str]) -> Option<String> {
-    names.iter().find_map(|it| inputs.get(it)).and_then(scalar).map(|it| expressions(&it))
+    names
+        .iter()
+        .find_map(|it| inputs.get(it))
+        .and_then(scalar)
+        .map(|it| replace_template_expressions(&it))
 }
 
 /// Like [`input`], for a boolean.
@@ -666,7 +679,7 @@ fn action_scope(inputs: &Node, outer: &CommandScope) -> CommandScope {
     {
         let endpoint =
             input(inputs, &["endpoint", "endpoint-id", "endpoint_id"]).unwrap_or_default();
-        scope.state.trail.host = Some(format!("{host}/{endpoint}"));
+        scope.state.run_state.host = Some(format!("{host}/{endpoint}"));
     }
     scope.state.others |= super::entries(Some(inputs)).iter().any(|it| it.key.text.contains("env"));
     scope
@@ -684,7 +697,7 @@ fn deploys_unnamed_file(action: &str, inputs: Option<&Node>) -> bool {
         return false;
     }
 
-    let name = words(action.split('@').next().unwrap_or_default());
+    let name = split_lowercase_words(action.split('@').next().unwrap_or_default());
     let has = |word: &str| name.iter().any(|it| it == word);
     let deploys = name.iter().any(|it| it.contains("deploy"));
     if has("swarm") || has("portainer") {

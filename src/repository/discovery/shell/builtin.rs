@@ -102,7 +102,7 @@ impl ShellInterpreter<'_, '_> {
         let known = placeholder::settled(wanted);
         let joined =
             known.iter().flat_map(|it| state.folders.iter().map(|folder| path::join(folder, it)));
-        let there: Vec<String> = joined.filter(|it| self.world.has_folder(it)).collect();
+        let there: Vec<String> = joined.filter(|it| self.repository_files.has_folder(it)).collect();
 
         // A directory that is not in the repository is probably on a server. Files in it are later
         // matched by the end of their paths.

@@ -1,9 +1,11 @@
 //! Follows the calls of other scripts and of Makefiles in the repository.
 
-use swarm_plan_core::shell::{UnwrappedCommand, WrapperEnvironment, WrapperTarget, is_name};
+use swarm_plan_core::shell::{
+    UnwrappedCommand, WrapperEnvironment, WrapperTarget, is_shell_identifier,
+};
 
 use crate::repository::discovery::debug_log;
-use crate::repository::discovery::kind::{ScriptFormat, kind};
+use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::programs::{ProgramAction, mentions_renderer};
@@ -29,7 +31,7 @@ impl ShellInterpreter<'_, '_> {
         let Some((program, arguments)) = unwrapped.split_first() else { return false };
         // Without arguments, an example adds nothing to the script.
         let is_bare_example = self.place.is_document && arguments.is_empty();
-        if is_bare_example || !self.world.is_command(path::name(program)) {
+        if is_bare_example || !self.repository_files.is_command(path::name(program)) {
             return false;
         }
 
@@ -41,17 +43,22 @@ impl ShellInterpreter<'_, '_> {
             // The shell looks for a bare `deploy` in `PATH`, but `./deploy` and `sh deploy` mean the file.
             let is_path =
                 command.target == WrapperTarget::ScriptFile || program.contains(['/', '.']);
-            found.filter(|it| is_path && kind(it) == Some(ScriptFormat::Shell))
+            found.filter(|it| is_path && detect_script_format(it) == Some(ScriptFormat::Shell))
         };
 
         let log_skipped = |reason| {
-            debug_log::skips_call(self.world.tree, &self.place.path, file.as_deref(), reason);
+            debug_log::skips_call(
+                self.repository_files.tree,
+                &self.place.path,
+                file.as_deref(),
+                reason,
+            );
         };
         let Some(path) = &file else {
             log_skipped("its path was not found from the working directory");
             return false;
         };
-        let Some(text) = self.world.script(path) else {
+        let Some(text) = self.repository_files.script(path) else {
             log_skipped("that file does not seem to lead to a deploy");
             return false;
         };
@@ -110,7 +117,7 @@ impl ShellInterpreter<'_, '_> {
 
         let words = positionals(arguments, &["-C", "--directory", "-f", "--file"]);
         let call = make::MakeCall { words, nesting: self.nesting };
-        make::call(self.world, path, text, state, &call, self.facts)
+        make::call(self.repository_files, path, text, state, &call, self.facts)
     }
 
     fn run_script(
@@ -133,7 +140,7 @@ impl ShellInterpreter<'_, '_> {
         }
 
         let place = ScriptSource::whole(path, text);
-        let mut runner = ShellInterpreter::new(self.world, &place, self.facts);
+        let mut runner = ShellInterpreter::new(self.repository_files, &place, self.facts);
         runner.nesting = self.nesting;
         runner.script(state, text)
     }
@@ -148,7 +155,7 @@ impl ShellInterpreter<'_, '_> {
         }
         let folders = state.folders.iter().map(|it| path::join(it, &directory));
         let mut files = folders.flat_map(|it| names.iter().map(move |name| path::join(&it, name)));
-        files.find(|it| self.world.has_file(it))
+        files.find(|it| self.repository_files.has_file(it))
     }
 }
 
@@ -169,7 +176,7 @@ fn state_of_callee(
         state.forget_literals();
     }
     for (name, value) in wrappers.iter().filter_map(|it| it.split_once('=')) {
-        if is_name(name) {
+        if is_shell_identifier(name) {
             state.set(name, value);
             state.give(name);
             state.set_literal(name, placeholder::is_known(value).then_some(value));

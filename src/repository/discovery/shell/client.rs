@@ -52,7 +52,7 @@ impl<'a> DockerCall<'a> {
 
     /// Returns the machine on which the client runs, or `None` for the local one. `DOCKER_HOST` doesn't change it.
     pub(super) fn machine(&self) -> Option<String> {
-        let host = self.remote.as_ref().or(self.state.trail.host.as_ref())?;
+        let host = self.remote.as_ref().or(self.state.run_state.host.as_ref())?;
         Some(host_name(host)).filter(|it| it != "localhost")
     }
 
@@ -60,11 +60,11 @@ impl<'a> DockerCall<'a> {
     pub(super) fn aimed(self) -> ShellState {
         let mut state = self.state.clone();
         if let Some(host) = self.host.filter(|it| !it.starts_with("unix:")).or(self.remote) {
-            state.trail.host = Some(host);
-            state.trail.context = None;
+            state.run_state.host = Some(host);
+            state.run_state.context = None;
         }
         if self.context.is_some() {
-            state.trail.context = self.context;
+            state.run_state.context = self.context;
         }
         state
     }
@@ -72,12 +72,12 @@ impl<'a> DockerCall<'a> {
     /// Returns the options with which another command reaches the same swarm. Returns `None` if the client runs
     /// on another machine, whose contexts and addresses mean nothing here.
     pub(super) fn selection(&self) -> Option<SwarmSelection> {
-        if self.remote.is_some() || self.state.trail.host.is_some() {
+        if self.remote.is_some() || self.state.run_state.host.is_some() {
             return None;
         }
 
         // The client refuses both options together, and prefers `DOCKER_HOST` to any other context.
-        let context = self.context.as_ref().or(self.state.trail.context.as_ref());
+        let context = self.context.as_ref().or(self.state.run_state.context.as_ref());
         Some(SwarmSelection {
             host: self.host.clone(),
             context: if self.host.is_none() { context.cloned() } else { None },

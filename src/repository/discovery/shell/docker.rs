@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use swarm_plan_core::image::facts::Expiry;
 use swarm_plan_core::shell::deploy::DeployArguments;
-use swarm_plan_core::shell::{is_name, without_wrappers};
+use swarm_plan_core::shell::{is_shell_identifier, without_wrappers};
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 
@@ -69,7 +69,7 @@ impl ShellInterpreter<'_, '_> {
         }
         if let Some(at) = subcommand(words, &["context"], &["use"]) {
             let mut state = state.clone();
-            state.trail.context = words.get(at).cloned();
+            state.run_state.context = words.get(at).cloned();
             return Some(state);
         }
         if let Some(at) = subcommand(words, &["stack"], &["config"]) {
@@ -89,14 +89,14 @@ impl ShellInterpreter<'_, '_> {
 
     /// Interprets `docker stack rm`, whose arguments start at the index `at`.
     fn stack_rm(&mut self, state: &ShellState, words: &[String], at: usize) -> ShellState {
-        let target = DockerCall::read(state, &words[..at]).aimed().trail.target();
+        let target = DockerCall::read(state, &words[..at]).aimed().run_state.target();
         self.facts.budget.spend(SEARCH + self.at / 16);
         self.facts.builds.update(&self.facts.run, "*");
 
         let mut state = state.clone();
         let removal = self.place.removal(self.at, false);
         for name in positionals(&words[at..], &[]) {
-            state.trail.remove(name, target.clone(), removal.clone());
+            state.run_state.remove(name, target.clone(), removal.clone());
         }
         state
     }
@@ -252,7 +252,7 @@ impl ShellInterpreter<'_, '_> {
 
         let mut lost = Vec::new();
         // A command that was not understood may have exported them.
-        if !state.is_opaque {
+        if !state.may_have_unknown_variables {
             lost.extend(state.unexported.iter().map(|it| (it, VariableLoss::NotExported)));
         }
         // A script behind `sudo` can export the variables again, or load an env file that we can't see.
@@ -368,7 +368,7 @@ impl ShellInterpreter<'_, '_> {
         let directory = options(words, &["--project-directory"]).pop().map(settled);
         let directory = directory.filter(|it| !it.is_empty()).and_then(|directory| {
             let mut candidates = state.folders.iter().map(|it| path::join(it, &directory));
-            candidates.find(|it| self.world.has_folder(it))
+            candidates.find(|it| self.repository_files.has_folder(it))
         });
 
         // The variable is exported with a value that is not known.
@@ -398,8 +398,9 @@ impl ShellInterpreter<'_, '_> {
             return files.split(':').map(str::to_owned).collect();
         }
 
-        let is_there =
-            |name: &str| state.folders.iter().any(|it| self.world.has_file(&path::join(it, name)));
+        let is_there = |name: &str| {
+            state.folders.iter().any(|it| self.repository_files.has_file(&path::join(it, name)))
+        };
         let Some(base) = DEFAULT_FILES.into_iter().find(|it| is_there(it)) else {
             return Vec::new();
         };
@@ -412,7 +413,7 @@ impl ShellInterpreter<'_, '_> {
     fn has_example(&self, state: &ShellState, path: &str) -> bool {
         ["example", "sample", "template", "dist"].iter().any(|ending| {
             let name = format!("{path}.{ending}");
-            state.folders.iter().any(|it| self.world.has_file(&path::join(it, &name)))
+            state.folders.iter().any(|it| self.repository_files.has_file(&path::join(it, &name)))
         })
     }
 }
@@ -429,7 +430,7 @@ fn runs_docker(words: &[String]) -> bool {
 
 /// Returns the state of a Docker command that starts with `words`, which can include `sudo`, `ssh` or another wrapper.
 fn behind_wrappers(mut state: ShellState, words: &[String]) -> ShellState {
-    state.is_opaque |= !runs_docker(words);
+    state.may_have_unknown_variables |= !runs_docker(words);
 
     if ssh_destination(words).is_some() {
         for name in state.given.clone().iter() {
@@ -438,7 +439,7 @@ fn behind_wrappers(mut state: ShellState, words: &[String]) -> ShellState {
     }
 
     for (name, value) in words.iter().filter_map(|it| it.split_once('=')) {
-        if is_name(name) && state.known_value(name) != Some(value) {
+        if is_shell_identifier(name) && state.known_value(name) != Some(value) {
             state.forget(name);
         }
     }

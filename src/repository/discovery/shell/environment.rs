@@ -1,7 +1,7 @@
 //! Variables that a script sets and exports.
 
 use swarm_plan_core::memo::Memo;
-use swarm_plan_core::shell::{is_name, quote};
+use swarm_plan_core::shell::{is_shell_identifier, quote};
 
 use crate::deploy_tools::shell_file::UnexpandedValue;
 use crate::repository::discovery::script::budget::{SEARCH, ScriptBudget};
@@ -34,7 +34,7 @@ impl<'w> Assignment<'w> {
             Some((name, key)) => (name, Some(key.trim_end_matches(']'))),
             None => (left, None),
         };
-        is_name(name).then_some(Self { name, key, appends, right })
+        is_shell_identifier(name).then_some(Self { name, key, appends, right })
     }
 
     /// Returns the exact new value of the variable, as far as the state has the variables in it.
@@ -266,8 +266,8 @@ impl ShellInterpreter<'_, '_> {
 
             match field.split_once('=') {
                 // An assignment that appears only after expansion is exported with an unknown value.
-                Some((name, _)) if is_name(name) => state.forget(name),
-                None if is_name(&field) => state.give(&field),
+                Some((name, _)) if is_shell_identifier(name) => state.forget(name),
+                None if is_shell_identifier(&field) => state.give(&field),
                 _ if placeholder::is_known(&field) => {}
                 // A loop exports the lines of its input.
                 _ if !state.input.sources.is_empty() => {
@@ -294,10 +294,10 @@ impl ShellInterpreter<'_, '_> {
         // The script may have copied the file here, and a document or a call can assume another directory.
         let name = path::name(path);
         let is_copy = self.facts.source_names.contains(name);
-        if self.place.is_document || self.world.is_command(name) || is_copy {
-            return self.world.find(&state.folders, path, SearchAmong::Files);
+        if self.place.is_document || self.repository_files.is_command(name) || is_copy {
+            return self.repository_files.find(&state.folders, path, SearchAmong::Files);
         }
-        self.world.find_without_namesakes(&state.folders, path)
+        self.repository_files.find_without_namesakes(&state.folders, path)
     }
 }
 

@@ -362,7 +362,9 @@ impl ShellInterpreter<'_, '_> {
 
         let word = match printed.sources.first() {
             Some(it) if !placeholder::is_known(&it.path) && is_specific(path::name(&it.path)) => {
-                placeholder::excerpt(&placeholder::shown(&it.path).replace('*', "_"))
+                placeholder::excerpt(
+                    &placeholder::display_with_wildcards(&it.path).replace('*', "_"),
+                )
             }
             Some(it) if printed.is_changed => placeholder::excerpt(&it.path),
             Some(it) => placeholder::content(&it.path),

@@ -119,7 +119,8 @@ impl ShellInterpreter<'_, '_> {
         let is_local = !target.contains(':');
         let target = target.split_once(':').map_or(target.as_str(), |(_, path)| path);
         let is_here = || {
-            self.world.has_folder(&path::join(state.folders.first().map_or("", |it| it), target))
+            self.repository_files
+                .has_folder(&path::join(state.folders.first().map_or("", |it| it), target))
         };
         let is_folder = target.ends_with('/')
             || sources.len() > 1
@@ -177,7 +178,10 @@ impl ShellInterpreter<'_, '_> {
 
             // It may also create a file that a stack needs.
             let file = word.rsplit('=').next().unwrap_or(word);
-            if is_in_deploy && file.contains('.') && self.world.mentions_missing(path::name(file)) {
+            if is_in_deploy
+                && file.contains('.')
+                && self.repository_files.mentions_missing(path::name(file))
+            {
                 self.facts.made(self.place, state.source(file), ProgramOutput::default());
             }
         }

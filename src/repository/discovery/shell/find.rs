@@ -16,7 +16,7 @@ impl ShellInterpreter<'_, '_> {
         let wants_folders = words.windows(2).any(|it| it[0] == "-type" && it[1] == "d");
 
         let size: usize = words.iter().map(String::len).sum();
-        let cost = words.len() * (SEARCH / 4 + self.world.search_cost()) + 64 * size;
+        let cost = words.len() * (SEARCH / 4 + self.repository_files.search_cost()) + 64 * size;
         if !self.facts.budget.spend(cost) {
             return Vec::new();
         }
@@ -24,7 +24,7 @@ impl ShellInterpreter<'_, '_> {
         let conditions = Conditions::new(folder, words);
         for at in &*state.folders {
             let top = path::join(at, folder);
-            let below = self.world.below(&top, wants_folders);
+            let below = self.repository_files.below(&top, wants_folders);
             let named = below.map(|it| format!("{folder}/{it}"));
             let found: Vec<String> = named.filter(|it| conditions.hold(it)).collect();
             if !found.is_empty() {

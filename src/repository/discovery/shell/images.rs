@@ -71,7 +71,12 @@ impl ShellInterpreter<'_, '_> {
 
         if let Some(at) = subcommand(words, &["docker", "buildx", "image"], &["build"]) {
             let run = (!facts.is_example).then_some(facts.run.as_str());
-            facts.builds.build(&build_command(&words[at..]), self.world, &state.folders, run);
+            facts.builds.build(
+                &build_command(&words[at..]),
+                self.repository_files,
+                &state.folders,
+                run,
+            );
         } else if let Some(at) = subcommand(words, &["docker", "image"], &["push"]) {
             for image in positionals(&words[at..], &["--platform"]) {
                 facts.builds.push(image);

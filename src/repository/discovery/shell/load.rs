@@ -1,7 +1,7 @@
 //! The ways in which a deploy loads variables from files: `source`, `eval`, `export $(…)` and tools for env files.
 
 use swarm_plan_core::shell::command::ShellCommand;
-use swarm_plan_core::shell::is_name;
+use swarm_plan_core::shell::is_shell_identifier;
 use swarm_plan_core::stack::loader::Misreading;
 
 use crate::deploy_tools::env_file;
@@ -17,7 +17,7 @@ use crate::repository::discovery::shell::filter::{filtered, xargs};
 use crate::repository::discovery::shell::output::ProgramOutput;
 use crate::repository::discovery::shell::run::{DEPTH, ShellInterpreter, distinct};
 use crate::repository::discovery::shell::state::{ShellFlow, ShellState};
-use crate::repository::discovery::words::{environment, words};
+use crate::repository::discovery::words::{environment, split_lowercase_words};
 use crate::repository::discovery::world::{DiscoveryFiles, PathMatch, has_glob};
 
 /// The most files that one path stands for, and the most absent files that a state remembers.
@@ -68,7 +68,7 @@ impl ShellInterpreter<'_, '_> {
     pub(super) fn env_file(&mut self, state: ShellState, path: &str) -> Vec<ShellState> {
         self.with_each_file(state, path, true, &|runner, mut state, file| {
             state.read_env_file(
-                runner.world,
+                runner.repository_files,
                 &file.path,
                 EnvFileSyntax::Dotenv,
                 &runner.facts.budget,
@@ -86,7 +86,7 @@ impl ShellInterpreter<'_, '_> {
 
         let exports = state.exports_all;
         self.with_each_file(state, path, exports, &|runner, state, found| {
-            let text = read_script(runner.world.tree, &found.path).unwrap_or_default();
+            let text = read_script(runner.repository_files.tree, &found.path).unwrap_or_default();
             let file =
                 LoadedFile { keeps_cr: true, ..LoadedFile::new(&found.path, EnvFileSyntax::Shell) };
             let is_env_file = !found.values.is_empty() || !is_library(&found.path);
@@ -116,7 +116,7 @@ impl ShellInterpreter<'_, '_> {
         parsed.mentions.add_to(&mut self.relevant);
 
         let exports = state.exports_all;
-        let was_opaque = std::mem::take(&mut state.is_opaque);
+        let was_opaque = std::mem::take(&mut state.may_have_unknown_variables);
         // A sourced file can find its own directory with `dirname "$BASH_SOURCE"`.
         let outer_source = state.value("BASH_SOURCE");
         state.variables.insert("BASH_SOURCE", &path::rooted(&file.path));
@@ -132,7 +132,7 @@ impl ShellInterpreter<'_, '_> {
         // Return to the script that sourced the file.
         for state in &mut states {
             state.flow = ShellFlow::On;
-            state.is_opaque |= was_opaque;
+            state.may_have_unknown_variables |= was_opaque;
             state.variables.insert("BASH_SOURCE", &outer_source);
 
             // A shell may have stopped at a word that the parser skipped.
@@ -161,7 +161,7 @@ impl ShellInterpreter<'_, '_> {
         for command in commands {
             states = self.list(states, std::slice::from_ref(command));
             if let ShellCommand::Simple(simple) = command
-                && states.iter().any(|it| it.is_opaque)
+                && states.iter().any(|it| it.may_have_unknown_variables)
             {
                 unread_at.get_or_insert(simple.at);
             }
@@ -242,7 +242,7 @@ impl ShellInterpreter<'_, '_> {
         paths: &[&String],
         usage: LoadedTextUse,
     ) -> Vec<ShellState> {
-        let whole = read_script(self.world.tree, path).unwrap_or_default();
+        let whole = read_script(self.repository_files.tree, path).unwrap_or_default();
         let is_followed = self.facts.budget.spend(4 * (1 + filters.len()) * whole.len())
             && usage != LoadedTextUse::Unknown
             && !is_encrypted(&whole);
@@ -422,7 +422,7 @@ impl ShellState {
         path: &str,
         formula: Option<&UnexpandedValue>,
     ) {
-        if is_name(name) {
+        if is_shell_identifier(name) {
             let value = formula.and_then(UnexpandedValue::value);
             self.variables
                 .insert(name, &value.unwrap_or_else(|| placeholder::variable(name, None)));
@@ -461,7 +461,7 @@ impl ShellState {
     /// Makes the variables unknown that the lines of a text assign.
     fn doubt_assignments(&mut self, text: &str, exports: bool) {
         let names = shell_file::lines(text).flatten().map(|it| text[it.name].trim_end());
-        for name in names.filter(|it| is_name(it)) {
+        for name in names.filter(|it| is_shell_identifier(it)) {
             self.set(name, &placeholder::variable(name, None));
             if exports {
                 self.give(name);
@@ -520,7 +520,7 @@ fn apply_filter(words: &[String], paths: &[&String], text: String) -> Option<Str
 fn first_syntax_error(text: &str) -> Option<usize> {
     let mut lines = shell_file::lines(text)
         .map_while(Result::ok)
-        .take_while(|it| is_name(text[it.name.clone()].trim_end()));
+        .take_while(|it| is_shell_identifier(text[it.name.clone()].trim_end()));
     let line = lines.find(|it| it.misreading == Some(Misreading::Syntax))?;
     Some(text[..line.name.start].rfind('\n').map_or(0, |it| it + 1))
 }
@@ -545,5 +545,5 @@ fn is_mistaken_for_env_file(wanted: &str, file: &str) -> bool {
     variable.to_ascii_lowercase().contains("env")
         && is_library(file)
         && !default.is_some_and(is_library)
-        && words(path::name(file)).iter().all(|it| environment(it).is_none())
+        && split_lowercase_words(path::name(file)).iter().all(|it| environment(it).is_none())
 }

@@ -88,17 +88,17 @@ impl ShellInterpreter<'_, '_> {
         let wants_folders = word.ends_with('/');
         for folder in &*state.folders {
             let pattern = path::join(folder, word);
-            let cost = SEARCH + 64 * pattern.len() + self.world.search_cost();
+            let cost = SEARCH + 64 * pattern.len() + self.repository_files.search_cost();
             if pattern.len() > MAX_PATH || !self.facts.budget.spend(cost) {
                 break;
             }
 
             let mut found = Vec::new();
             if !wants_folders {
-                found = self.world.matching(&pattern, SearchAmong::Files);
+                found = self.repository_files.matching(&pattern, SearchAmong::Files);
             }
             if found.is_empty() {
-                found = self.world.matching(&pattern, SearchAmong::Folders);
+                found = self.repository_files.matching(&pattern, SearchAmong::Folders);
             }
             // Globs do not match hidden files.
             found.retain(|it| word.contains("/.") || !path::name(&it.path).starts_with('.'));
@@ -114,7 +114,7 @@ impl ShellInterpreter<'_, '_> {
 
     /// Returns the text of a file that the script reads, if it is in the repository.
     pub(super) fn text(&self, state: &ShellState, path: &str) -> Option<String> {
-        let text = read_script(self.world.tree, &self.find(state, path).first()?.path)?;
+        let text = read_script(self.repository_files.tree, &self.find(state, path).first()?.path)?;
         self.facts.budget.spend(8 * text.len()).then_some(text)
     }
 
@@ -152,7 +152,7 @@ impl ShellInterpreter<'_, '_> {
 
         // The lines of a stack file are no list of stacks or of variables.
         let source = state.input.sources.first()?;
-        let is_stack = |it: &PathMatch| self.world.stack_file(&it.path).is_some();
+        let is_stack = |it: &PathMatch| self.repository_files.stack_file(&it.path).is_some();
         if self.find(state, &source.path).first().is_some_and(is_stack) {
             return None;
         }

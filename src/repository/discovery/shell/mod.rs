@@ -44,5 +44,5 @@ pub(super) use relevant::used;
 pub(super) use run::ShellInterpreter;
 pub(super) use script_cache::ParsedScripts;
 pub(super) use state::ShellState;
-pub(super) use swarm_plan_core::shell::is_name;
+pub(super) use swarm_plan_core::shell::is_shell_identifier;
 pub(super) use trail::RunState;

@@ -327,7 +327,9 @@ impl ShellInterpreter<'_, '_> {
         if runs && let Some(text) = state.input.text.as_ref().filter(|it| is_script(it)) {
             return Some((words, text.clone()));
         }
-        if command.target == WrapperTarget::Script && self.world.has_call(&words[command.start]) {
+        if command.target == WrapperTarget::Script
+            && self.repository_files.has_call(&words[command.start])
+        {
             return Some((&words[..command.start], words[command.start].clone()));
         }
 
@@ -370,7 +372,7 @@ impl ShellInterpreter<'_, '_> {
     fn takes_variables(&self, word: &str) -> bool {
         let name = path::name(word);
         matches!(ProgramAction::of(name), ProgramAction::Docker | ProgramAction::Renders)
-            || self.world.is_command(name)
+            || self.repository_files.is_command(name)
     }
 
     /// Interprets a command in each of `ways`, and then continues with the variables of `state`.
@@ -396,8 +398,8 @@ impl ShellInterpreter<'_, '_> {
         if let Some(host) = ssh_destination(words) {
             let remote = &mut ways[0];
             remote.clear_environment();
-            remote.trail.host = Some(host);
-            remote.trail.context = None;
+            remote.run_state.host = Some(host);
+            remote.run_state.context = None;
         } else if let [program, command, file, ..] = words
             && path::name(program) == "sops"
             && command == "exec-env"
@@ -434,10 +436,10 @@ fn doubt_variables(
     if !is_direct
         && words[1..].iter().any(|it| it.contains("docker ") || path::name(it) == "docker")
     {
-        let is_opaque = state.is_opaque;
+        let is_opaque = state.may_have_unknown_variables;
         let dropped = state.dropped_by_sudo.clone();
         state.forget_literals();
-        state.is_opaque = is_opaque;
+        state.may_have_unknown_variables = is_opaque;
         // Unlike an unknown wrapper, the shell in `sudo sh -c '…'` doesn't bring the variables back.
         if command.target == WrapperTarget::Script {
             state.dropped_by_sudo = dropped;

@@ -38,7 +38,7 @@ pub(super) const NESTING: usize = 120;
 /// Paths multiply, so their number is limited, and the work is charged to `facts.budget`. Once that is exceeded,
 /// methods return early with incomplete results.
 pub(in crate::repository::discovery) struct ShellInterpreter<'w, 't> {
-    pub(super) world: &'w DiscoveryFiles<'t>,
+    pub(super) repository_files: &'w DiscoveryFiles<'t>,
     /// The script that is being interpreted, with its path and line numbers.
     pub(super) place: &'w ScriptSource,
     pub(super) facts: &'w mut ScriptFacts,
@@ -76,7 +76,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         facts: &'w mut ScriptFacts,
     ) -> Self {
         Self {
-            world,
+            repository_files: world,
             place,
             facts,
             functions: FxHashMap::default(),
@@ -114,7 +114,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         parsed.mentions.add_to(&mut self.relevant);
 
         let first = self.facts.deploys.len();
-        let trail = state.trail.clone();
+        let trail = state.run_state.clone();
         let states = self.list(vec![state], &parsed.commands);
         self.run_uncalled_functions(&states, &trail);
 
@@ -143,7 +143,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
             let mut ways: Vec<_> = states.iter().take(2).cloned().collect();
             for way in &mut ways {
                 way.flow = ShellFlow::On;
-                way.trail.clone_from(trail);
+                way.run_state.clone_from(trail);
             }
 
             let run = self.facts.run.clone();
@@ -330,7 +330,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
     fn append_target(&mut self, state: &mut ShellState, word: &str) -> String {
         let file = self.string(state, word);
         let mut paths = state.folders.iter().map(|it| path::join(it, &file));
-        if !paths.any(|it| self.world.stack_file(&it).is_some()) {
+        if !paths.any(|it| self.repository_files.stack_file(&it).is_some()) {
             return file;
         }
 
@@ -419,7 +419,8 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         end_states_by_arm.push(self.list(remaining, otherwise));
 
         // After `if docker stack ls | grep shop; then docker stack rm shop; fi`, the stack is gone on both paths.
-        let removes_stack = end_states_by_arm.iter().flatten().any(|it| it.trail.has_removals());
+        let removes_stack =
+            end_states_by_arm.iter().flatten().any(|it| it.run_state.has_removals());
         if removes_stack && matches!(arms, [(head, _)] if asks_for_stack(head)) {
             share_removals(&mut end_states_by_arm);
         }
@@ -446,8 +447,8 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
                     // The trails record the branch, which later shows that deploys in the two arms exclude each
                     // other.
                     let condition = self.facts.next_condition();
-                    if_true.trail.take(condition, true);
-                    state.trail.take(condition, false);
+                    if_true.run_state.take(condition, true);
+                    state.run_state.take(condition, false);
                     taken.push(if_true);
                     not_taken.push(state);
                 }
@@ -487,7 +488,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
                     None => self.assuming_match(&state, &word, &pattern),
                 };
                 if !has_certain_match {
-                    arm_state.trail.take(condition, &pattern);
+                    arm_state.run_state.take(condition, &pattern);
                 }
                 end_states.extend(self.list(vec![arm_state], body));
             }
@@ -499,7 +500,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         // Add the path on which no arm matches.
         let has_default = arms.iter().flat_map(|(patterns, _)| patterns).any(|it| it == "*");
         if end_states.is_empty() || !has_default {
-            state.trail.take(condition, "*");
+            state.run_state.take(condition, "*");
             end_states.push(state);
         }
         distinct(end_states)
@@ -596,7 +597,7 @@ fn share_removals(ends: &mut [Vec<ShellState>]) {
 
     for state in ends.iter_mut().flatten() {
         for trail in trails.iter().filter(|it| it.has_removals()) {
-            state.trail.add_removals(trail);
+            state.run_state.add_removals(trail);
         }
     }
 }

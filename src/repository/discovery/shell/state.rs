@@ -44,7 +44,7 @@ pub(in crate::repository::discovery) struct ShellState {
     /// The variables that env files have set. Each has the path of its file, a NUL, and its [`UnexpandedValue`].
     pub(super) from_files: VariableTable,
     /// Whether a command that was not understood may have set or exported variables.
-    pub(in crate::repository::discovery) is_opaque: bool,
+    pub(in crate::repository::discovery) may_have_unknown_variables: bool,
     /// The env files that were to be read into the environment, but that the repository lacks.
     pub(in crate::repository::discovery) absent_env_files: CopyOnWrite<Vec<String>>,
     /// The possible working directories, the most likely first.
@@ -54,7 +54,7 @@ pub(in crate::repository::discovery) struct ShellState {
     pub(super) input: StandardStream,
     pub(super) output: StandardStream,
     pub(super) flow: ShellFlow,
-    pub(in crate::repository::discovery) trail: CopyOnWrite<RunState>,
+    pub(in crate::repository::discovery) run_state: CopyOnWrite<RunState>,
 }
 
 /// A value that states share until one of them changes it.
@@ -238,14 +238,14 @@ impl ShellState {
 
     /// Goes back to the variables of `outer`, after a command that had its own.
     pub(super) fn restore_environment(&mut self, outer: &Self) {
-        let Self { folders, exports_all, input, output, flow, trail, .. } =
+        let Self { folders, exports_all, input, output, flow, run_state: trail, .. } =
             std::mem::replace(self, outer.clone());
         self.folders = folders;
         self.exports_all = exports_all;
         self.flow = flow;
         self.input = input;
         self.output = output;
-        self.trail = trail;
+        self.run_state = trail;
     }
 
     /// Exports a variable whose value is not known.
@@ -257,7 +257,7 @@ impl ShellState {
     /// such a command usually adds the secrets that they lack.
     pub(in crate::repository::discovery) fn forget_literals(&mut self) {
         self.literals.retain(|name, _| self.from_files.get(name).is_some());
-        self.is_opaque = true;
+        self.may_have_unknown_variables = true;
         self.unexported = VariableNameSet::default();
         self.dropped_by_sudo = VariableNameSet::default();
     }
@@ -280,7 +280,7 @@ impl ShellState {
             && self.exports_all == other.exports_all
             && self.variables == other.variables
             && self.given == other.given
-            && self.trail.context == other.trail.context
+            && self.run_state.context == other.run_state.context
             && self.env_files == other.env_files
             && self.folders == other.folders
             && self.input == other.input
@@ -291,15 +291,15 @@ impl ShellState {
     pub(super) fn intersect(&mut self, other: &Self) {
         self.unexported.0.intersect(&other.unexported.0);
         self.dropped_by_sudo.0.intersect(&other.dropped_by_sudo.0);
-        self.is_opaque |= other.is_opaque;
+        self.may_have_unknown_variables |= other.may_have_unknown_variables;
 
         // A path with other env files is another deploy.
         if self.env_files == other.env_files {
             self.from_files.intersect(&other.from_files);
         }
         self.literals.intersect_except(&other.literals, |name| self.from_files.get(name).is_some());
-        if self.trail != other.trail {
-            self.trail.intersect(&other.trail);
+        if self.run_state != other.run_state {
+            self.run_state.intersect(&other.run_state);
         }
     }
 
@@ -307,24 +307,24 @@ impl ShellState {
     pub(in crate::repository::discovery) fn common_trail(states: &[Self]) -> Option<RunState> {
         let reaches_end = states.iter().any(|it| it.flow != ShellFlow::Ended);
         let mut ends = states.iter().filter(|it| !reaches_end || it.flow != ShellFlow::Ended);
-        let mut trail = RunState::clone(&ends.next()?.trail);
-        ends.for_each(|it| trail.intersect(&it.trail));
+        let mut trail = RunState::clone(&ends.next()?.run_state);
+        ends.for_each(|it| trail.intersect(&it.run_state));
         Some(trail)
     }
 
     /// Continues after a subshell or another script, which ended in one of `states`.
     pub(in crate::repository::discovery) fn resume(&mut self, states: &[Self]) {
-        if states.iter().any(|it| !it.trail.resumes_like(&self.trail))
+        if states.iter().any(|it| !it.run_state.resumes_like(&self.run_state))
             && let Some(trail) = Self::common_trail(states)
         {
-            self.trail.resume(&trail);
+            self.run_state.resume(&trail);
         }
     }
 
     /// Records a command that takes time.
     pub(super) fn wait(&mut self) {
-        if self.trail.is_removing() {
-            self.trail.wait();
+        if self.run_state.is_removing() {
+            self.run_state.wait();
         }
     }
 
@@ -339,7 +339,7 @@ impl ShellState {
         let now = self.addresses();
         let copied: usize = (0..3).filter(|it| now[*it] != before[*it]).map(|it| sizes[it]).sum();
         copied
-            + 8 * self.trail.branches.len()
+            + 8 * self.run_state.branches.len()
             + list_size(&self.folders)
             + list_size(&self.env_files)
             + self.input.size()

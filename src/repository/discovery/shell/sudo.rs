@@ -30,7 +30,7 @@ pub(super) fn state_behind_sudo(
     let hides_arguments = may_pass_variables(program) && !program.contains(['/', ' ']);
     if hides_arguments || !preserved.iter().all(|it| placeholder::is_known(it)) {
         state.forget_literals();
-        state.is_opaque = outer.is_opaque;
+        state.may_have_unknown_variables = outer.may_have_unknown_variables;
         return Some(state);
     }
 

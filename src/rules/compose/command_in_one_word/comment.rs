@@ -21,7 +21,7 @@ pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
         {
             context
                 .draft()
-                .stopping(FailureScope::Nothing)
+                .with_failure_scope(FailureScope::Nothing)
                 .report(
                     node.place.part(at, text.len()),
                     "Docker ignores everything after `#` in this command",

@@ -6,7 +6,7 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::shlex;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
 
@@ -21,13 +21,16 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
             continue;
         }
 
-        let site = context.site(word.span());
+        let site = context.editable_entry_at(word.span());
         let patch = site.and_then(|site| {
             let list = site.up().filter(|it| it.node().as_list().is_some())?;
             as_text(word, site.as_written(), list.written(), context)
         });
         context
-            .report(word, format!("Docker reads the list item {} as one word", code(&word.value)))
+            .report(
+                word,
+                format!("Docker reads the list item {} as one word", backticked(&word.value)),
+            )
             .note("Docker does not split the items of a list.")
             .help("write one item for each word\nor write the command without brackets")
             .fix(Patch::risky(patch, "write the command without brackets"));

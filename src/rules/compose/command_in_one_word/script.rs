@@ -5,7 +5,7 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::execution::{ShellScript, shell_script};
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::texts;
@@ -24,7 +24,8 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
         return;
     }
 
-    let message = format!("the shell runs only {}, without the rest of the command", code(text));
+    let message =
+        format!("the shell runs only {}, without the rest of the command", backticked(text));
     context
         .report(texts::word(script, context), message)
         .help("write the whole script as one list item")

@@ -5,7 +5,7 @@ use swarm_plan_core::stack::field::known_start;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::rule::{FailureScope, RuleContext};
 
 const OPERATORS: &[&str] = &["&&", "||", "|", ">", ">>", "2>&1"];
@@ -18,7 +18,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
         if let Some(place) = words.iter().find_map(|it| line_end(it, context)) {
             context
                 .draft()
-                .stopping(FailureScope::Nothing)
+                .with_failure_scope(FailureScope::Nothing)
                 .report(
                     place,
                     "`\\\\` at the end of a line does not join lines, because no shell reads the \
@@ -29,7 +29,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
         } else if let Some(place) = words.iter().find_map(|it| lost_backslash(it, context)) {
             context
                 .draft()
-                .stopping(FailureScope::Nothing)
+                .with_failure_scope(FailureScope::Nothing)
                 .report(
                     place,
                     "Docker removes `\\\\`, so the shell reads each line as a separate command",
@@ -39,11 +39,11 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
             let sign = if word.value.contains("$(") { "$(…)" } else { word.value.as_str() };
             let message = format!(
                 "Docker passes {} to the application, because no shell reads the command",
-                code(sign)
+                backticked(sign)
             );
             context
                 .draft()
-                .stopping(FailureScope::Nothing)
+                .with_failure_scope(FailureScope::Nothing)
                 .report(word, message)
                 .help("run the command with a shell: `[sh, -c, \"COMMAND\"]`");
         }

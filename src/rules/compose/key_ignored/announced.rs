@@ -4,13 +4,13 @@ use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::yaml::Node;
 
-use crate::models::words::{advice, code};
+use crate::models::words::{backticked, backticked_snippet};
 use crate::rules::compose::key_ignored::{is_default, is_replaced};
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::{Patch, YamlCursor};
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
-use crate::rules::shared::fixes::version_for;
+use crate::rules::shared::fixes::raise_version_hint;
 use crate::rules::shared::tmpfs::{for_shm_size, replace_shm_size};
 use crate::rules::storage::device_as_bind;
 
@@ -28,10 +28,11 @@ pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
         _ => return,
     };
 
-    let value = context.seen(problem.span).map(|it| it.node());
+    let value = context.readonly_entry_at(problem.span).map(|it| it.node());
     let is_default = value.is_some_and(is_default);
     let is_harmless = is_default || value.is_some_and(|it| is_harmless(key, it));
-    let is_replaced = context.seen(problem.span).is_some_and(|it| is_replaced(key, &it));
+    let is_replaced =
+        context.readonly_entry_at(problem.span).is_some_and(|it| is_replaced(key, &it));
     let has_only_security_options = |test: fn(&str) -> bool| {
         key == "security_opt" && value.is_some_and(|it| all_options(it, test))
     };
@@ -49,14 +50,16 @@ pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
         Some(value) => replacement_help(key, value).map(Help::from),
         None => None,
     };
-    let help = help.unwrap_or_else(|| format!("remove {}", code(key)).into());
-    let fix = context.site(problem.span).and_then(|site| fix(key, &site, is_default, is_harmless));
+    let help = help.unwrap_or_else(|| format!("remove {}", backticked(key)).into());
+    let fix = context
+        .editable_entry_at(problem.span)
+        .and_then(|site| fix(key, &site, is_default, is_harmless));
 
     let finding = context
         .draft()
-        .milder_if(is_minor, Severity::Info)
+        .downgrade_if(is_minor, Severity::Info)
         .mild_unless_added_if(is_dispensable)
-        .report(problem, format!("Swarm ignores {}", code(key)));
+        .report(problem, format!("Swarm ignores {}", backticked(key)));
     finding.help(help).fix(fix);
 }
 
@@ -82,7 +85,7 @@ fn fix(key: &str, site: &YamlCursor, is_default: bool, is_harmless: bool) -> Opt
 
     // Removing a key that the service needs would only hide that Swarm ignores it.
     if is_harmless && (is_default || !names_container(key, site)) {
-        Patch::risky(site.remove(), format!("remove {}", code(key))).map(Fix::without_effect)
+        Patch::risky(site.remove(), format!("remove {}", backticked(key))).map(Fix::without_effect)
     } else if !is_harmless && key == "shm_size" {
         Patch::risky(replace_shm_size(site), "mount a `tmpfs` at `/dev/shm`")
     } else {
@@ -107,10 +110,10 @@ fn for_devices(devices: &Node) -> Help {
 
 /// Returns the help for `shm_size`.
 fn for_shared_memory(problem: &Problem, context: &RuleContext) -> String {
-    let mount = context.seen(problem.span).and_then(|it| for_shm_size(&it));
+    let mount = context.readonly_entry_at(problem.span).and_then(|it| for_shm_size(&it));
     let mount = mount.as_deref().unwrap_or("{type: tmpfs, target: /dev/shm, tmpfs: {size: BYTES}}");
-    let version = version_for(TMPFS_SIZE_SINCE, context);
-    format!("replace it with the mount {} under `volumes`{version}", advice(mount))
+    let version = raise_version_hint(TMPFS_SIZE_SINCE, context);
+    format!("replace it with the mount {} under `volumes`{version}", backticked_snippet(mount))
 }
 
 /// Returns the help for `links` that give a service another name.
@@ -119,8 +122,8 @@ fn as_alias(links: &Node) -> Option<String> {
     let (service, alias) = links.find(|(service, alias)| service != alias)?;
     Some(format!(
         "add {} to the `aliases` of {} on a network that both services share, and remove `links`",
-        code(alias),
-        code(service)
+        backticked(alias),
+        backticked(service)
     ))
 }
 

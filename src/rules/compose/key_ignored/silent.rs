@@ -5,19 +5,19 @@ use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::yaml::{Node, Value};
 
-use crate::models::words::{advice, code};
+use crate::models::words::{backticked, backticked_snippet};
 use crate::rules::compose::key_ignored::{is_default, is_replaced};
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::{Patch, YamlCursor};
 use crate::rules::framework::rule::RuleContext;
-use crate::rules::shared::fixes::version_for;
+use crate::rules::shared::fixes::raise_version_hint;
 use crate::rules::shared::tmpfs;
 
 /// Reports a key that Docker ignores without a warning, such as `depends_on` or `tmpfs`.
 pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
     let StackProblemDetails::IgnoredKey { key } = &problem.fact else { return };
 
-    let seen = context.seen(problem.span);
+    let seen = context.readonly_entry_at(problem.span);
     let is_default = seen.as_ref().is_some_and(|it| is_default(it.node()));
     // A service that Swarm restarts tries again until its dependencies are up.
     let needs_no_order = key == "depends_on"
@@ -31,16 +31,17 @@ pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
     let is_dispensable = key == "depends_on" && context.is_established();
 
     // Removing a key that the service needs would only hide that Swarm ignores it.
-    let fix = match context.site(problem.span) {
+    let fix = match context.editable_entry_at(problem.span) {
         Some(site) if is_harmless => {
-            Patch::risky(site.remove(), format!("remove {}", code(key))).map(Fix::without_effect)
+            Patch::risky(site.remove(), format!("remove {}", backticked(key)))
+                .map(Fix::without_effect)
         }
         Some(site) if key == "tmpfs" && !is_minor => {
             Patch::risky(tmpfs::replace_tmpfs(&site), "move the `tmpfs` mounts to `volumes`")
         }
         _ => None,
     };
-    let name = problem.service.as_deref().map_or_else(|| "the service".to_owned(), code);
+    let name = problem.service.as_deref().map_or_else(|| "the service".to_owned(), backticked);
     let help = match key.as_str() {
         "depends_on" if !is_default => {
             format!(
@@ -48,27 +49,28 @@ pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
             )
         }
         "tmpfs" if !is_default => tmpfs_help(problem, context),
-        _ => format!("remove {}", code(key)),
+        _ => format!("remove {}", backticked(key)),
     };
 
     let finding = context
         .draft()
-        .milder_if(is_minor, Severity::Info)
+        .downgrade_if(is_minor, Severity::Info)
         .mild_unless_added_if(is_dispensable)
-        .report(problem, format!("Swarm ignores {}", code(key)));
+        .report(problem, format!("Swarm ignores {}", backticked(key)));
     finding.note("Docker prints no warning about this key.").help(help).fix(fix);
 }
 
 /// Returns the help for `tmpfs`, with the mount for its first path.
 fn tmpfs_help(problem: &Problem, context: &RuleContext) -> String {
-    let value = context.seen(problem.span).map(|it| it.node());
+    let value = context.readonly_entry_at(problem.span).map(|it| it.node());
     let items = value.map_or(&[][..], |it| it.as_list().unwrap_or(std::slice::from_ref(it)));
     let paths = items.iter().filter_map(Node::as_text);
     let runs_programs = |path: &&str| path.split([':', ',']).any(|it| it == "exec");
 
-    let mount =
-        advice(&tmpfs::for_item(paths.clone().find(|it| !runs_programs(it)).unwrap_or("PATH")));
-    let version = version_for(6, context);
+    let mount = backticked_snippet(&tmpfs::for_item(
+        paths.clone().find(|it| !runs_programs(it)).unwrap_or("PATH"),
+    ));
+    let version = raise_version_hint(6, context);
     let help = if items.len() > 1 {
         format!("replace each path with a mount under `volumes`, such as {mount}{version}")
     } else {

@@ -3,7 +3,7 @@
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::yaml::Node;
 
-use crate::models::words::{code, together};
+use crate::models::words::{backticked, backticked_short_list};
 use crate::rules::compose::merge_loses_entry::files::{entries, pairs};
 use crate::rules::framework::rule::RuleContext;
 
@@ -26,8 +26,9 @@ fn check_section(section: &str, earlier_file: &Node, later_file: &Node, context:
             continue;
         }
 
-        let name = code(&later.key.text);
-        let message = format!("the later definition of {name} removes {}", together(lost));
+        let name = backticked(&later.key.text);
+        let message =
+            format!("the later definition of {name} removes {}", backticked_short_list(lost));
         context
             .report(later.key.span, message)
             .note(

@@ -6,7 +6,7 @@ use swarm_plan_core::stack::model::{Port, text};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::yaml::Node;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::compose::merge_loses_entry::files::{both, entries, items, pairs};
 use crate::rules::framework::rule::RuleContext;
 
@@ -38,7 +38,7 @@ fn ports(service: &Service, earlier: &Node, later: &Node, context: &mut RuleCont
         let port = written.trim_matches(['"', '\'']);
         if let Some(instead) = replacing_port(service, port) {
             context
-                .report(*lost, format!("Docker will not publish the port {}", code(port)))
+                .report(*lost, format!("Docker will not publish the port {}", backticked(port)))
                 .related(instead.place.span, "Docker publishes this port instead")
                 .note("When Docker merges files, it keeps only 1 port for each published number.")
                 .help("write all ports of the service in one file");
@@ -78,12 +78,12 @@ fn mounts(service: &Service, theirs: &Node, ours: &Node, context: &mut RuleConte
                 all.iter().find(|it| kept.contains(&it.span()) && source(it) == source(lost));
             if let Some(twin) = twin.filter(|it| target(it) != target(lost)) {
                 context
-                    .report(lost.place, format!("Docker will not mount {}", code(target(lost))))
+                    .report(lost.place, format!("Docker will not mount {}", backticked(target(lost))))
                     .related(twin.span(), "Docker uses this mount instead")
                     .note(
                         "When Docker merges files, it keeps only 1 mount of each secret or config.",
                     )
-                    .help(format!("declare {} again under another key of the top-level `{key}`, and use that as this `source`", code(source(lost))));
+                    .help(format!("declare {} again under another key of the top-level `{key}`, and use that as this `source`", backticked(source(lost))));
             }
         }
     }
@@ -98,7 +98,7 @@ fn aliases(service: &Service, theirs: &Node, ours: &Node, context: &mut RuleCont
         let is_left = now.and_then(|it| it.value.as_ref()).is_some_and(|it| !it.aliases.is_empty());
 
         if !is_left && let Some(first) = before.and_then(|it| it.first()) {
-            let message = format!("Docker removes the aliases on the network {}", code(name));
+            let message = format!("Docker removes the aliases on the network {}", backticked(name));
             context
                 .report(network.key.span, message)
                 .related(first.span(), "the aliases of the earlier file")
@@ -114,7 +114,10 @@ fn options(service: &Service, ours: &Node, context: &mut RuleContext) {
         let name = option.key.text.as_str();
         if !left.is_some_and(|options| options.iter().any(|it| it.name.value == name)) {
             context
-                .report(option.key.span, format!("Docker ignores the log option {}", code(name)))
+                .report(
+                    option.key.span,
+                    format!("Docker ignores the log option {}", backticked(name)),
+                )
                 .note("Docker does not merge log options if the first file has none.")
                 .help("write the log options in the first file");
         }

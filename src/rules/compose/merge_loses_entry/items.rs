@@ -4,7 +4,7 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::yaml::Node;
 
-use crate::models::words::{advice, code};
+use crate::models::words::{backticked, backticked_snippet};
 use crate::rules::framework::rule::RuleContext;
 
 pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
@@ -42,14 +42,17 @@ fn report_overwritten_items(items: &[Node], context: &mut RuleContext) {
             let help = if name.ends_with(".middlewares") {
                 format!(
                     "write both values in one item: {}",
-                    advice(&format!("{name}={value},{kept}"))
+                    backticked_snippet(&format!("{name}={value},{kept}"))
                 )
             } else {
                 "remove the value that you do not need".to_owned()
             };
 
             context
-                .report(item.place, format!("a later item replaces the value of {}", code(name)))
+                .report(
+                    item.place,
+                    format!("a later item replaces the value of {}", backticked(name)),
+                )
                 .related(winning_item.span(), "Docker uses this value")
                 .help(help);
         }

@@ -4,7 +4,7 @@ use swarm_plan_core::source::SourceId;
 use swarm_plan_core::stack::{Stack, show};
 use swarm_plan_core::yaml::{Map, Node, parse};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::compose::merge_loses_entry::files::{entries, is_zero};
 use crate::rules::framework::rule::RuleContext;
 
@@ -45,7 +45,7 @@ fn compare(ours: &Map, merged: &Node, depth: usize, context: &mut RuleContext) {
             Some(ours) if depth > 0 => compare(ours, left, depth - 1, context),
             None if is_zero(&entry.node) && is_single && !left.is_null() && !is_zero(left) => {
                 let message =
-                    format!("{} keeps the value of the earlier file", code(&entry.key.text));
+                    format!("{} keeps the value of the earlier file", backticked(&entry.key.text));
                 context
                     .report(entry.node.place, message)
                     .note("In a later file, Docker reads `false`, `0` and empty values as missing.")

@@ -2,7 +2,7 @@
 
 use swarm_plan_core::stack::Stack;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::texts::{self, KeyOrText};
 
@@ -12,7 +12,7 @@ pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
         if matches!(path, ["services", _, "extra_hosts", "[]"]) && !text.contains([':', '=', '$']) {
             let message = format!(
                 "Docker ignores {} in `extra_hosts`, because it has no address",
-                code(text)
+                backticked(text)
             );
             context.report(node.place, message).help("write `HOST:ADDRESS`");
         }

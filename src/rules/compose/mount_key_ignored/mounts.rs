@@ -2,7 +2,7 @@
 
 use swarm_plan_core::stack::Stack;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
@@ -27,14 +27,16 @@ pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
             ("create the directory on every node that can run the service".to_owned(), None)
         } else {
             (
-                format!("remove {}", code(key)),
-                context.site(entry.key.span).and_then(|it| it.remove()),
+                format!("remove {}", backticked(key)),
+                context.editable_entry_at(entry.key.span).and_then(|it| it.remove()),
             )
         };
         context
-            .report(entry.key.span, format!("Docker ignores {}", code(key)))
+            .report(entry.key.span, format!("Docker ignores {}", backticked(key)))
             .note("Docker prints no warning about this key.")
             .help(help)
-            .fix(Patch::risky(patch, format!("remove {}", code(key))).map(Fix::without_effect));
+            .fix(
+                Patch::risky(patch, format!("remove {}", backticked(key))).map(Fix::without_effect),
+            );
     });
 }

@@ -3,7 +3,7 @@
 use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::problem::Problem;
 
-use crate::models::words::{change_to, code, did_you_mean, nearest};
+use crate::models::words::{backticked, closest_spelling, did_you_mean, spelling_fix_title};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
@@ -16,23 +16,24 @@ pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
         path if path.starts_with('/') => {
             "remove the second path in the container; Docker uses only the first one".into()
         }
-        "z" | "Z" => {
-            format!("remove {}\nif the nodes use SELinux, label the directory there", code(option))
-                .into()
-        }
+        "z" | "Z" => format!(
+            "remove {}\nif the nodes use SELinux, label the directory there",
+            backticked(option)
+        )
+        .into(),
         _ => did_you_mean(option, KNOWN.iter().copied())
-            .unwrap_or_else(|| format!("remove {}", code(option)).into()),
+            .unwrap_or_else(|| format!("remove {}", backticked(option)).into()),
     };
 
-    let meant = nearest(option, KNOWN.iter().copied());
+    let meant = closest_spelling(option, KNOWN.iter().copied());
     let patch = meant.and_then(|it| context.corrected(problem.span, option, it));
     let is_harmless = WITHOUT_HARM.contains(&option.as_str());
     let finding = context
         .draft()
-        .milder_if(is_harmless, Severity::Info)
+        .downgrade_if(is_harmless, Severity::Info)
         .of_typo_if(patch.is_some())
-        .report(problem, format!("Docker ignores the mount option {}", code(option)));
-    finding.help(help).fix(Patch::risky(patch, change_to(meant)));
+        .report(problem, format!("Docker ignores the mount option {}", backticked(option)));
+    finding.help(help).fix(Patch::risky(patch, spelling_fix_title(meant)));
 }
 
 /// Options that made mounts faster on macOS, or that matter only on a node with `SELinux`.

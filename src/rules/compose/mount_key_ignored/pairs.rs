@@ -2,7 +2,7 @@
 
 use swarm_plan_core::stack::Stack;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::texts::{self, KeyOrText};
@@ -25,7 +25,8 @@ pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
 
         let end = name.len() + 1 + (value.len() - value.trim_start().len());
         let patch = Patch::part(node.place, &(name.len()..end), "=");
-        let message = format!("{} has no value, because it has `:` instead of `=`", code(name));
+        let message =
+            format!("{} has no value, because it has `:` instead of `=`", backticked(name));
         context
             .report(node.place, message)
             .help("replace `:` with `=`")

@@ -5,7 +5,7 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::words::{change_to, code, listed};
+use crate::models::words::{backticked, backticked_sorted_list, spelling_fix_title};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
@@ -31,16 +31,16 @@ fn check_word(word: Option<&Text>, known: &[&str], becomes: &str, context: &mut 
     }
 
     let meant = near(&lower, known.iter().copied());
-    let patch = meant.and_then(|meant| context.site(word.span())?.replace(meant));
+    let patch = meant.and_then(|meant| context.editable_entry_at(word.span())?.replace(meant));
     let message = format!(
         "Swarm publishes the port {becomes}, because it does not know {}",
-        code(&word.value)
+        backticked(&word.value)
     );
     context
         .draft()
         .of_typo_if(patch.is_some())
         .report(word, message)
-        .help(format!("use one of {}", listed(known.iter().copied())))
-        .fix(Patch::risky(patch, change_to(meant)))
+        .help(format!("use one of {}", backticked_sorted_list(known.iter().copied())))
+        .fix(Patch::risky(patch, spelling_fix_title(meant)))
         .at_least(Severity::Error);
 }

@@ -2,7 +2,7 @@
 
 use swarm_plan_core::stack::Stack;
 
-use crate::models::words::{code, did_you_mean};
+use crate::models::words::{backticked, did_you_mean};
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::texts::{self, KeyOrText};
 
@@ -19,7 +19,7 @@ pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
 
         let help = did_you_mean(key, KEYS.iter().copied());
         context
-            .report(entry.key.span, format!("Docker ignores {}", code(key)))
+            .report(entry.key.span, format!("Docker ignores {}", backticked(key)))
             .note("Docker prints no warning about this key.")
             .help(help.unwrap_or_else(|| {
                 "use one of `source`, `target`, `uid`, `gid` and `mode`".into()

@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use swarm_plan_core::yaml::{Node, Value};
 
-use crate::rules::framework::edit::scalar::quoted;
+use crate::rules::framework::edit::scalar::to_yaml_scalar;
 use crate::rules::framework::edit::site::{own_entries, written};
 use crate::rules::framework::edit::{Patch, YamlCursor, layout};
 
@@ -20,7 +20,7 @@ pub enum YamlFragment {
 impl YamlFragment {
     /// Creates a string value, quoted if necessary.
     pub fn text(text: &str) -> Self {
-        Self::Inline(quoted(text))
+        Self::Inline(to_yaml_scalar(text))
     }
 
     /// Wraps `value` in a mapping for each key of `path`.
@@ -65,7 +65,7 @@ impl YamlFragment {
                     let is_nested = matches!(value, Self::List(it) if !it.is_empty())
                         || matches!(value, Self::Map(it) if !it.is_empty());
                     if is_nested {
-                        lines.push(format!("{pad}{}:", quoted(key)));
+                        lines.push(format!("{pad}{}:", to_yaml_scalar(key)));
                         value.block(indent + step, step, lines);
                     } else {
                         lines.push(format!("{pad}{}", pair(key, &value.flow())));
@@ -77,7 +77,7 @@ impl YamlFragment {
 }
 
 fn pair(key: &str, value: &str) -> String {
-    let mut text = quoted(key);
+    let mut text = to_yaml_scalar(key);
     if value.is_empty() {
         text.push(':');
     } else {

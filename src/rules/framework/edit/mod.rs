@@ -40,7 +40,7 @@ mod tests;
 
 pub use insert::YamlFragment;
 pub use patch::Patch;
-pub use scalar::quoted;
+pub use scalar::to_yaml_scalar;
 pub use site::YamlCursor;
 
 // The released API also has these names.
@@ -48,3 +48,5 @@ pub use site::YamlCursor;
 pub use self::YamlCursor as Site;
 #[doc(hidden)]
 pub use self::YamlFragment as New;
+#[doc(hidden)]
+pub use self::to_yaml_scalar as quoted;

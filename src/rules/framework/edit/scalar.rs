@@ -36,7 +36,7 @@ impl YamlCursor<'_> {
 }
 
 /// Formats a string as a YAML scalar that is also valid inside a flow collection.
-pub fn quoted(value: &str) -> String {
+pub fn to_yaml_scalar(value: &str) -> String {
     scalar(value, None, true).unwrap_or_else(|| yaml_double(value))
 }
 

@@ -3,7 +3,7 @@
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml;
 
-use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment, quoted};
+use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment, to_yaml_scalar};
 
 /// Applies an edit at `path` and returns the new text, or `None` if the edit is not possible.
 fn edited(text: &str, path: &str, work: impl Fn(&YamlCursor) -> Option<Patch>) -> Option<String> {
@@ -110,7 +110,7 @@ fn replace_keeps_the_quoting_style_if_possible() {
         edited("a: [x]\n", "a/0", |it| it.replace("y,z")).as_deref(),
         Some("a: [\"y,z\"]\n")
     );
-    assert_eq!(quoted("true"), "\"true\"");
+    assert_eq!(to_yaml_scalar("true"), "\"true\"");
 }
 
 #[test]

@@ -32,7 +32,7 @@ use crate::rules::framework::shared_cause::SharedCause;
 /// It dereferences to its [`Diagnostic`], which is for people. The other fields are for later steps, which combine
 /// findings by `cause`, match them across versions by `subjects`, and lower them for their `assumptions`.
 ///
-/// For example, a change from `postgres:16` to `postgres:17` has `17` in `losses`. The comment
+/// For example, a change from `postgres:16` to `postgres:17` has `17` in `acceptance_keys`. The comment
 /// `# swarm-plan: ignore[image-major-jump: 17]` then accepts this upgrade, but not a later one to 18.
 #[derive(Clone, Debug)]
 pub(crate) struct Finding {
@@ -54,7 +54,7 @@ pub(crate) struct Finding {
     /// Whether it is only info, except in the change that adds it.
     pub is_mild_unless_added: bool,
     /// The words that tell it from a later finding on the same line. A comment that accepts it names them.
-    pub losses: Vec<String>,
+    pub acceptance_keys: Vec<String>,
     /// The number of findings that it stands for, if it is beyond the limit of its rule and only counted.
     pub unlisted: Option<usize>,
 }
@@ -107,7 +107,7 @@ impl Finding {
             assumptions: Vec::new(),
             stated_stops: None,
             is_mild_unless_added: false,
-            losses: Vec::new(),
+            acceptance_keys: Vec::new(),
             unlisted: None,
         }
     }

@@ -29,11 +29,11 @@ pub(super) struct FindingOverrides {
 
 /// A builder that says how one finding differs from the usual finding of its rule. [`Self::report`] ends it.
 ///
-/// - [`Self::milder`] is for a case that does less harm, such as tasks of a job that only wait for their turn.
+/// - [`Self::downgrade_to`] is for a case that does less harm, such as tasks of a job that only wait for their turn.
 /// - [`Self::assuming`] is for a case that does the same harm but might not occur, such as a CPU limit that only
 ///   some of the nodes reject.
-/// - [`Self::stopping`] says what fails, without changing the severity. For example, a fault in Traefik's settings
-///   stops tasks only if it keeps Traefik from starting.
+/// - [`Self::with_failure_scope`] says what fails, without changing the severity. For example, a fault in Traefik's
+///   settings stops tasks only if it keeps Traefik from starting.
 #[must_use]
 pub(crate) struct Draft<'f, 'a> {
     context: &'f mut RuleContext<'a>,
@@ -47,21 +47,21 @@ impl<'a> RuleContext<'a> {
     }
 
     /// Starts a finding whose condition may hold only with more nodes than are assumed.
-    pub(crate) fn given(&mut self, condition: HoldsOnNodes) -> Draft<'_, 'a> {
+    pub(crate) fn draft_assuming_nodes(&mut self, condition: HoldsOnNodes) -> Draft<'_, 'a> {
         self.draft().assuming(Assumption::of_nodes(condition))
     }
 }
 
 impl<'f> Draft<'f, '_> {
     /// Says that the finding is a milder case than the usual one of its rule: it is certain, but stops nothing.
-    pub(crate) fn milder(mut self, level: Severity) -> Self {
+    pub(crate) fn downgrade_to(mut self, level: Severity) -> Self {
         self.facts.level = Some(self.facts.level.map_or(level, |it| it.min(level)));
         self
     }
 
-    /// Like [`Self::milder`], if `condition` holds.
-    pub(crate) fn milder_if(self, condition: bool, level: Severity) -> Self {
-        if condition { self.milder(level) } else { self }
+    /// Like [`Self::downgrade_to`], if `condition` holds.
+    pub(crate) fn downgrade_if(self, condition: bool, level: Severity) -> Self {
+        if condition { self.downgrade_to(level) } else { self }
     }
 
     /// Says that people live with the finding. It is info, except in the change that adds it.
@@ -86,7 +86,7 @@ impl<'f> Draft<'f, '_> {
         self
     }
 
-    pub(crate) fn about(mut self, subject: impl Into<Option<FindingSubject>>) -> Self {
+    pub(crate) fn with_subject(mut self, subject: impl Into<Option<FindingSubject>>) -> Self {
         self.facts.subject = subject.into();
         self
     }
@@ -98,7 +98,7 @@ impl<'f> Draft<'f, '_> {
     }
 
     /// States what the finding stops, at whatever level the rule reports it.
-    pub(crate) fn stopping(mut self, stops: FailureScope) -> Self {
+    pub(crate) fn with_failure_scope(mut self, stops: FailureScope) -> Self {
         self.facts.stops = Some(stops);
         self
     }
@@ -122,7 +122,10 @@ impl<'f> Draft<'f, '_> {
     }
 
     /// Names what the change gives up, such as a version or an address, so that a comment can accept only that.
-    pub(crate) fn giving_up(mut self, losses: impl IntoIterator<Item = impl ToString>) -> Self {
+    pub(crate) fn with_acceptance_keys(
+        mut self,
+        losses: impl IntoIterator<Item = impl ToString>,
+    ) -> Self {
         self.facts.losses.extend(losses.into_iter().map(|it| it.to_string()));
         self
     }

@@ -65,12 +65,12 @@ pub(crate) struct RuleContext<'a> {
 
 impl<'a> RuleContext<'a> {
     /// Returns the swarm that a suggested command has to reach.
-    pub(crate) fn swarm(&self) -> Arc<SwarmSelection> {
+    pub(crate) fn swarm_selection(&self) -> Arc<SwarmSelection> {
         self.out.swarm.clone().unwrap_or_default()
     }
 
     /// Returns what the deploy changes beyond its specs.
-    pub(crate) fn change(&self) -> Arc<ChangeFacts> {
+    pub(crate) fn change_facts(&self) -> Arc<ChangeFacts> {
         self.out.change.clone().unwrap_or_default()
     }
 
@@ -121,7 +121,7 @@ impl<'a> RuleContext<'a> {
 
     /// Whether the stack evidently runs as it is written.
     pub(crate) fn is_established(&self) -> bool {
-        self.stack().is_some_and(|it| it.surroundings.is_established)
+        self.stack().is_some_and(|it| it.context.is_established)
     }
 
     /// Returns the addresses that the services of the stack name.
@@ -146,7 +146,7 @@ impl<'a> RuleContext<'a> {
 
     /// Returns the mapping entry or list item at `span` for building a fix with [`crate::rules::framework::edit`].
     /// The span must be that of a key or of a whole value.
-    pub(crate) fn site(&self, span: Span) -> Option<YamlCursor<'a>> {
+    pub(crate) fn editable_entry_at(&self, span: Span) -> Option<YamlCursor<'a>> {
         self.top(span.source)?.find(span)
     }
 
@@ -162,9 +162,9 @@ impl<'a> RuleContext<'a> {
             .then(|| YamlCursor::top(source, &self.sources.get(source).text, &file.document.root))
     }
 
-    /// Like [`Self::site`], but also works in files with YAML errors. Do not use the result for a
+    /// Like [`Self::editable_entry_at`], but also works in files with YAML errors. Do not use the result for a
     /// fix.
-    pub(crate) fn seen(&self, span: Span) -> Option<YamlCursor<'a>> {
+    pub(crate) fn readonly_entry_at(&self, span: Span) -> Option<YamlCursor<'a>> {
         let file = self.files.iter().find(|it| it.source == span.source)?;
         let text = &self.sources.get(span.source).text;
         YamlCursor::top(span.source, text, &file.document.root).find(span)
@@ -251,7 +251,7 @@ impl<'a> RuleContext<'a> {
         finding.cause = overrides.cause;
         finding.is_mild_unless_added = overrides.is_mild_unless_added;
         finding.stated_stops = overrides.stops;
-        finding.losses = overrides.losses;
+        finding.acceptance_keys = overrides.losses;
         finding.origin = overrides.origin.unwrap_or(self.origin);
         finding.service = self.service.map(str::to_owned);
 
@@ -350,5 +350,5 @@ fn names_service(finding: &Finding, stack: &Stack) -> bool {
     let Some(key) = &finding.service else { return false };
     let has = |name: &str| finding.message.contains(&format!("`{name}`"));
     has(key) && stack.service(key).is_some()
-        || known_name(stack).is_some_and(|it| has(&Namespace(it).name_of(key)))
+        || known_name(stack).is_some_and(|it| has(&Namespace(it).qualify(key)))
 }

@@ -3,8 +3,8 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{command_line, known};
-use crate::models::words::together;
+use crate::models::services::{command_line, recognized_image};
+use crate::models::words::backticked_short_list;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::image::image_port_not_exposed::routed_ports;
 use crate::rules::shared::listening::has_number;
@@ -13,8 +13,8 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
     let Some(config) = stack.images.config(service) else { return };
     let exposed: Vec<String> = config.tcp_ports().map(|it| it.to_string()).collect();
     // The table knows more than `EXPOSE`.
-    let is_listed =
-        known(service).is_some_and(|it| !it.is_copy() && it.program().other_ports.is_some());
+    let is_listed = recognized_image(service)
+        .is_some_and(|it| !it.is_copy() && it.program().other_ports.is_some());
     if exposed.is_empty() || is_listed {
         return;
     }
@@ -23,7 +23,7 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
         if config.tcp_ports().any(|it| it == port) || mentions(service, port) {
             continue;
         }
-        let exposed = together(exposed.iter().map(String::as_str));
+        let exposed = backticked_short_list(exposed.iter().map(String::as_str));
         context
             .report(label, format!("Traefik uses port {port}, but the image exposes {exposed}"))
             .help("use the port on which the application listens\nor add this one to `EXPOSE`");

@@ -6,7 +6,7 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
-use crate::models::services::named;
+use crate::models::services::backticked_name;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::image::image_port_not_exposed::routed_ports;
@@ -60,7 +60,7 @@ pub(super) fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut Rule
 
             let message = format!(
                 "{} moves from port {port} to {added_port}, but {usage_clause} {port}",
-                named(service)
+                backticked_name(service)
             );
             let finding = context.report(place, message);
             finding.service = Some(service.name.value.clone());

@@ -7,9 +7,9 @@ use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{known, named};
-use crate::models::traefik::{TraefikSection, proxy_of, table};
-use crate::rules::advice::for_call;
+use crate::models::services::{backticked_name, recognized_image};
+use crate::models::traefik::{TraefikSection, proxy_of, traefik_routing_table};
+use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::image::image_port_not_exposed::routed_ports;
@@ -21,7 +21,7 @@ const DASHBOARD: u32 = 8080;
 
 /// Returns the program of a service if it runs a public image.
 fn stock<'a>(service: &'a Service, stack: &Stack) -> Option<RecognizedImage<'a>> {
-    known(service)
+    recognized_image(service)
         .filter(|it| !it.is_copy() && !it.program().ports.is_empty() && !is_built(service, stack))
 }
 
@@ -35,7 +35,7 @@ fn advice(program: &Program) -> String {
 /// Checks the routes and the published ports of a service.
 pub(super) fn check_own(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(program) = stock(service, stack).map(|it| it.program()) else { return };
-    let name = named(service);
+    let name = backticked_name(service);
     let routed = routed_ports(service, stack);
     for (label, port) in routed.iter().filter(|(_, port)| lacks_port(service, program, *port)) {
         context
@@ -69,7 +69,7 @@ pub(super) fn check_calls(service: &Named<Service>, stack: &Stack, context: &mut
             continue;
         };
 
-        let name = named(server);
+        let name = backticked_name(server);
         let program = known.program();
         // If the server's settings mention the port, it may be configured for another protocol.
         let has_default_setup = !may_name_port(server, port);
@@ -89,7 +89,9 @@ pub(super) fn check_calls(service: &Named<Service>, stack: &Stack, context: &mut
         };
 
         let finding = context.report_call(call, message);
-        finding.related(server.name.span(), "the other service").help(for_call(call, stack, help));
+        finding
+            .related(server.name.span(), "the other service")
+            .help(with_file_edit_caveat(call, stack, help));
         // The deploy can replace the default of a variable.
         if !call.place.is_interpolated() {
             finding.at_least(Severity::Warning);
@@ -134,7 +136,7 @@ pub(super) fn check_dashboard(service: &Named<Service>, stack: &Stack, context: 
 
 /// Returns the label by which a router of Traefik's own service leads to the port of the dashboard.
 fn routed_dashboard_port(service: &Named<Service>, stack: &Stack) -> Option<ValueLocation> {
-    let view = table(stack).view_of(&service.name)?;
+    let view = traefik_routing_table(stack).view_of(&service.name)?;
     let routers = view.entry(&service.name)?.definitions(TraefikSection::Routers);
 
     let forwarding = routers

@@ -5,14 +5,14 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{known, replicas};
+use crate::models::services::{known_replica_count, recognized_image};
 use crate::rules::framework::rule::RuleContext;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
-    let votes = known(service).is_some_and(|it| it.product.kind == Kind::Quorum);
+    let votes = recognized_image(service).is_some_and(|it| it.product.kind == Kind::Quorum);
     let FieldValue::Known(place) = service.replicas() else { return };
     if votes
-        && let Some(count) = replicas(service)
+        && let Some(count) = known_replica_count(service)
         && count > 0
         && count % 2 == 0
     {

@@ -9,7 +9,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::ConfiguredProgram;
 use crate::models::calls::config::{ProxyConfigFile, config_files};
-use crate::models::traefik::{ProxyView, TraefikDefinition, TraefikNode, table};
+use crate::models::traefik::{ProxyView, TraefikDefinition, TraefikNode, traefik_routing_table};
 use crate::rules::shared::caddy;
 
 /// An address in Docker's default ingress network.
@@ -194,7 +194,7 @@ pub(super) fn of_traefik_files<'a>(
     proxy: &Named<Service>,
     stack: &'a Stack,
 ) -> Vec<AddressFilter<'a>> {
-    table(stack)
+    traefik_routing_table(stack)
         .view_from(&proxy.name)
         .map(|view| of_traefik(view, |it| it.entry.is_none()))
         .unwrap_or_default()

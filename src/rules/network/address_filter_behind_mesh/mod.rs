@@ -60,8 +60,8 @@ use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::reach::{PeerService, ProxyKind};
-use crate::models::services::named;
-use crate::models::traefik::table;
+use crate::models::services::backticked_name;
+use crate::models::traefik::traefik_routing_table;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -87,8 +87,12 @@ const ADMIN_PORTS: &[u32] = &[2019, 8080];
 fn label_filters(stack: &Stack) -> Vec<(PeerService<'_>, Vec<AddressFilter<'_>>)> {
     let mut of_labels = Vec::new();
     if let [proxy] = PeerService::find(stack, ProxyKind::Traefik)[..] {
-        of_labels
-            .extend(table(stack).views.first().map(|it| (proxy, filters::of_traefik_labels(it))));
+        of_labels.extend(
+            traefik_routing_table(stack)
+                .views
+                .first()
+                .map(|it| (proxy, filters::of_traefik_labels(it))),
+        );
     }
     if let [proxy] = caddy::proxies(stack)[..] {
         of_labels.push((proxy, filters::of_caddy_labels(stack)));
@@ -146,7 +150,7 @@ fn entrance<'a>(proxy: &'a Service, filter: &AddressFilter) -> Option<&'a Port> 
 
 /// Reports a filter whose clients come through a `port` in the routing mesh.
 fn report(proxy: PeerService, filter: &AddressFilter, port: &Port, context: &mut RuleContext) {
-    let name = named(proxy.service());
+    let name = backticked_name(proxy.service());
     let message = match filter.matches {
         MatchedClients::Everyone => {
             format!("behind the routing mesh, the IP address filter of {name} matches every client")
@@ -173,7 +177,7 @@ fn report(proxy: PeerService, filter: &AddressFilter, port: &Port, context: &mut
     let global_advice =
         if has_replicas { "; for all nodes, replace `replicas` with `mode: global`" } else { "" };
     finding.note("Every client has an address of the ingress network, such as 10.0.0.2.").help(
-        SuggestedAction::UseHostPorts(proxy.service()).in_help(format!(
+        SuggestedAction::UseHostPorts(proxy.service()).help_with_caveats(format!(
             "publish the ports of {name} with `mode: host`, on each node that clients use{global_advice}"
         )),
     );

@@ -45,9 +45,10 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
 
 /// Whether Caddy is taken to run on each node of a service.
 fn shares_node(proxy: &Named<Service>, service: &Named<Service>, stack: &Stack) -> bool {
-    let may_be_pinned_together =
-        [proxy, service].iter().all(|it| stack.surroundings.nodes.let_move(it) == HoldsOnNodes::No)
-            && (has_unknown_constraint(proxy) || has_unknown_constraint(service));
+    let may_be_pinned_together = [proxy, service]
+        .iter()
+        .all(|it| stack.context.nodes.has_several_nodes_for(it) == HoldsOnNodes::No)
+        && (has_unknown_constraint(proxy) || has_unknown_constraint(service));
     let may_run_everywhere =
         proxy.mode().may_be(|it| ServiceMode::parse(it) == Some(ServiceMode::Global))
             && constraints(proxy).is_empty();

@@ -5,9 +5,10 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::route::RouteFault;
-use crate::models::services::replicas;
+use crate::models::services::known_replica_count;
 use crate::models::traefik::{
-    ReleaseRange, TraefikLabels, TraefikNode, TraefikProxy, arguments, is_label, is_traefik, table,
+    ReleaseRange, TraefikLabels, TraefikNode, TraefikProxy, arguments, is_label, is_traefik,
+    traefik_routing_table,
 };
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -19,7 +20,7 @@ use crate::rules::shared::fixes::labels_to_deploy;
 /// service, from `deploy.labels`.
 pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(first) = service.labels.iter().find(|it| is_label(&it.name)) else { return };
-    let table = table(stack);
+    let table = traefik_routing_table(stack);
     let labels = TraefikLabels::read(&service.labels, ReleaseRange::default());
     let service_labels =
         table.views.iter().find_map(|it| it.entry(&service.name)).map(|it| &*it.labels);
@@ -85,7 +86,8 @@ fn may_be_unneeded(labels: &TraefikLabels, deployed: Option<&TraefikLabels>) -> 
 /// Whether some Traefik may read the labels of containers.
 fn may_read_containers(stack: &Stack) -> bool {
     let may_read = |it: &TraefikProxy| it.container_provider().is_some() || it.has_unknown_flag;
-    table(stack).proxies().any(may_read) || stack.services.iter().any(|it| is_unnamed_reader(it))
+    traefik_routing_table(stack).proxies().any(may_read)
+        || stack.services.iter().any(|it| is_unnamed_reader(it))
 }
 
 /// Returns the labels of the containers, and then those of the service.
@@ -106,10 +108,10 @@ fn port_advice(service: &Service, labels: &TraefikLabels) -> &'static str {
 
 /// Whether Traefik would certainly route to the service if its labels were in the right place.
 fn is_outage(service: &Named<Service>, labels: &TraefikLabels, stack: &Stack) -> bool {
-    let table = table(stack);
+    let table = traefik_routing_table(stack);
     let all: Vec<_> = all_labels(service).cloned().collect();
     labels.router().is_some()
-        && replicas(service) != Some(0)
+        && known_replica_count(service) != Some(0)
         && table.proxies().all(TraefikProxy::is_known)
         && table.views.iter().any(|it| it.would_read(&all))
 }

@@ -4,9 +4,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::replicas;
-use crate::models::traefik::{is_traefik, options};
-use crate::models::words::code;
+use crate::models::services::known_replica_count;
+use crate::models::traefik::{effective_startup_options, is_traefik};
+use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::texts;
@@ -20,7 +20,7 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
         return;
     }
 
-    let options = options(service, stack);
+    let options = effective_startup_options(service, stack);
     // Traefik 1 can share certificates in a key-value store, and then only one instance requests
     // them.
     if options.iter().any(|(option, _)| STORES.iter().any(|store| option.starts_with(store))) {
@@ -34,21 +34,24 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
     let challenge = options.iter().find(|(name, _)| has_acme(name) && needs_same_instance(name));
     let Some((_, option)) = challenge else { return };
 
-    let message =
-        format!("each instance of {} requests its own certificates", code(&service.name.value));
+    let message = format!(
+        "each instance of {} requests its own certificates",
+        backticked(&service.name.value)
+    );
     context
         .report(texts::word(option, context), message)
         .note("Let's Encrypt might reach the wrong instance, which makes the challenge fail.")
         .help(
-            SuggestedAction::RunOne(service, stack)
-                .in_help("use a different tool to renew the certificates\nor run 1 replica"),
+            SuggestedAction::RunOne(service, stack).help_with_caveats(
+                "use a different tool to renew the certificates\nor run 1 replica",
+            ),
         );
 }
 
 /// Whether the service has several replicas, or is global and can use several nodes.
 fn has_several_tasks(service: &Named<Service>, stack: &Stack) -> bool {
-    if replicas(service).is_some_and(|it| it > 1) {
+    if known_replica_count(service).is_some_and(|it| it > 1) {
         return true;
     }
-    service.is_global() && stack.surroundings.nodes.let_move(service) == HoldsOnNodes::Yes
+    service.is_global() && stack.context.nodes.has_several_nodes_for(service) == HoldsOnNodes::Yes
 }

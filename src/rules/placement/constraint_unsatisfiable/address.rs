@@ -5,7 +5,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::constraint::Key;
 
 use crate::models::constraints::parsed_constraints;
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::placement::constraint_unsatisfiable::pattern::has_wildcard;
 
@@ -19,7 +19,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
         }
         let at = parsed.part(value);
         let message =
-            format!("no node matches {}, because it is not an IP address", code(&value.text));
+            format!("no node matches {}, because it is not an IP address", backticked(&value.text));
         context
             .report(at, message)
             .help("use an address, such as `10.0.0.3`, or a subnet, such as `10.0.0.0/24`");

@@ -6,7 +6,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::constraint::Key;
 
 use crate::models::constraints::parsed_constraints;
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
 
@@ -18,12 +18,15 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
         let value = &parsed.constraint.value;
         let Some(reported) = reported_architecture(&value.text) else { continue };
 
-        let message =
-            format!("nodes report the architecture {}, not {}", code(reported), code(&value.text));
+        let message = format!(
+            "nodes report the architecture {}, not {}",
+            backticked(reported),
+            backticked(&value.text)
+        );
         let patch = Patch::part(parsed.text.place, &value.range, reported);
         context
             .report(parsed.part(value), message)
-            .help(format!("use {}", code(reported)))
-            .fix(Patch::risky(patch, format!("replace it with {}", code(reported))));
+            .help(format!("use {}", backticked(reported)))
+            .fix(Patch::risky(patch, format!("replace it with {}", backticked(reported))));
     }
 }

@@ -4,7 +4,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::constraints::{ParsedConstraint, parsed_constraints};
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::rule::RuleContext;
 
 /// The maximum number of earlier constraints that each one is compared with, to bound the time on
@@ -19,8 +19,8 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
 
         let message = format!(
             "no node matches both {} and {}",
-            code(&first.text.value),
-            code(&second.text.value)
+            backticked(&first.text.value),
+            backticked(&second.text.value)
         );
         context
             .report(second.text.place, message)

@@ -6,7 +6,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::constraint::Key;
 
 use crate::models::constraints::{ParsedConstraint, parsed_constraints};
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
@@ -16,7 +16,7 @@ use crate::rules::placement::constraint_unsatisfiable::pattern::has_wildcard;
 const SHORTEST_ID: usize = 13;
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    if matches!(stack.surroundings.nodes, SwarmNodes::Known { .. }) {
+    if matches!(stack.context.nodes, SwarmNodes::Known { .. }) {
         return;
     }
 
@@ -55,7 +55,7 @@ fn report(parsed: &ParsedConstraint, doubt: Option<Assumption>, context: &mut Ru
     context
         .draft()
         .assuming(doubt)
-        .report(parsed.part(value), format!("no node has the ID {}", code(&value.text)))
+        .report(parsed.part(value), format!("no node has the ID {}", backticked(&value.text)))
         .note("Swarm gives each node an ID of 25 random letters and digits.")
         .help("use `node.hostname` for the name of a node")
         .fix(Patch::risky(patch, "use `node.hostname`"));

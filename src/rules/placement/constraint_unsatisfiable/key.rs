@@ -5,10 +5,10 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::constraint::{KEYS, Key};
 
 use crate::models::constraints::{ParsedConstraint, RESERVE, is_resource, parsed_constraints};
-use crate::models::words::{change_to, code, guess};
+use crate::models::words::{backticked, did_you_mean_help, spelling_fix_title};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
-use crate::rules::shared::engines::closed_list;
+use crate::rules::shared::engines::complete_tables_assumption;
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for parsed in parsed_constraints(service) {
@@ -25,12 +25,12 @@ fn report(parsed: &ParsedConstraint, stack: &Stack, context: &mut RuleContext) {
 
     let finding = context
         .draft()
-        .assuming(closed_list(stack))
-        .report(parsed.part(key), format!("Swarm does not know {}", code(&key.text)));
+        .assuming(complete_tables_assumption(stack))
+        .report(parsed.part(key), format!("Swarm does not know {}", backticked(&key.text)));
     finding.note("Swarm accepts the constraint, but no node ever matches it.");
-    finding.fix(Patch::risky(patch, change_to(meant.as_deref())));
+    finding.fix(Patch::risky(patch, spelling_fix_title(meant.as_deref())));
     match meant {
-        Some(meant) => finding.help(guess(&meant)),
+        Some(meant) => finding.help(did_you_mean_help(&meant)),
         None if is_resource(&key.text) => finding.help(RESERVE),
         None => finding.help(
             "use `node.id`, `node.hostname`, `node.ip`, `node.role`, `node.platform.os`, \

@@ -5,7 +5,7 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::value::constraint::Operator;
 
 use crate::models::constraints::{ParsedConstraint, parsed_constraints};
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
@@ -27,16 +27,19 @@ pub(super) fn check(
 fn report(parsed: &ParsedConstraint, label: &str, context: &mut RuleContext) {
     let key = &parsed.constraint.key_part;
     let (prefix, written) = key.text.split_at(key.text.len().saturating_sub(label.len()));
-    let message = format!("nodes have the label {}, not {}", code(label), code(written));
+    let message =
+        format!("nodes have the label {}, not {}", backticked(label), backticked(written));
     let meant = format!("{prefix}{label}");
     let patch = Patch::part(parsed.text.place, &key.range, &meant);
 
     let matches_all = parsed.constraint.operator == Operator::NotEqual;
-    let finding =
-        context.draft().milder_if(matches_all, Severity::Warning).report(parsed.part(key), message);
-    finding.help(format!("use {}", code(&meant)));
+    let finding = context
+        .draft()
+        .downgrade_if(matches_all, Severity::Warning)
+        .report(parsed.part(key), message);
+    finding.help(format!("use {}", backticked(&meant)));
     if matches_all {
         finding.note("Every node matches the constraint as it is now.");
     }
-    finding.fix(Patch::risky(patch, format!("use {}", code(&meant))));
+    finding.fix(Patch::risky(patch, format!("use {}", backticked(&meant))));
 }

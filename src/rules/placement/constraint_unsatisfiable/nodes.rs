@@ -12,8 +12,10 @@ use swarm_plan_core::value::constraint::{Key, Operator, Role};
 use crate::models::constraints::with_spaces;
 use crate::models::constraints::{ParsedConstraint, parsed_constraints};
 use crate::models::services::may_be_global;
-use crate::models::words::together;
-use crate::models::words::{change_to, code, guess, listed, nearest};
+use crate::models::words::backticked_short_list;
+use crate::models::words::{
+    backticked, backticked_sorted_list, closest_spelling, did_you_mean_help, spelling_fix_title,
+};
 use crate::rules::advice::RemedyWriter;
 use crate::rules::advice::{Workload, label_command, misspelled_label};
 use crate::rules::framework::diagnostic::Severity;
@@ -23,7 +25,7 @@ use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::framework::shared_cause::SharedCause;
 use crate::rules::placement::placing::{Obstacle, is_blocked_by, ready_nodes};
-use crate::rules::shared::amounts::nodes_named;
+use crate::rules::shared::amounts::format_node_list;
 
 /// The constraint that leaves no node for a service.
 struct Culprit<'a> {
@@ -104,13 +106,15 @@ fn report(
     }
     // A global service just gets no tasks, whereas those of a replicated one stay pending.
     let finding = draft
-        .milder_if(may_be_global(service), Severity::Warning)
+        .downgrade_if(may_be_global(service), Severity::Warning)
         .report(culprit.parsed.text.place, message(culprit));
     add_notes(finding, service, culprit);
 
     // If an unavailable node matches, the constraint is spelled correctly.
     if let Some(spelling) = meant.filter(|_| culprit.unavailable.is_empty()) {
-        finding.help(guess(spelling)).fix(Patch::risky(patch, change_to(meant)));
+        finding
+            .help(did_you_mean_help(spelling))
+            .fix(Patch::risky(patch, spelling_fix_title(meant)));
     } else {
         finding.help(help);
     }
@@ -121,7 +125,7 @@ fn no_node_matches(constraint: &str) -> String {
 }
 
 fn message(culprit: &Culprit) -> String {
-    let text = code(&culprit.parsed.text.value);
+    let text = backticked(&culprit.parsed.text.value);
     if culprit.fails_alone {
         no_node_matches(&text)
     } else {
@@ -138,7 +142,7 @@ fn add_notes(finding: &mut Finding, service: &Service, culprit: &Culprit) {
     }
 
     if !culprit.unavailable.is_empty() {
-        let names = nodes_named(culprit.unavailable.iter().copied());
+        let names = format_node_list(culprit.unavailable.iter().copied());
         let obstacle = match (culprit.unavailable.len(), culprit.are_down) {
             (1, true) => "it is down",
             (_, true) => "they are down",
@@ -154,8 +158,8 @@ fn add_notes(finding: &mut Finding, service: &Service, culprit: &Culprit) {
     }
 
     if culprit.fails_alone {
-        let key = code(&culprit.parsed.constraint.key_part.text);
-        let all = || listed(culprit.values.iter().map(String::as_str));
+        let key = backticked(&culprit.parsed.constraint.key_part.text);
+        let all = || backticked_sorted_list(culprit.values.iter().map(String::as_str));
         finding.note(match culprit.values.len() {
             0 => format!("No node has {key}."),
             1 => format!("The only value of {key} on the nodes is {}.", all()),
@@ -192,7 +196,7 @@ fn correction<'a>(
         }
         // Another check reports a misspelled role.
         Key::Role => None,
-        _ => Some((value, nearest(value, values.iter().map(String::as_str))?)),
+        _ => Some((value, closest_spelling(value, values.iter().map(String::as_str))?)),
     }
 }
 
@@ -208,13 +212,13 @@ fn advice(
         let activation = activation(service, deployment, context)
             .map(|it| format!(" with `{it}`"))
             .unwrap_or_default();
-        let help = Help::from(format!("make {} available again{activation}", code(node)));
+        let help = Help::from(format!("make {} available again{activation}", backticked(node)));
         // A database that is moved off a dead node starts empty.
         let has_data = Workload::of(service, deployment.stack).node_with_data().is_some();
         return if has_data {
             help.with_caveat(format!(
                 "Its data is on {}, so it would start empty on another node.",
-                code(node)
+                backticked(node)
             ))
         } else {
             help.or("correct the constraint")
@@ -247,7 +251,7 @@ fn activation(
         .remedies
         .iter()
         .find(|it| matches!(it.fix, Fix::Activate { .. }))?;
-    RemedyWriter { plan, swarm: &context.swarm(), service: &plan.services[index] }
+    RemedyWriter { plan, swarm: &context.swarm_selection(), service: &plan.services[index] }
         .command(&remedy.fix)
 }
 
@@ -273,11 +277,13 @@ fn labeling(
     let with_data: Vec<_> =
         specs.filter(|it| Workload::of_spec(it).node_with_data().is_some()).collect();
 
-    let general =
-        format!("run `{} NODE`", label_command(&context.swarm(), std::slice::from_ref(label)));
+    let general = format!(
+        "run `{} NODE`",
+        label_command(&context.swarm_selection(), std::slice::from_ref(label))
+    );
     // Only the owner knows which node has the data.
     if !with_data.is_empty() && deployment.cluster.nodes.len() > 1 {
-        let services = together(with_data.iter().map(|it| it.name.as_str()));
+        let services = backticked_short_list(with_data.iter().map(|it| it.name.as_str()));
         return format!(
             "{general} for the node that has the data of {services}, if there is any yet"
         )
@@ -300,7 +306,8 @@ fn tried_labeling(label: &(String, String), context: &RuleContext) -> Option<Str
         _ => None,
     });
     let (_, service, fix) = labelings.max_by_key(|(nodes, ..)| *nodes)?;
-    RemedyWriter { plan, swarm: &context.swarm(), service: &plan.services[service] }.command(fix)
+    RemedyWriter { plan, swarm: &context.swarm_selection(), service: &plan.services[service] }
+        .command(fix)
 }
 
 /// Returns the values that the nodes have for the key of a constraint.

@@ -5,14 +5,15 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::constraint::Key;
 
 use crate::models::constraints::parsed_constraints;
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::rule::RuleContext;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for parsed in parsed_constraints(service) {
         let value = &parsed.constraint.value;
         if has_wildcard(&value.text) {
-            let message = format!("Swarm does not support the wildcard in {}", code(&value.text));
+            let message =
+                format!("Swarm does not support the wildcard in {}", backticked(&value.text));
             context
                 .report(parsed.part(value), message)
                 .help(help(&parsed.constraint.key, &value.text));
@@ -25,7 +26,7 @@ fn help(key: &Key, pattern: &str) -> String {
         return "add the same label to these nodes, and use it in the constraint".to_owned();
     }
     match network(pattern) {
-        Some(network) => format!("use the subnet {}", code(&network)),
+        Some(network) => format!("use the subnet {}", backticked(&network)),
         None => "use a subnet, such as `10.0.0.0/24`".to_owned(),
     }
 }

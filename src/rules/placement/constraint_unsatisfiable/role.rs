@@ -5,7 +5,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::constraint::Key;
 
 use crate::models::constraints::parsed_constraints;
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
 
@@ -26,7 +26,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
         };
 
         context
-            .report(parsed.part(value), format!("no node has the role {}", code(&value.text)))
+            .report(parsed.part(value), format!("no node has the role {}", backticked(&value.text)))
             .fix(Patch::risky(patch, "correct the role"))
             .help(if means_manager { "use `manager`" } else { "use `manager` or `worker`" });
     }

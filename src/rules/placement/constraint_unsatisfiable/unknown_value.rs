@@ -5,7 +5,7 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::known_start;
 
 use crate::models::services::may_be_global;
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::advice::{Workload, label_command};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
@@ -25,15 +25,16 @@ pub(super) fn check(
             continue;
         }
 
-        let update = label_command(&context.swarm(), &[(label.to_owned(), "VALUE".to_owned())]);
+        let update =
+            label_command(&context.swarm_selection(), &[(label.to_owned(), "VALUE".to_owned())]);
         let node = Workload::of(service, deployment.stack).node_with_data();
         let node = node.map(|it| format!(" for {it}")).unwrap_or_default();
         context
             .draft()
-            .milder_if(may_be_global(service), Severity::Warning)
+            .downgrade_if(may_be_global(service), Severity::Warning)
             .report_known_part(
                 constraint,
-                format!("no node has the label {}, so no value can match", code(label)),
+                format!("no node has the label {}, so no value can match", backticked(label)),
             )
             .help(format!("run `{update} NODE`{node}\nor correct the constraint"));
     }

@@ -83,9 +83,10 @@ use swarm_plan_core::value::release::Version;
 
 use crate::models::calls::{AddressRole, ServiceCall};
 use crate::models::services::{
-    head, image, network, networks, published_at, replicas, start_first,
+    attached_network_keys, known_replica_count, network, published_port_location,
+    resolved_image_text, service_report_location, start_first_setting,
 };
-use crate::models::words::together;
+use crate::models::words::backticked_short_list;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{
@@ -94,8 +95,8 @@ use crate::rules::framework::rule::{
 use crate::rules::placement::engine_fault::table::{
     AffectedFeature, EngineFault, EngineRemedy, FAULTS,
 };
-use crate::rules::placement::placing::{eligible, ready_nodes};
-use crate::rules::shared::engines::{described, running};
+use crate::rules::placement::placing::{nodes_matching_constraints, ready_nodes};
+use crate::rules::shared::engines::{describe_node_engine, nodes_with_engine_version};
 use crate::rules::shared::inventory_facts::managers;
 
 pub(crate) const RULE: Rule = Rule {
@@ -117,19 +118,19 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     let ready: Nodes = ready_nodes(deployment.cluster).collect();
     for fault in FAULTS {
         let is_faulty = |version: Version| fault.versions.iter().any(|it| it.contains(&version));
-        if running(&ready, is_faulty).is_empty() {
+        if nodes_with_engine_version(&ready, is_faulty).is_empty() {
             continue;
         }
 
         for (place, nodes) in feature_uses(fault.feature, deployment, &ready, context) {
-            let faulty = running(&nodes, is_faulty);
-            let unaffected = running(&nodes, |it| !is_faulty(it));
+            let faulty = nodes_with_engine_version(&nodes, is_faulty);
+            let unaffected = nodes_with_engine_version(&nodes, |it| !is_faulty(it));
             // This kind of bug only occurs between an affected node and an unaffected one, so the message names
             // both.
             let peer_clause = match (fault.feature, unaffected.first()) {
                 (AffectedFeature::MixedEncryption, None) => continue,
                 (AffectedFeature::MixedEncryption, Some(other)) => {
-                    format!(" with {}", described(other))
+                    format!(" with {}", describe_node_engine(other))
                 }
                 _ => String::new(),
             };
@@ -151,16 +152,16 @@ fn report(
     let is_refusal = matches!(fault.feature, AffectedFeature::NetworkName(_));
     let finding = context
         .draft()
-        .milder(fault.severity)
-        .stopping(if is_refusal { FailureScope::Deploy } else { FailureScope::Nothing })
-        .report(place, format!("{} {}{peer}", described(nodes[0]), fault.effect));
+        .downgrade_to(fault.severity)
+        .with_failure_scope(if is_refusal { FailureScope::Deploy } else { FailureScope::Nothing })
+        .report(place, format!("{} {}{peer}", describe_node_engine(nodes[0]), fault.effect));
     if nodes.len() > 1 {
-        let others = together(nodes[1..].iter().map(|it| it.name.value.as_str()));
+        let others = backticked_short_list(nodes[1..].iter().map(|it| it.name.value.as_str()));
         finding.note(format!("This is also true for {others}."));
     }
 
     let help = match fault.remedy {
-        EngineRemedy::UpdateDocker(help) => SuggestedAction::UpdateDocker.in_help(help),
+        EngineRemedy::UpdateDocker(help) => SuggestedAction::UpdateDocker.help_with_caveats(help),
         EngineRemedy::EditStack(help) => help.into(),
     };
     finding.note(format!("Source: {}.", fault.source)).help(help);
@@ -177,16 +178,16 @@ fn feature_uses<'a>(
     let services = stack
         .services
         .iter()
-        .filter(|it| has_known_placement(it, stack) && replicas(it) != Some(0));
+        .filter(|it| has_known_placement(it, stack) && known_replica_count(it) != Some(0));
 
     match feature {
         AffectedFeature::RoutingMesh => match first_balanced_port(services, stack) {
-            Some(port) if ready.len() > 1 => vec![(published_at(port), ready.clone())],
+            Some(port) if ready.len() > 1 => vec![(published_port_location(port), ready.clone())],
             _ => Vec::new(),
         },
         AffectedFeature::ImageWithoutLogin => services
             .filter(|it| lacks_login(it, stack))
-            .map(|it| (head(it), eligible(it, cluster)))
+            .map(|it| (service_report_location(it), nodes_matching_constraints(it, cluster)))
             .collect(),
         AffectedFeature::NetworkName(name) => {
             let is_new = deployment.all.networks.contains_key(name)
@@ -222,7 +223,7 @@ fn first_balanced_port<'a>(
     stack: &Stack,
 ) -> Option<&'a Port> {
     services
-        .filter(|it| replicas(it) != Some(1) || start_first(it).is_some())
+        .filter(|it| known_replica_count(it) != Some(1) || start_first_setting(it).is_some())
         .flat_map(|it| &it.ports)
         .find(|port| {
             port.mode.as_ref().is_none_or(|mode| !is_unknown(mode, stack) && mode.value != "host")
@@ -231,7 +232,9 @@ fn first_balanced_port<'a>(
 
 /// Whether the nodes cannot pull the image, because it is local, or private without a login.
 fn lacks_login(service: &Named<Service>, stack: &Stack) -> bool {
-    let Some(name) = image(service).filter(|it| !is_unknown(it, stack)) else { return false };
+    let Some(name) = resolved_image_text(service).filter(|it| !is_unknown(it, stack)) else {
+        return false;
+    };
     let access = stack.images.facts(service).map(|it| it.access);
     let is_local = stack.images.is_built(service) && !name.value.contains('/');
     let is_private = matches!(access, Some(Access::Private | Access::Denied));
@@ -244,7 +247,7 @@ fn members_by_network<'a>(
 ) -> BTreeMap<&'a str, Vec<&'a Named<Service>>> {
     let mut members: BTreeMap<&str, Vec<&Named<Service>>> = BTreeMap::new();
     for service in services {
-        for key in networks(service) {
+        for key in attached_network_keys(service) {
             members.entry(key).or_default().push(service);
         }
     }
@@ -275,7 +278,7 @@ fn through_own_node<'a>(
         return None;
     }
 
-    let mut nodes = eligible(caller, deployment.cluster);
+    let mut nodes = nodes_matching_constraints(caller, deployment.cluster);
     nodes.retain(|node| {
         [node.address.as_str(), node.hostname.as_str(), "host.docker.internal"]
             .contains(&call.host.as_str())
@@ -309,7 +312,7 @@ fn on_network<'a>(
     }
 
     let name = declared
-        .map_or(Namespace(deployment.name).name_of(key), |it| it.real_name(deployment.name));
+        .map_or(Namespace(deployment.name).qualify(key), |it| it.real_name(deployment.name));
     // A deploy does not change an existing network.
     let existing = cluster.networks.iter().flatten().find(|it| it.name.value == name);
     let (driver, is_encrypted) = if let Some(existing) = existing {
@@ -324,7 +327,7 @@ fn on_network<'a>(
     let is_used = match feature {
         AffectedFeature::Encryption | AffectedFeature::MixedEncryption => {
             let may_have_several_tasks =
-                is_external || members.len() > 1 || replicas(members[0]) != Some(1);
+                is_external || members.len() > 1 || known_replica_count(members[0]) != Some(1);
             is_encrypted && may_have_several_tasks
         }
         _ => members.len() > 1,
@@ -336,13 +339,14 @@ fn on_network<'a>(
     // Other stacks can use an external network on any node.
     let mut nodes = BTreeMap::new();
     for member in members {
-        let member_nodes = if is_external { ready.clone() } else { eligible(member, cluster) };
+        let member_nodes =
+            if is_external { ready.clone() } else { nodes_matching_constraints(member, cluster) };
         nodes.extend(member_nodes.into_iter().map(|it| (it.name.value.as_str(), it)));
         if nodes.len() == ready.len() {
             break;
         }
     }
 
-    let place = declared.map_or(head(members[0]), |it| it.name.place);
+    let place = declared.map_or(service_report_location(members[0]), |it| it.name.place);
     Some((place, nodes.into_values().collect()))
 }

@@ -5,13 +5,13 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 
 use crate::models::services::has_one_node;
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::placement::placing::{
-    Obstacle, ReplicaLimit, eligible, is_blocked_by, replica_limit,
+    Obstacle, ReplicaLimit, is_blocked_by, nodes_matching_constraints, replica_limit,
 };
 use crate::rules::placement::tried_help::tried_help;
-use crate::rules::shared::amounts::count;
+use crate::rules::shared::amounts::format_count;
 
 pub(super) fn check(
     service: &Named<Service>,
@@ -22,7 +22,7 @@ pub(super) fn check(
     if has_one_node(service) || !is_blocked_by(service, deployment, Obstacle::ReplicaLimit) {
         return;
     }
-    let nodes = eligible(service, deployment.cluster);
+    let nodes = nodes_matching_constraints(service, deployment.cluster);
     let Some(ReplicaLimit { allowed, desired }) = replica_limit(service, deployment, &nodes) else {
         return;
     };
@@ -30,14 +30,17 @@ pub(super) fn check(
     let Some(deploy) = &service.deploy else { return };
     let limit = deploy.placement.max_replicas_per_node.as_ref();
     let place = deploy.replicas.as_ref().or(limit).map_or(service.name.place, |it| it.place);
-    let name = code(&service.name.value);
-    let nodes = count(nodes.len() as u64, "node");
+    let name = backticked(&service.name.value);
+    let nodes = format_count(nodes.len() as u64, "node");
     let message = format!("{name} has {desired} replicas, but {nodes} can run only {allowed}");
 
     let help = tried_help(Shortage::Now, service, deployment, context);
     let finding = context.report(place, message);
     finding.help(help.unwrap_or_else(|| {
-        format!("run at most {}\nor increase `max_replicas_per_node`", count(allowed, "replica"))
+        format!(
+            "run at most {}\nor increase `max_replicas_per_node`",
+            format_count(allowed, "replica")
+        )
     }));
     if let Some(limit) = limit {
         finding.related(limit.place.span, "the limit for each node");

@@ -4,18 +4,20 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{has_one_node, replicas};
-use crate::models::words::code;
+use crate::models::services::{has_one_node, known_replica_count};
+use crate::models::words::backticked;
 use crate::rules::framework::rule::RuleContext;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let FieldValue::Known(most) = service.max_replicas_per_node() else { return };
-    let (Some(count), FieldValue::Known(place)) = (replicas(service), service.replicas()) else {
+    let (Some(count), FieldValue::Known(place)) =
+        (known_replica_count(service), service.replicas())
+    else {
         return;
     };
     if most.value > 0 && count > most.value && has_one_node(service) {
         let waiting = count - most.value;
-        let name = code(&service.name.value);
+        let name = backticked(&service.name.value);
 
         let message = format!(
             "{waiting} of {count} replicas of {name} will stay pending: 1 node can run only {}",

@@ -2,8 +2,8 @@
 //!
 //! Their health checks don't show that name. It comes from a variable, such as the address of the controller.
 
+use swarm_plan_core::image::parse_tag_version;
 use swarm_plan_core::image::program::Role;
-use swarm_plan_core::image::version;
 use swarm_plan_core::shell::program_name;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::{FieldValue, known_items};
@@ -12,8 +12,8 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::calls::TASKS;
-use crate::models::services::{named, variable};
-use crate::models::words::code;
+use crate::models::services::{backticked_name, known_env_value};
+use crate::models::words::backticked;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::rollout::healthcheck_misread::names::NAMES_NOTE;
@@ -42,8 +42,8 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
 
     let message = format!(
         "{} cannot pass its health check, because it needs its own name {}",
-        named(service),
-        code(host)
+        backticked_name(service),
+        backticked(host)
     );
     context
         .draft()
@@ -52,7 +52,7 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
         .note(format!("{reason} {NAMES_NOTE}"))
         .help(format!(
             "set `hostname` to {}, so that the container can resolve the name itself",
-            code(host)
+            backticked(host)
         ));
 }
 
@@ -91,7 +91,7 @@ fn advertised_listener<'a>(service: &'a Named<Service>, stack: &Stack) -> Option
 
 /// Returns the advertised host of a Connect worker, if its health check calls that.
 fn connect_worker<'a>(service: &'a Named<Service>, stack: &Stack) -> Option<NeededHost<'a>> {
-    let setting = variable(service, WORKER_HOST)?;
+    let setting = known_env_value(service, WORKER_HOST)?;
     let is_called = match HealthCommand::for_service(service, stack) {
         Some(command) => {
             let signs = [WORKER_HOST, "/etc/confluent/docker/healthcheck.sh"];
@@ -114,7 +114,7 @@ fn inherits_check_of_confluent(service: &Named<Service>, stack: &Stack) -> bool 
             .is_some_and(|it| it.is_complete() || it.healthcheck.is_some());
     let Some(image) = known_or_base(service, stack) else { return false };
 
-    let release = image.tag.map(version).unwrap_or_default();
+    let release = image.tag.map(parse_tag_version).unwrap_or_default();
     !is_off
         && image.program().is(Role::KafkaConnect)
         && (release.is_empty() || release[..] >= [5, 3][..])
@@ -125,7 +125,7 @@ fn is_own_name_in_dns(host: &str, service: &Named<Service>, stack: &Stack) -> bo
     let name = host.strip_prefix(TASKS).unwrap_or(host);
     let mut aliases = service.networks.iter().flat_map(|it| &it.value).flat_map(|it| &it.aliases);
     let is_own = name == service.name.value
-        || name == Namespace(&stack.surroundings.stack_name).name_of(&service.name.value)
+        || name == Namespace(&stack.context.stack_name).qualify(&service.name.value)
         || aliases.any(|it| it.value == name);
 
     // Docker writes `hostname` and `extra_hosts` to `/etc/hosts`. A template can expand to the name.

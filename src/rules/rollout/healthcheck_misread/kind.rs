@@ -4,7 +4,7 @@ use swarm_plan_core::source::{Named, Span};
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
@@ -23,14 +23,17 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
     let is_script = check.test.len() == 1 && word.contains(' ');
     let kind = meant.copied().unwrap_or(if is_script { "CMD-SHELL" } else { "CMD" });
     let patch = match meant {
-        Some(meant) => context.site(first.span()).and_then(|it| it.replace(meant)),
+        Some(meant) => context.editable_entry_at(first.span()).and_then(|it| it.replace(meant)),
         None => begun_with(kind, first.span(), context),
     };
 
     context
         .draft()
-        .milder(Severity::Warning)
-        .report(first, format!("the health check of {} will never run", code(&service.name.value)))
+        .downgrade_to(Severity::Warning)
+        .report(
+            first,
+            format!("the health check of {} will never run", backticked(&service.name.value)),
+        )
         .note("Docker ignores a `test` list that starts with neither `CMD` nor `CMD-SHELL`.")
         .help(format!("start the list with `{kind}`"))
         .fix(Patch::risky(patch, format!("start the list with `{kind}`")));
@@ -38,7 +41,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
 
 /// Returns a patch that inserts `kind` before the first item of a list.
 fn begun_with(kind: &str, first: Span, context: &RuleContext) -> Option<Patch> {
-    let list = context.site(first)?.up()?.written();
+    let list = context.editable_entry_at(first)?.up()?.written();
     let text = context.text(list);
     let rest = context.text(first);
     let after = text.get(first.start().checked_sub(list.start())?..)?;

@@ -9,8 +9,8 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::{CallSource, DnsAnswer, ServiceCall};
-use crate::models::services::{known, replicas};
-use crate::models::words::{code, together};
+use crate::models::services::{known_replica_count, recognized_image};
+use crate::models::words::{backticked, backticked_short_list};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::rollout::healthcheck_misread::kafka;
@@ -82,7 +82,7 @@ pub(super) const NAMES_NOTE: &str =
 fn report_own_name(call: &ServiceCall, context: &mut RuleContext) {
     let message = format!(
         "this health check will always fail, because it uses the name {}",
-        code(&call.host)
+        backticked(&call.host)
     );
     // Only the program knows whether it connects to a plain word.
     let may_be_word = call.scheme.is_empty() || call.source == CallSource::ImageHealthCheck;
@@ -100,12 +100,15 @@ fn report_circle(call: &ServiceCall, circle: &[&ServiceCall], context: &mut Rule
     let finding = context
         .draft()
         .assuming(Assumption::Likely)
-        .report_call(call, format!("the health checks of {} wait for each other", together(names)))
+        .report_call(
+            call,
+            format!("the health checks of {} wait for each other", backticked_short_list(names)),
+        )
         .note(format!("{NAMES_NOTE} None of them starts while all are down."))
         .help("check only whether this one process answers");
 
     for other in circle {
-        finding.related(other.place.span, format!("this check calls {}", code(&other.host)));
+        finding.related(other.place.span, format!("this check calls {}", backticked(&other.host)));
     }
 }
 
@@ -153,7 +156,7 @@ fn awaited<'a>(
 
 /// Whether the service is one of several members of a cluster.
 fn is_member(service: &Named<Service>, stack: &Stack) -> bool {
-    let Some(own) = known(service)
+    let Some(own) = recognized_image(service)
         .filter(|it| matches!(it.product.kind, Kind::Database | Kind::Quorum | Kind::Keeper))
     else {
         return false;
@@ -166,13 +169,13 @@ fn is_member(service: &Named<Service>, stack: &Stack) -> bool {
     }
 
     let is_same = |other: &&Named<Service>| {
-        known(other).is_some_and(|it| it.product.names == own.product.names)
+        recognized_image(other).is_some_and(|it| it.product.names == own.product.names)
             && other.healthcheck.is_some()
     };
     // MinIO forms a cluster only if its command lists the URLs of its peers.
     let is_alone = own.product.kind == Kind::Keeper && !words().any(|it| it.value.contains("://"));
     !is_alone
-        && (replicas(service).is_some_and(|it| it > 1)
+        && (known_replica_count(service).is_some_and(|it| it > 1)
             || stack.services.iter().filter(is_same).count() > 1)
 }
 

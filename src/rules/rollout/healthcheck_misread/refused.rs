@@ -4,14 +4,14 @@ use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::stack::refused::Refused;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
 
 pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
     match &problem.fact {
         StackProblemDetails::TestAndDisable => {
-            let test = context.site(problem.span).and_then(|it| it.child("test"));
+            let test = context.editable_entry_at(problem.span).and_then(|it| it.child("test"));
             let patch = test.and_then(|it| it.remove());
             context
                 .report(problem, "the health check has both `disable: true` and a `test`")
@@ -19,7 +19,7 @@ pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
                 .fix(Patch::safe(patch, "remove `test`"));
         }
         StackProblemDetails::Refused { reason: Refused::HealthTime(time), .. } => {
-            let key = code(time.key());
+            let key = backticked(time.key());
             context
                 .report(problem, format!("{key} of the health check is shorter than 1ms"))
                 .help("use a longer time, such as `30s`");

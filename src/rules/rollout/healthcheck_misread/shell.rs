@@ -61,7 +61,7 @@ pub(super) fn as_text(
     arguments: &[Text],
     context: &RuleContext,
 ) -> Option<Fix> {
-    let list = context.site(kind.span())?.up()?.written();
+    let list = context.editable_entry_at(kind.span())?.up()?.written();
     let written = context.text(list);
     let words = || std::iter::once(program).chain(arguments).map(|it| it.value.as_str());
     let is_flow = written.starts_with('[') && !written.contains('#');

@@ -5,7 +5,7 @@ use swarm_plan_core::stack::field::has_unknown;
 use swarm_plan_core::stack::model::{Healthcheck, Text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
@@ -82,11 +82,11 @@ fn check_line(test: &Text, context: &mut RuleContext) {
     } else if let Some((kind, rest)) = line.split_once(' ')
         && is_kind(kind)
     {
-        let patch = context.site(test.span()).and_then(|it| it.replace(rest.trim()));
+        let patch = context.editable_entry_at(test.span()).and_then(|it| it.replace(rest.trim()));
         context
-            .report(test, format!("the shell tries to run {} as a command", code(kind)))
-            .help(format!("remove {}; a string always runs in a shell", code(kind)))
-            .fix(Patch::risky(patch, format!("remove {}", code(kind))));
+            .report(test, format!("the shell tries to run {} as a command", backticked(kind)))
+            .help(format!("remove {}; a string always runs in a shell", backticked(kind)))
+            .fix(Patch::risky(patch, format!("remove {}", backticked(kind))));
     } else if let Some(list) = line.strip_prefix('[').and_then(|it| it.strip_suffix(']'))
         && is_kind(list.split(',').next().unwrap_or_default().trim_matches(['"', '\'']))
     {
@@ -113,11 +113,11 @@ fn check_script(kind: &Text, script: &Text, arguments: &[Text], context: &mut Ru
     let fix = if arguments.iter().any(|it| shell::is_operator(&it.value)) {
         shell::as_text(kind, script, arguments, context)
     } else {
-        let patch = context.site(kind.span()).and_then(|it| it.replace("CMD"));
+        let patch = context.editable_entry_at(kind.span()).and_then(|it| it.replace("CMD"));
         Patch::risky(patch, "replace `CMD-SHELL` with `CMD`")
     };
 
-    let message = format!("the shell runs {} without its arguments", code(&script.value));
+    let message = format!("the shell runs {} without its arguments", backticked(&script.value));
     // Other programs may do something useful without arguments.
     let may_work = !matches!(script.value.as_str(), "curl" | "wget");
     let finding = context.draft().assuming_if(may_work, Assumption::Likely).report(kind, message);
@@ -133,7 +133,7 @@ fn check_script(kind: &Text, script: &Text, arguments: &[Text], context: &mut Ru
 fn check_program(kind: &Text, program: &Text, arguments: &[Text], context: &mut RuleContext) {
     if program.value.trim().contains(' ') {
         let patch = if arguments.is_empty() {
-            context.site(kind.span()).and_then(|it| it.replace("CMD-SHELL"))
+            context.editable_entry_at(kind.span()).and_then(|it| it.replace("CMD-SHELL"))
         } else {
             None
         };
@@ -151,8 +151,8 @@ fn check_program(kind: &Text, program: &Text, arguments: &[Text], context: &mut 
     let Some((word, sign)) = shell::sign(program, arguments) else { return };
     let needs_bash = arguments.iter().any(|it| it.value.contains(shell::SOCKETS));
     let fix = if needs_bash { None } else { shell::as_text(kind, program, arguments, context) };
-    let program = code(&program.value);
-    let sign = code(sign);
+    let program = backticked(&program.value);
+    let sign = backticked(sign);
     let message =
         format!("{program} gets {sign} as an argument, because `CMD` does not use a shell");
     context

@@ -6,9 +6,10 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{
-    image, is_official, known, may_be_job, replicas, rolls_back, start_first, update,
+    is_official, known_replica_count, may_be_job, recognized_image, resolved_image_text,
+    rolls_back, start_first_setting, update_config_of,
 };
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::lifetime::restarts_on_failure;
@@ -21,10 +22,11 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
         return;
     }
 
-    let Some(image) = image(service) else { return };
+    let Some(image) = resolved_image_text(service) else { return };
     // With a single replica, the old task stops first, so the health of the new one does not
     // matter.
-    let is_rolling = replicas(service).map_or(update(service).is_some(), |it| it > 1);
+    let is_rolling =
+        known_replica_count(service).map_or(update_config_of(service).is_some(), |it| it > 1);
     if (relies_on_health(service) || is_rolling) && !looks_for_peers(service, image) {
         report(service, image, stack, context);
     }
@@ -32,20 +34,20 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
 
 /// Whether the settings of the update ask Swarm to act on the health of a new task.
 pub(super) fn relies_on_health(service: &Service) -> bool {
-    start_first(service).is_some() || rolls_back(service)
+    start_first_setting(service).is_some() || rolls_back(service)
 }
 
 /// Whether the tasks look for each other. Swarm's DNS lists only healthy tasks, so a check can keep them from starting.
 fn looks_for_peers(service: &Named<Service>, image: &str) -> bool {
     let peers = format!("tasks.{}", service.name.value);
     let mut values = service.environment.iter().filter_map(|it| it.value.as_ref());
-    image::repository(image) == "portainer/agent" || values.any(|it| it.value == peers)
+    image::image_repository_name(image) == "portainer/agent" || values.any(|it| it.value == peers)
 }
 
 /// Whether an image in which no health check was found is known to inherit none either.
 fn inherits_no_check(service: &Named<Service>, stack: &Stack) -> bool {
     // Docker's official images have no health check, so a Dockerfile based on one inherits none.
-    let is_official = |base: &str| image::is_official(image::repository(base));
+    let is_official = |base: &str| image::is_official(image::image_repository_name(base));
     stack.images.config(service).is_some_and(|config| {
         config.healthcheck.is_some() || config.base.as_deref().is_none_or(is_official)
     })
@@ -53,9 +55,9 @@ fn inherits_no_check(service: &Named<Service>, stack: &Stack) -> bool {
 
 /// Reports the missing check at the setting that relies on it, or else at the image.
 fn report(service: &Named<Service>, image: &Text, stack: &Stack, context: &mut RuleContext) {
-    let setting =
-        start_first(service).or_else(|| update(service).and_then(|it| it.failure_action.as_ref()));
-    let name = code(&service.name.value);
+    let setting = start_first_setting(service)
+        .or_else(|| update_config_of(service).and_then(|it| it.failure_action.as_ref()));
+    let name = backticked(&service.name.value);
     let message = format!(
         "{name} has no health check, so Swarm cannot detect a version that starts but does not work"
     );
@@ -63,13 +65,13 @@ fn report(service: &Named<Service>, image: &Text, stack: &Stack, context: &mut R
     let image_has_none = inherits_no_check(service, stack);
     // People rarely write a check for a program that is not theirs.
     let is_stock = stack.images.dockerfile(service).is_none()
-        && (is_official(image) || known(service).is_some());
+        && (is_official(image) || recognized_image(service).is_some());
     let is_minor = !relies_on_health(service) || is_stock || !image_has_none;
 
     let finding = context
         .draft()
         .mild_unless_added()
-        .milder_if(is_minor, Severity::Info)
+        .downgrade_if(is_minor, Severity::Info)
         .report(setting.unwrap_or(image), message);
     finding.help(help(service, image_has_none));
     finding.note(

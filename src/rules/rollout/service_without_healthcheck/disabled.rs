@@ -3,7 +3,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::rollout::service_without_healthcheck::absent::relies_on_health;
 
@@ -15,7 +15,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
     if is_disabled && relies_on_health(service) {
         let message = format!(
             "updates of {} need a health check, but it is disabled",
-            code(&service.name.value)
+            backticked(&service.name.value)
         );
         context
             .draft()

@@ -8,9 +8,9 @@ use crate::models::calls::hide::HiddenPlaces;
 use crate::models::calls::route::RouteFault;
 use crate::models::subject::FindingSubject;
 use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
-use crate::models::traefik::tables::{faults, table};
+use crate::models::traefik::tables::{faults, traefik_routing_table};
 use crate::models::traefik::version::shown;
-use crate::models::words::change_to;
+use crate::models::words::spelling_fix_title;
 use crate::rules::advice::{ActionCost, SuggestedAction};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -57,7 +57,7 @@ impl TraefikFault {
             (self.message.as_str(), self.help.as_str())
         };
         let meant = self.spelling.as_ref().map(|(_, meant)| meant.as_str());
-        let fix = Patch::risky(self.patch(place, context), change_to(meant));
+        let fix = Patch::risky(self.patch(place, context), spelling_fix_title(meant));
 
         // All findings about a file are at its mount.
         let of_file = || self.at.file().map(|_| FindingSubject::named(&self.message));
@@ -68,11 +68,11 @@ impl TraefikFault {
         };
         let draft = context
             .draft()
-            .about(self.subject.clone().or_else(of_file))
+            .with_subject(self.subject.clone().or_else(of_file))
             .of_route_faults(self.id_with_repeats(all))
             .of_typo_if(meant.is_some())
-            .stopping(stops)
-            .milder_if(matches!(self.effect, FaultEffect::Other(_)), Severity::Warning)
+            .with_failure_scope(stops)
+            .downgrade_if(matches!(self.effect, FaultEffect::Other(_)), Severity::Warning)
             .assuming_if(self.certainty == FaultCertainty::Likely, Assumption::Likely)
             .assuming_if(self.certainty == FaultCertainty::Possible, Assumption::Possible);
         let finding = if self.is_in_known_part {
@@ -94,7 +94,7 @@ impl TraefikFault {
 
     /// Adds what Traefik does about the fault, and why that may not be certain.
     fn add_notes(&self, finding: &mut Finding, stack: &Stack) {
-        let has_proxy = table(stack).proxies().next().is_some();
+        let has_proxy = traefik_routing_table(stack).proxies().next().is_some();
         match self.effect {
             FaultEffect::Other("") => {}
             FaultEffect::DropsService if !has_proxy => {
@@ -153,11 +153,11 @@ impl TraefikLocation {
         let Some(file) = self.file() else { return help.into() };
         let edit = SuggestedAction::EditFile(&file.path, stack);
         if edit.losses() == [ActionCost::NeedsRestart]
-            && table(stack).proxies().any(|it| it.watches(&file.path))
+            && traefik_routing_table(stack).proxies().any(|it| it.watches(&file.path))
         {
             return help.into();
         }
-        edit.in_help(help)
+        edit.help_with_caveats(help)
     }
 
     /// Adds the line to a finding about one of Traefik's files.

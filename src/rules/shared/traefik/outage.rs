@@ -6,11 +6,11 @@ use swarm_plan_core::stack::Stack;
 
 use crate::models::calls::ServiceId;
 use crate::models::calls::route::RouteFault;
-use crate::models::services::services_key;
+use crate::models::services::services_key_span;
 use crate::models::traefik::labels::{is_label, written};
 use crate::models::traefik::route_change::{RouteChange, RouteEvent, public_name};
 use crate::models::traefik::side::RoutingState;
-use crate::models::words::together;
+use crate::models::words::backticked_short_list;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::JudgedFinding;
 use crate::rules::network::{
@@ -108,7 +108,7 @@ impl JudgedFinding {
 
         let neighbors = stack.neighborhood().all();
         let old = RoutingState::of_files(stack, diff.name, &neighbors)
-            .before(diff, &stack.surroundings.routing);
+            .before(diff, &stack.context.routing);
         let is_cut = |id: &ServiceId| self.is_about(diff.name, id) && old.services.contains_key(id);
         let mut routes = old.routing().routes;
         routes.retain(|it| it.owner.is_some() && it.owner.iter().chain(&it.proxy).any(is_cut));
@@ -121,7 +121,7 @@ impl JudgedFinding {
         if !addresses.is_empty() {
             self.note(format!(
                 "This will take {} down.",
-                together(addresses.iter().map(String::as_str))
+                backticked_short_list(addresses.iter().map(String::as_str))
             ));
             self.outages = addresses;
         }
@@ -130,7 +130,7 @@ impl JudgedFinding {
 
 /// Lists addresses as the subject of a sentence.
 pub(in crate::rules) fn subject<'a>(addresses: impl IntoIterator<Item = &'a str>) -> String {
-    together(addresses).replace('`', "")
+    backticked_short_list(addresses).replace('`', "")
 }
 
 /// Returns the losses that no fault explains and `is_wanted` accepts, in groups with one cause.
@@ -187,7 +187,7 @@ impl RouteChange {
     /// Returns the edited line. If that is gone, it is the key above it.
     pub(in crate::rules) fn span(&self, diff: &Diff, stack: &Stack) -> Option<Span> {
         let Some(service) = self.key_in(diff.name).and_then(|it| stack.service(it)) else {
-            return services_key(stack);
+            return services_key_span(stack);
         };
 
         let spec = diff.specs.services.get(&service.name.value);

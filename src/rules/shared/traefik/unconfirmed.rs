@@ -15,9 +15,9 @@ use crate::models::calls::config::traefik::tree::{TraefikNode, has_unknown_part}
 use crate::models::traefik::ReleaseRange;
 use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
 use crate::models::traefik::labels::{TraefikLabels, TraefikProtocol, TraefikSection};
-use crate::models::traefik::tables::{faults, table};
+use crate::models::traefik::tables::{faults, traefik_routing_table};
 use crate::models::traefik::view::{ProviderEntry, ProxyView, VisibleProxy};
-use crate::models::words::{code, is_misspelling, nearest};
+use crate::models::words::{backticked, closest_spelling, is_misspelling};
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::traefik::faults::report_among;
 
@@ -73,7 +73,7 @@ impl Name {
                 return TraefikProtocol::ALL.into_iter().flat_map(find).next().is_some();
             }
         };
-        view.seen.as_ref().is_some_and(|VisibleProxy { proxy, stack: holder, .. }| {
+        view.visible_proxy.as_ref().is_some_and(|VisibleProxy { proxy, stack: holder, .. }| {
             // If the deploy commands leave one of the stacks out, another proxy may serve this one.
             let may_be_other = stack.neighborhood().needs_left_out_stack(holder.iter());
             let defined = proxy.options.below(section);
@@ -132,7 +132,7 @@ pub(crate) fn report(diff: &Diff, stack: &Stack, context: &mut RuleContext) {
     );
 
     let unconfirmed = new_names.iter().take(MAX_SEARCHED).filter_map(|(name, uses)| {
-        let first_user = Namespace(diff.name).name_of(&uses[0].entry.service);
+        let first_user = Namespace(diff.name).qualify(&uses[0].entry.service);
         let old = old_labels_by_service.get(first_user.as_str());
         fault_if_suspect(name, uses, old.map_or(&[], |it| &it[..]), &working_names, stack)
     });
@@ -141,7 +141,7 @@ pub(crate) fn report(diff: &Diff, stack: &Stack, context: &mut RuleContext) {
 
 /// Returns the names in the labels of a stack of which no table knows whether Traefik has them, with their uses.
 fn undecided_names(stack: &Stack) -> BTreeMap<Name, Vec<NewUse<'_>>> {
-    let table = table(stack);
+    let table = traefik_routing_table(stack);
     let views = || table.views.iter().chain(&table.container_views);
 
     let mut names: BTreeMap<Name, Vec<NewUse>> = BTreeMap::new();
@@ -208,7 +208,8 @@ fn fault_if_suspect(
     let meant = if replaced.is_empty() {
         others.find(|it| is_misspelling(it, text) && !CUSTOMARY.contains(&text))
     } else {
-        nearest(text, replaced.iter().map(|it| it.text.as_str())).or_else(|| nearest(text, others))
+        closest_spelling(text, replaced.iter().map(|it| it.text.as_str()))
+            .or_else(|| closest_spelling(text, others))
     };
 
     let is_intended = match meant {
@@ -243,14 +244,18 @@ fn unconfirmed_fault(name: &Name, first: &NewUse, meant: Option<&str>) -> Traefi
             "If it does not, it will serve its self-signed default certificate.",
         ),
     };
-    let message =
-        format!("Traefik might not have the {noun} {}, which nothing has used so far", code(text));
+    let message = format!(
+        "Traefik might not have the {noun} {}, which nothing has used so far",
+        backticked(text)
+    );
     let fault = TraefikFault::new(
         FaultTopic::Unconfirmed,
         FaultEffect::Other(effect),
         &first.node.value_at,
         message,
     );
-    let fault = fault.help("check that Traefik has it before you deploy").meant(text, meant);
+    let fault = fault
+        .help("check that Traefik has it before you deploy")
+        .with_spelling_suggestion(text, meant);
     fault.in_known_part().of(&first.entry.service)
 }

@@ -13,8 +13,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
-use crate::models::services::named;
-use crate::models::words::{code, listed};
+use crate::models::services::backticked_name;
+use crate::models::words::{backticked, backticked_sorted_list};
 use crate::rules::framework::acceptance;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
@@ -62,11 +62,11 @@ impl<'a> DataHomes<'a> {
 
         let NodeStorage { name, kind, .. } = self.storage;
         let is_down = self.is_down(home);
-        let home = code(self.node_name(home));
+        let home = backticked(self.node_name(home));
         let message = format!(
             "{} will start on another node without its data: the {kind} {} stays on {home}{}",
-            named(self.service),
-            code(name),
+            backticked_name(self.service),
+            backticked(name),
             if is_down { ", which is down" } else { "" }
         );
         let help = if is_down {
@@ -92,12 +92,12 @@ impl<'a> DataHomes<'a> {
         let storage = node_storage(&earlier, self.new, self.service, self.deployment.stack);
         let Some(NodeStorage { name, kind, .. }) = storage else { return };
 
-        let home = code(self.node_name(&task.node));
-        let now = listed(self.homes.iter().map(|it| self.node_name(it)));
+        let home = backticked(self.node_name(&task.node));
+        let now = backticked_sorted_list(self.homes.iter().map(|it| self.node_name(it)));
         let message = format!(
             "{} has moved to {now} without its data, unless you copied the {kind} {} from {home}{}",
-            named(self.service),
-            code(name),
+            backticked_name(self.service),
+            backticked(name),
             if self.is_down(&task.node) { ", which is down" } else { "" }
         );
         let finding = self.report(&earlier, message, true, context);
@@ -122,7 +122,8 @@ impl<'a> DataHomes<'a> {
             |it| (it.span, it.destinations),
         );
 
-        let draft = context.draft().giving_up(accepted).of_every_restart_if(needs_no_deploy);
+        let draft =
+            context.draft().with_acceptance_keys(accepted).of_every_restart_if(needs_no_deploy);
         let finding = draft.report(span, message);
         finding.service = Some(self.service.name.value.clone());
         finding.note(self.storage.note)

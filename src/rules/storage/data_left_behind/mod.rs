@@ -71,7 +71,7 @@ mod restart;
 mod returns;
 mod reverted;
 
-use swarm_plan_core::image::repository;
+use swarm_plan_core::image::image_repository_name;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, Remark};
 use swarm_plan_core::plan::local_volumes;
 use swarm_plan_core::stack::Stack;
@@ -170,7 +170,7 @@ fn replaced_service<'a>(new: &ServiceSpec, diff: &Diff<'a>) -> Option<&'a Servic
     };
     let is_replaced = |old: &&ServiceSpec| {
         let [old_program, new_program] =
-            [*old, new].map(|it| repository(&it.task_template.container_spec.image));
+            [*old, new].map(|it| image_repository_name(&it.task_template.container_spec.image));
         old_program == new_program
             && old.labels.get(NAMESPACE_LABEL) == new.labels.get(NAMESPACE_LABEL)
             && specs().all(|it| it.name != old.name)
@@ -190,7 +190,8 @@ fn in_other_stack<'a>(
     diff: &Diff<'a>,
     stack: &Stack,
 ) -> Option<&'a ServiceSpec> {
-    let program = |it: &ServiceSpec| repository(&it.task_template.container_spec.image).to_owned();
+    let program =
+        |it: &ServiceSpec| image_repository_name(&it.task_template.container_spec.image).to_owned();
     diff.running.services.values().map(|it| &it.spec).find(|old| {
         let Some(owner) = old.name.strip_suffix(key).and_then(|it| it.strip_suffix('_')) else {
             return false;

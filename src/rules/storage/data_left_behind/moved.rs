@@ -11,7 +11,7 @@ use swarm_plan_core::value::constraint::{Constraint, Operator};
 use crate::models::constraints::{constraints, pins};
 use crate::models::mounts::{data_mount, host_path, local_volume};
 use crate::models::services;
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::shared::data::is_scratch;
@@ -32,8 +32,7 @@ pub(super) fn by_constraint(
     let Some(NodeStorage { name, kind, note }) = node_storage(old, new, service, stack) else {
         return false;
     };
-    if matches!(new.mode, Mode::Global(_))
-        || stack.surroundings.nodes.are_several() == HoldsOnNodes::No
+    if matches!(new.mode, Mode::Global(_)) || stack.context.nodes.are_several() == HoldsOnNodes::No
     {
         return false;
     }
@@ -49,8 +48,8 @@ pub(super) fn by_constraint(
     let verb = if excludes_old_node { "will start" } else { "might start" };
     let message = format!(
         "{} {verb} on another node without its data: the {kind} {} stays where it is",
-        code(&service.name.value),
-        code(name)
+        backticked(&service.name.value),
+        backticked(name)
     );
 
     let knows_tasks = deployment.diff.is_some_and(|it| it.running.is_whole);
@@ -60,7 +59,7 @@ pub(super) fn by_constraint(
     let is_repair = gets_first_pin && !excludes_old_node && !knows_tasks;
     let finding = context
         .draft()
-        .giving_up(added.destinations)
+        .with_acceptance_keys(added.destinations)
         .assuming_if(is_repair, Assumption::Possible)
         .report(added.span, message);
     finding.service = Some(service.name.value.clone());
@@ -133,9 +132,9 @@ pub(super) fn node_storage<'a>(
     }
 
     // A bind mount counts only if it is the data directory of a known program, and the nodes don't share it.
-    let data = data_mount(service, &services::known(service)?)?;
+    let data = data_mount(service, &services::recognized_image(service)?)?;
     let directory = host_path(kept_mounts.find(|it| std::ptr::eq(*it, data))?, stack)?;
-    if stack.surroundings.shared_paths.holds(&directory.value) {
+    if stack.context.shared_paths.contains_path(&directory.value) {
         return None;
     }
 

@@ -10,8 +10,8 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
 
-use crate::models::mounts::holds;
-use crate::models::words::{code, path};
+use crate::models::mounts::path_contains;
+use crate::models::words::{backticked, backticked_path};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::data::{
@@ -63,9 +63,9 @@ pub(super) fn check(
 
     // The same key and image in another stack only suggest a move.
     let subject = if old.labels.get(NAMESPACE_LABEL) == new.labels.get(NAMESPACE_LABEL) {
-        code(&service.name.value)
+        backticked(&service.name.value)
     } else {
-        format!("if {} has moved here, it", code(&old.name))
+        format!("if {} has moved here, it", backticked(&old.name))
     };
     let running = diff.running.services.get(&old.name);
     for loss in losses {
@@ -82,8 +82,8 @@ pub(super) fn check(
             reverted == Some(RevertedMove::Latest) && loss.destination.is_some();
         let finding = context
             .draft()
-            .giving_up([loss.storage])
-            .milder_if(undoes_last_deploy, Severity::Info)
+            .with_acceptance_keys([loss.storage])
+            .downgrade_if(undoes_last_deploy, Severity::Info)
             .report(span(loss.after, service), message);
         finding.service = Some(service.name.value.clone());
         finding.help(help);
@@ -108,7 +108,7 @@ fn reverted_move(running: &RunningService, new: &ServiceSpec, loss: &Loss) -> Op
 
 /// Returns the message and the help for a service that goes back to its earlier data.
 fn describe_return(subject: &str, current: &str, earlier: &str) -> (String, String) {
-    let [current, earlier] = [current, earlier].map(path);
+    let [current, earlier] = [current, earlier].map(backticked_path);
     (
         format!(
             "{subject} will return to its data in {earlier}; what it has written since stays in {current}"
@@ -126,7 +126,7 @@ fn may_hold_data_in_unknown_mount(old: &ServiceSpec, new: &ServiceSpec, service:
         let target = text(mount.target.as_ref());
         let is_elsewhere = target.starts_with('/')
             && !target.contains('$')
-            && !places.iter().any(|it| holds(it, target) || holds(target, it));
+            && !places.iter().any(|it| path_contains(it, target) || path_contains(target, it));
         has_unknown(mount.source.iter().chain(&mount.target)) && !is_elsewhere
     })
 }
@@ -178,7 +178,7 @@ fn advise_migration(loss: &mut Loss, old: &ServiceSpec, new: &ServiceSpec) {
     let Some(jump) = major_jump(old_image, new_image) else { return };
     let Some(destination) = &loss.destination else { return };
 
-    let (source, destination) = (path(&loss.storage), path(destination));
+    let (source, destination) = (backticked_path(&loss.storage), backticked_path(destination));
     loss.reason = format!(", unless you migrate it from {source} to {destination}");
     loss.help = match jump.skipped {
         Some(step) => format!("keep {source}, and deploy version {step} first to upgrade the data"),
@@ -195,10 +195,13 @@ fn may_have_same_files(before: &Mount, after: &Mount) -> bool {
 }
 
 fn lost_mount<'a>(before: &Mount, after: Option<&'a Mount>) -> Loss<'a> {
-    let source = path(&before.source);
+    let source = backticked_path(&before.source);
     let reason = match after.filter(|it| !it.source.is_empty()) {
         Some(after) => {
-            format!(", unless you have copied it from {source} to {}", path(&after.source))
+            format!(
+                ", unless you have copied it from {source} to {}",
+                backticked_path(&after.source)
+            )
         }
         None => format!(": it no longer mounts {source}"),
     };
@@ -235,13 +238,16 @@ fn moved_directory<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Option<Loss<'
         (Some(old), _) if old.contains('$') => return None,
         (None, _) => (
             ": the data is in the old task, and the new mount is empty".to_owned(),
-            format!("copy {} out of the running task before the deploy", path(old_directory.path)),
+            format!(
+                "copy {} out of the running task before the deploy",
+                backticked_path(old_directory.path)
+            ),
         ),
         (Some(old), new) => (
             format!(
                 ": the data is in {}, but it now looks in {}",
-                path(&old),
-                path(new.as_deref().unwrap_or(new_directory.path))
+                backticked_path(&old),
+                backticked_path(new.as_deref().unwrap_or(new_directory.path))
             ),
             "keep its directory and the target of its mount\n\
              or copy the data before the deploy if the destination is empty"
@@ -267,7 +273,7 @@ fn is_other_version(old: &ServiceSpec, new: &ServiceSpec) -> bool {
     let is_upgrade = before.image != after.image && (is_only_image || gets_same_data(old, new));
 
     let [old_program, new_program] = [before, after]
-        .map(|container| image::known(&container.image).map(|it| it.program().origin()));
+        .map(|container| image::recognize_image(&container.image).map(|it| it.program().origin()));
     is_upgrade || old_program != new_program
 }
 

@@ -11,8 +11,8 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
-use crate::models::services::named;
-use crate::models::words::code;
+use crate::models::services::backticked_name;
+use crate::models::words::backticked;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 
@@ -79,16 +79,16 @@ fn check(
         && old.task_template.placement == new.task_template.placement;
 
     let finding = context
-        .given(can_move)
-        .giving_up([format!("{}(restart)", volume.source)])
+        .draft_assuming_nodes(can_move)
+        .with_acceptance_keys([format!("{}(restart)", volume.source)])
         .of_every_restart_if(could_already_move)
         .report(
             written_mount.map_or(service.name.place, |it| it.place),
             format!(
                 "this {} might move {} to another node, where its volume {} is empty",
                 if old.name == new.name { "restart" } else { "deploy" },
-                named(service),
-                code(&volume.source)
+                backticked_name(service),
+                backticked(&volume.source)
             ),
         );
     finding.service = Some(service.name.value.clone());
@@ -115,7 +115,7 @@ fn can_move(
             }
         }
         None if deployment.cluster.nodes.is_empty() => {
-            deployment.stack.surroundings.nodes.let_move(service)
+            deployment.stack.context.nodes.has_several_nodes_for(service)
         }
         None => HoldsOnNodes::No,
     }
@@ -134,12 +134,16 @@ fn advise_pin(
     let hosts: Vec<&str> =
         homes.iter().map(|it| cluster.nodes[*it].hostname.value.as_str()).collect();
     if is_real && old.name != new.name && !hosts.is_empty() {
-        finding.note(format!("The data of {} will stay on {}.", code(&old.name), hosts.join(", ")));
+        finding.note(format!(
+            "The data of {} will stay on {}.",
+            backticked(&old.name),
+            hosts.join(", ")
+        ));
     }
 
     finding.help(match hosts[..] {
         [host] if is_real => {
-            format!("add the constraint {}", code(&format!("node.hostname == {host}")))
+            format!("add the constraint {}", backticked(&format!("node.hostname == {host}")))
         }
         [_, _, ..] if is_real => format!(
             "give {} a label, and add a constraint such as `node.labels.data == true`",

@@ -7,8 +7,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
-use crate::models::services::named;
-use crate::models::words::code;
+use crate::models::services::backticked_name;
+use crate::models::words::backticked;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 
 /// Reports that both nodes have a volume if the only node that a service may use is one that it has left.
@@ -35,14 +35,15 @@ pub(super) fn to_earlier_node(
 
     let name =
         |id: &str| cluster.node(id).map_or(id, |it| &cluster.nodes[it].name.value).to_owned();
-    let earlier_node = code(&name(target));
-    let current_node = code(&name(current));
+    let earlier_node = backticked(&name(target));
+    let current_node = backticked(&name(current));
     let message = format!(
         "{} will return to {earlier_node}, where it ran before: both that node and {current_node} have a volume {}",
-        named(service),
-        code(&volume.source)
+        backticked_name(service),
+        backticked(&volume.source)
     );
-    let finding = context.draft().giving_up([name(target)]).report(service.name.place, message);
+    let finding =
+        context.draft().with_acceptance_keys([name(target)]).report(service.name.place, message);
     finding.service = Some(service.name.value.clone());
     finding.note(format!("What it has written since it moved stays on {current_node}."));
     finding.help(format!(

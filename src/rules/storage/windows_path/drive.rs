@@ -3,8 +3,8 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::mounts::{drive, volume};
-use crate::models::words::code;
+use crate::models::mounts::{drive, find_volume_declaration};
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{FailureScope, RuleContext};
 use crate::rules::storage::windows_path::path::may_be_for_windows;
@@ -13,7 +13,7 @@ use crate::rules::storage::windows_path::path::may_be_for_windows;
 pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for mount in &service.volumes {
         let Some(name) = drive(mount) else { continue };
-        let declared = volume(stack, name);
+        let declared = find_volume_declaration(stack, name);
         let is_on_linux = !may_be_for_windows(service);
         let is_rejected_target = is_on_linux && mount.source.is_none();
         // A drive may really be meant, unless the stack declares such a volume, or the whole text becomes a target
@@ -24,11 +24,11 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
 
         let message = format!(
             "Docker reads {} as a Windows drive, not as the volume {}",
-            code(&format!("{name}:")),
-            code(name)
+            backticked(&format!("{name}:")),
+            backticked(name)
         );
         let stops = if is_on_linux { FailureScope::Tasks } else { FailureScope::Nothing };
-        let finding = context.draft().stopping(stops).report(mount.place, message);
+        let finding = context.draft().with_failure_scope(stops).report(mount.place, message);
         if is_on_linux {
             finding.note("A Linux node will reject each task, because that path is not absolute.");
         }

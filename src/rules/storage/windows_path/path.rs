@@ -6,7 +6,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::mounts::bind_source;
 use crate::models::services::may_be_on_windows;
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::rule::RuleContext;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
@@ -19,7 +19,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
         let target = text(mount.target.as_ref());
         if starts_with_drive(&source.value) && !starts_with_drive(target) {
             context
-                .report(source, format!("no Linux node has the path {}", code(&source.value)))
+                .report(source, format!("no Linux node has the path {}", backticked(&source.value)))
                 .note("A Linux node will reject each task.")
                 .help("write a path that the nodes have, such as `/srv/data`");
         }

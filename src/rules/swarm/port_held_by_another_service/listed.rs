@@ -8,7 +8,7 @@ use swarm_plan_core::swarm::spec::PortConfig;
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::shared::inventory_facts::published_places;
@@ -74,8 +74,9 @@ fn report(
 ) {
     let name = &other.name.value;
     let number = format!("{}/{}", port.published_port, port.transport());
-    let message = format!("port {number} is already used by the running service {}", code(name));
-    let swarm = context.swarm();
+    let message =
+        format!("port {number} is already used by the running service {}", backticked(name));
+    let swarm = context.swarm_selection();
 
     let finding = context.report(at, message);
     finding.service = Some(service.name.value.clone());
@@ -85,7 +86,7 @@ fn report(
     // name.
     let is_orphan = Namespace(deployment.name).is_prefix_of(name);
     finding.help(if is_orphan && deployment.stack.unknown.namesake.is_none() {
-        SuggestedAction::Remove(&other.spec, deployment.all).in_help(format!(
+        SuggestedAction::Remove(&other.spec, deployment.all).help_with_caveats(format!(
             "run `{}` before the deploy, if that service was removed from the stack file",
             SuggestedCommand::remove_service(&swarm, name, None)
         ))

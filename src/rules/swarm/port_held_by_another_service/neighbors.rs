@@ -9,11 +9,11 @@ use swarm_plan_core::stack::neighbors::{NeighborStack, SameSwarmEvidence};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::models::services::replicas;
+use crate::models::services::known_replica_count;
 use crate::models::subject::FindingSubject;
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
-use crate::rules::placement::placing::eligible;
+use crate::rules::placement::placing::nodes_matching_constraints;
 use crate::rules::shared::claims::second_is_refused;
 
 /// A service of another stack that publishes a port.
@@ -122,12 +122,12 @@ impl PortOwner<'_> {
     /// Returns the subject of its conflict with a service of `stack`.
     fn conflict(&self, stack: &Stack) -> FindingSubject {
         let claim = format!("{}/{}", self.port.number, self.port.transport);
-        FindingSubject::shared(claim, [&*stack.surroundings.stack_name, &*self.stack.name])
+        FindingSubject::shared(claim, [&*stack.context.stack_name, &*self.stack.name])
     }
 
     /// Returns the service's full name in the swarm.
     fn name(&self) -> String {
-        Namespace(&self.stack.name).name_of(&self.service.name.value)
+        Namespace(&self.stack.name).qualify(&self.service.name.value)
     }
 }
 
@@ -151,9 +151,9 @@ fn report_refused(
 ) {
     let PublishedPort { number, transport, at, .. } = port;
     let name = user.name();
-    let file = code(&user.stack.file);
+    let file = backticked(&user.stack.file);
     let message =
-        format!("port {number}/{transport} is also published by {} of {file}", code(&name));
+        format!("port {number}/{transport} is also published by {} of {file}", backticked(&name));
 
     let finding = second_is_refused(context, subject, is_sure, at, message);
     finding.service = Some(service.name.value.clone());
@@ -168,8 +168,8 @@ fn report_refused(
 /// Returns whether two services with the same host-mode port have more tasks than there are
 /// eligible nodes.
 fn are_crowded(service: &Named<Service>, user: &PortOwner, cluster: &Cluster) -> bool {
-    let own = eligible(service, cluster);
-    let others = eligible(user.service, cluster);
+    let own = nodes_matching_constraints(service, cluster);
+    let others = nodes_matching_constraints(user.service, cluster);
     let Some(own_tasks) = occupied_nodes(service, own.len()) else { return false };
     let Some(other_tasks) = occupied_nodes(user.service, others.len()) else { return false };
 
@@ -182,7 +182,7 @@ fn occupied_nodes(service: &Service, nodes: usize) -> Option<usize> {
     if service.is_global() {
         return Some(nodes);
     }
-    Some(usize::try_from(replicas(service)?).map_or(nodes, |tasks| tasks.min(nodes)))
+    Some(usize::try_from(known_replica_count(service)?).map_or(nodes, |tasks| tasks.min(nodes)))
 }
 
 fn report_pending(
@@ -192,13 +192,13 @@ fn report_pending(
     subject: FindingSubject,
     context: &mut RuleContext,
 ) {
-    let name = code(&user.name());
-    let file = code(&user.stack.file);
+    let name = backticked(&user.name());
+    let file = backticked(&user.stack.file);
     let number = port.number;
 
     let finding = context
         .draft()
-        .about(subject)
+        .with_subject(subject)
         .report(port.at, format!("{name} of {file} needs port {number} of the same nodes"));
     finding.service = Some(service.name.value.clone());
     finding

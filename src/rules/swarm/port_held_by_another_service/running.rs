@@ -2,7 +2,7 @@
 
 use swarm_plan_core::plan::diff::{Diff, Remark};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::{FailureScope, RuleContext, StackOnCluster};
 
@@ -16,7 +16,10 @@ pub(super) fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut Rule
         });
         let message = match freed {
             Some((port, by)) => {
-                format!("port {port} is used by {by} until this deploy updates {by}", by = code(by))
+                format!(
+                    "port {port} is used by {by} until this deploy updates {by}",
+                    by = backticked(by)
+                )
             }
             // If the inventory lists services, the `listed` check reports the conflict with the
             // service's name.
@@ -32,7 +35,7 @@ pub(super) fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut Rule
         // Docker may update the other service first.
         let finding = context
             .draft()
-            .stopping(FailureScope::Deploy)
+            .with_failure_scope(FailureScope::Deploy)
             .assuming_if(change.may_fail(), Assumption::Likely)
             .report(span, message);
         finding.service.clone_from(&change.key);

@@ -17,12 +17,12 @@ pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
 
         // Docker makes the path absolute, but only for the machine that runs this check.
         let written = context.text(file.span()).trim_matches(['"', '\'']);
-        let site = context.site(config.name.span());
+        let site = context.editable_entry_at(config.name.span());
         let filled =
             site.and_then(|it| it.insert(&["template_driver"], YamlFragment::text("golang")));
         let message = format!(
             "Swarm does not replace the template placeholders in {}",
-            crate::models::words::path(written)
+            crate::models::words::backticked_path(written)
         );
         context
             .report(file, message)

@@ -5,7 +5,7 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::template::{FIELDS, placeholders};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::rule::RuleContext;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
@@ -42,6 +42,6 @@ fn report(text: &Text, place: &str, context: &mut RuleContext) {
     let span = context.part(&text.value, &own.range, text.place);
     let placeholder = text.value.get(own.range.clone()).unwrap_or_default();
     context
-        .report(span, format!("Swarm does not replace {} in {place}", code(placeholder)))
+        .report(span, format!("Swarm does not replace {} in {place}", backticked(placeholder)))
         .help("use an environment variable, the hostname or a mount instead");
 }

@@ -2,7 +2,7 @@
 
 use swarm_plan_core::stack::Stack;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::texts::{self, KeyOrText};
 
@@ -20,7 +20,8 @@ pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
         let Some(rest) = text.strip_prefix('~') else { return };
         let user = rest.split(['/', ':']).next().unwrap_or_default();
         if !user.is_empty() {
-            let message = format!("Docker does not know the home directory of {}", code(user));
+            let message =
+                format!("Docker does not know the home directory of {}", backticked(user));
             context
                 .report(node.place, message)
                 .note("It replaces only `~`, with the home directory of the user who deploys.")

@@ -3,7 +3,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::rule::RuleContext;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
@@ -17,11 +17,11 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
         if is_empty && variable.env_file.is_none() {
             let message = format!(
                 "{} will get its value from the shell, because its own value is empty",
-                code(name)
+                backticked(name)
             );
             context.report(variable.place, message).help(format!(
                 "run {} before the deploy, or remove the line",
-                code(&format!("unset {name}"))
+                backticked(&format!("unset {name}"))
             ));
         }
     }

@@ -2,7 +2,7 @@
 
 use swarm_plan_core::stack::Stack;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::texts::{self, KeyOrText};
 
@@ -22,7 +22,8 @@ pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
             || path.first().is_some_and(|it| it.starts_with("x-"));
         let begins = key.split("${").nth(1).and_then(|it| it.chars().next());
         if is_free && begins.is_some_and(|it| it == '_' || it.is_ascii_alphabetic()) {
-            let message = format!("Docker does not replace the variable in the key {}", code(key));
+            let message =
+                format!("Docker does not replace the variable in the key {}", backticked(key));
             context.report(entry.key.span, message).help("write the list form: `- NAME=VALUE`");
         }
     });

@@ -4,7 +4,7 @@ use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::interpolation::{Operator, VariableUse};
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::Help;
@@ -41,13 +41,13 @@ fn check_variable(
     let without_dashes = text.get(range.clone()).unwrap_or_default().replace('-', " ");
     let patch = Patch::part(place, &range, &without_dashes);
     let span = context.part(text, &variable.range, place);
-    let name = code(&variable.written);
+    let name = backticked(&variable.written);
     let value = if variable.argument.is_empty() {
         "an empty value".to_owned()
     } else if variable.argument.split_whitespace().any(|word| word.len() > LONGEST_QUOTED_WORD) {
         "the text after the `-`".to_owned()
     } else {
-        code(&variable.argument)
+        backticked(&variable.argument)
     };
     let help = Help::from("write the message without `-`").with_caveat(
         "If this is already deployed, the fix changes the value. Check first whether stored data depends on the old one.",

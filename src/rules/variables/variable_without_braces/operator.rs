@@ -5,7 +5,7 @@ use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::interpolation::VariableUse;
 
-use crate::models::words::code;
+use crate::models::words::backticked;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::texts;
@@ -41,9 +41,12 @@ fn check_variable(variable: &VariableUse, place: ValueLocation, context: &mut Ru
             span,
             format!(
                 "Docker reads the text after {} as its default or message",
-                code(&format!("${}", variable.written))
+                backticked(&format!("${}", variable.written))
             ),
         )
-        .help(format!("put the name in braces: {}", code(&format!("${{{}}}", variable.written))))
+        .help(format!(
+            "put the name in braces: {}",
+            backticked(&format!("${{{}}}", variable.written))
+        ))
         .fix(Patch::risky(patch, "put the name in braces"));
 }

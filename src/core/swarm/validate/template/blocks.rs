@@ -7,7 +7,7 @@ use super::stop::TemplateStop;
 use super::value::TemplateValue;
 use super::{expression, literal};
 use crate::stack::refused::{TemplateFault, TemplateMisuse};
-use crate::value::quote::quote;
+use crate::value::quote::go_quote;
 use crate::value::template::action::actions;
 use crate::value::template::word::{TemplateWord, TemplateWordKind};
 
@@ -277,7 +277,7 @@ impl<'a> Reader<'a> {
             return;
         }
 
-        let message = format!("template {} not defined", quote(&name));
+        let message = format!("template {} not defined", go_quote(&name));
         let value = Err(ExpressionError::Misuse(TemplateMisuse::UndefinedTemplate, message));
         let place = ActionLocation { at: words[1].at, words: &words[..words.len() - 1] };
         self.settle(ExpressionResult { value, place }.report(self.template).map(|_| None));

@@ -12,7 +12,7 @@ use super::scope::TemplateScope;
 use super::stop::TemplateStop;
 use super::value::TemplateValue;
 use super::{function, literal};
-use crate::value::quote::quote;
+use crate::value::quote::go_quote;
 use crate::value::template::word::{TemplateWord, TemplateWordKind};
 
 /// The most parentheses that can be open at once. Engines before 29 may accept more.
@@ -224,7 +224,7 @@ fn simple_term<'w>(
             known(scope.values.get(text))
         }
         TemplateWordKind::Variable => {
-            return Err(refuse(format!("undefined variable {}", quote(text))));
+            return Err(refuse(format!("undefined variable {}", go_quote(text))));
         }
         TemplateWordKind::Function if function::exists(text) => {
             command::call(text, ActionLocation { at, words: &words[..1] }, &[], None, scope)
@@ -252,7 +252,10 @@ fn simple_term<'w>(
     if term.is_literal()
         && let Some(last) = fields.last()
     {
-        return Err(TemplateStop::syntax(last, format!("unexpected . after term {}", quote(text))));
+        return Err(TemplateStop::syntax(
+            last,
+            format!("unexpected . after term {}", go_quote(text)),
+        ));
     }
     Ok(Some(term))
 }

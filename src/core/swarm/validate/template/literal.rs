@@ -1,7 +1,7 @@
 //! Go's number and string literals.
 
 use crate::value::number::read_float;
-use crate::value::quote::quote;
+use crate::value::quote::go_quote;
 use crate::value::template::word::number_length;
 
 /// Returns the value of a quoted literal, or `None` if it has an invalid escape.
@@ -69,7 +69,7 @@ pub(super) fn check_number(text: &str) -> Result<(), String> {
     }
     // Docker also calls an octal number with the digit 8 or 9 an overflow.
     let fault = if is_float { "integer overflow" } else { "illegal number syntax" };
-    Err(format!("{fault}: {}", quote(text)))
+    Err(format!("{fault}: {}", go_quote(text)))
 }
 
 /// Checks the two floats of a complex number such as `1+2i`.

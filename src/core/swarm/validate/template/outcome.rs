@@ -2,7 +2,7 @@
 
 use super::value::TemplateValue;
 use crate::stack::refused::{TemplateFault, TemplateFaultKind, TemplateMisuse};
-use crate::value::quote::quote;
+use crate::value::quote::go_quote;
 use crate::value::template::word::{TemplateWord, TemplateWordKind};
 
 /// The result of an expression. A problem counts only if the expressions around it use the result.
@@ -75,7 +75,7 @@ impl ExpressionError<'_> {
     fn describe(self) -> String {
         match self {
             Self::NoField { name, of } => format!("can't evaluate field {name} in type {of}"),
-            Self::NoKey(name) => format!("map has no entry for key {}", quote(name)),
+            Self::NoKey(name) => format!("map has no entry for key {}", go_quote(name)),
             Self::Count { name, least, more, given } => {
                 let bound = if more { "at least " } else { "" };
                 format!("wrong number of args for {name}: want {bound}{least} got {given}")

@@ -1,7 +1,7 @@
 //! The reasons why a template is not read to its end, and Docker's messages for them.
 
 use crate::stack::refused::{TemplateFault, TemplateFaultKind};
-use crate::value::quote::quote;
+use crate::value::quote::go_quote;
 use crate::value::template::word::{TemplateWord, TemplateWordError, TemplateWordKind};
 
 /// The reason why reading stopped. Offsets are in bytes from the start of the template.
@@ -38,8 +38,8 @@ impl TemplateStop {
             TemplateWordKind::Keyword | TemplateWordKind::Dot | TemplateWordKind::Nil => {
                 format!("<{text}>")
             }
-            _ if text.len() > 10 => quote(&text.chars().take(10).collect::<String>()) + "...",
-            _ => quote(text),
+            _ if text.len() > 10 => go_quote(&text.chars().take(10).collect::<String>()) + "...",
+            _ => go_quote(text),
         };
         Self::syntax(word, format!("unexpected {shown} in {context}"))
     }
@@ -50,7 +50,7 @@ impl TemplateStop {
         let (at, kind, message) = match self {
             Self::Syntax { at, message } => (at, TemplateFaultKind::Syntax, message),
             Self::UnknownFunction { at, name } => {
-                let message = format!("function {} not defined", quote(&name));
+                let message = format!("function {} not defined", go_quote(&name));
                 (at, TemplateFaultKind::UnknownFunction, message)
             }
             Self::Invalid { at, flaw, text } => {
@@ -75,7 +75,7 @@ fn describe(flaw: TemplateWordError, text: &str) -> String {
         TemplateWordError::Character(c) => {
             return format!("unrecognized character in action: {}", code_point(c));
         }
-        TemplateWordError::Number => return format!("bad number syntax: {}", quote(text)),
+        TemplateWordError::Number => return format!("bad number syntax: {}", go_quote(text)),
         TemplateWordError::LoneColon => "expected :=",
         TemplateWordError::OpenQuote('"') => "unterminated quoted string",
         TemplateWordError::OpenQuote('`') => "unterminated raw quoted string",

@@ -8,7 +8,7 @@ use swarm_plan_core::yaml::{self, Node};
 use crate::deploy_tools::compose::convert::converter::ComposeConverter;
 use crate::deploy_tools::compose::convert::{ConversionNote, ConversionNoteKind};
 use crate::deploy_tools::tree;
-use crate::masking::escape::escaped;
+use crate::masking::escape::escape_control_chars;
 
 /// The most lines of the original that a comment repeats.
 const MAX_QUOTED: usize = 12;
@@ -49,7 +49,7 @@ fn comment_lines(messages: Vec<(&str, Vec<String>)>) -> Vec<String> {
         lines.extend(wrapped(&format!("DECIDE: {message}")));
         lines.extend(quoted.iter().map(|line| format!("  {line}")));
     }
-    lines.iter().map(|line| format!("# {}", escaped(line.trim_end()))).collect()
+    lines.iter().map(|line| format!("# {}", escape_control_chars(line.trim_end()))).collect()
 }
 
 /// Inserts comments above the lines that start at the given offsets, with the indentation of those.

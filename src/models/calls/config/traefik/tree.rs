@@ -216,7 +216,7 @@ impl TraefikNode {
     }
 
     /// Like [`Self::get`], for a key whose value is not empty.
-    pub(crate) fn filled(&self, path: &str) -> Option<&Self> {
+    pub(crate) fn get_non_empty(&self, path: &str) -> Option<&Self> {
         self.get(path).filter(|it| it.is_unknown() || !it.items().is_empty())
     }
 

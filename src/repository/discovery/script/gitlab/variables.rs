@@ -262,7 +262,7 @@ impl JobVariables {
 
         if let Some(name) = environment.map(|it| self.expand(it, false, 0, budget)) {
             state.export("CI_ENVIRONMENT_NAME", &name);
-            state.trail.environment = Some(name);
+            state.run_state.environment = Some(name);
         }
     }
 }

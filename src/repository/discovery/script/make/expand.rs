@@ -3,7 +3,7 @@
 use crate::repository::discovery::script::budget::{MAX_VALUE, SEARCH, ScriptBudget};
 use crate::repository::discovery::script::make::{DEPTH, IncludedAssignment, MakeScope, TARGETS};
 use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource};
-use crate::repository::discovery::shell::{ShellInterpreter, is_name};
+use crate::repository::discovery::shell::{ShellInterpreter, is_shell_identifier};
 use crate::repository::discovery::world::SearchAmong;
 use crate::repository::discovery::{path, placeholder};
 
@@ -110,7 +110,7 @@ impl MakeScope<'_, '_> {
             "CURDIR" | "PWD" => path::rooted(self.state.folders.first().map_or("", |it| it)),
             "MAKE" => "make".to_owned(),
             _ => {
-                if is_name(name) {
+                if is_shell_identifier(name) {
                     self.inputs.push(name.to_owned());
                 }
                 placeholder::variable(name, None)

@@ -23,7 +23,7 @@ use crate::repository::discovery::script::budget::{COMMAND, SEARCH, ScriptBudget
 use crate::repository::discovery::script::make::parse::{MakeVariables, Makefile, read};
 use crate::repository::discovery::script::{ScriptFile, read_script, start, starts};
 use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource};
-use crate::repository::discovery::shell::{ShellInterpreter, ShellState, is_name};
+use crate::repository::discovery::shell::{ShellInterpreter, ShellState, is_shell_identifier};
 use crate::repository::discovery::world::DiscoveryFiles;
 
 /// The maximum depth of variables that refer to each other.
@@ -57,10 +57,10 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
     let mut scope =
         MakeScope::new(world, &budget, &make, &script.path, &arguments, start(&script.path));
 
-    let trail = scope.base.trail.clone();
+    let trail = scope.base.run_state.clone();
     for target in scope.targets.clone() {
         facts.begin_run(format!("{} {target}", script.path));
-        scope.base.trail.clone_from(&trail);
+        scope.base.run_state.clone_from(&trail);
         scope.built.clear();
         scope.build(&target, 0, facts);
     }
@@ -212,7 +212,7 @@ impl<'s, 't> MakeScope<'s, 't> {
     /// Follows the prerequisites of a target, and then its commands.
     fn build(&mut self, target: &str, depth: usize, facts: &mut ScriptFacts) {
         // A target that had no effect is not followed again, unless its time counts after `docker stack rm`.
-        let is_idle = self.idle.contains(target) && !self.base.trail.is_removing();
+        let is_idle = self.idle.contains(target) && !self.base.run_state.is_removing();
         if is_idle || depth > DEPTH || !self.budget.spend(COMMAND) {
             return;
         }
@@ -222,7 +222,7 @@ impl<'s, 't> MakeScope<'s, 't> {
         }
 
         let deploys_before = facts.deploys.len();
-        let trail_before = self.base.trail.clone();
+        let trail_before = self.base.run_state.clone();
         let outer_layers = self.specific.len();
 
         // Target-specific variables also apply to the prerequisites of the target.
@@ -249,7 +249,7 @@ impl<'s, 't> MakeScope<'s, 't> {
 
         let has_effect = facts.deploys.len() != deploys_before
             || facts.made.len() + facts.steps.len() != writes_before
-            || self.base.trail != trail_before;
+            || self.base.run_state != trail_before;
         if are_prerequisites_idle && !has_effect {
             self.idle.insert(target.to_owned());
         }
@@ -288,7 +288,7 @@ impl<'s, 't> MakeScope<'s, 't> {
 
         self.lacks_include = is_missing;
         self.state.others |= is_missing && make.exports_all;
-        self.state.is_opaque |= is_missing;
+        self.state.may_have_unknown_variables |= is_missing;
     }
 
     /// Exports those variables of the included env files that Make passes to recipes.
@@ -332,7 +332,7 @@ impl<'s, 't> MakeScope<'s, 't> {
             let is_replaced = global.values.get(name) != before_include.get(name)
                 && !global.defaulted.contains(name)
                 && !global.conditional.contains(name);
-            if !is_name(name) || is_replaced {
+            if !is_shell_identifier(name) || is_replaced {
                 continue;
             }
 
