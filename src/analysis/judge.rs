@@ -21,7 +21,9 @@ use crate::analysis::suppressions::{
     self, SuppressedFindings, classify_unused, directives, take_refused,
 };
 use crate::analysis::unparsed::UnparsedLines;
-use crate::analysis::{PreparedDeploy, Request, causes, cluster_rules, debug_log, manual_changes};
+use crate::analysis::{
+    PreparedDeploy, Request, cluster_rules, debug_log, manual_changes, merge_by_cause,
+};
 use crate::rules;
 use crate::rules::framework::assumption::{self, Assumption, FindingVisibility};
 use crate::rules::framework::change::ChangeFacts;
@@ -365,7 +367,7 @@ fn join_by_cause(
     change: Option<&ChangeFacts>,
 ) {
     fold_covered(findings);
-    causes::join_port_ranges(findings);
+    merge_by_cause::join_port_ranges(findings);
 
     if let Some(change) = change {
         // Report each lost route with the finding that causes it. If old findings are filtered out later, only a
@@ -373,8 +375,8 @@ fn join_by_cause(
         let is_cause = |it: &JudgedFinding| {
             it.origin == FindingOrigin::Change || it.is_certain && !change.is_asked
         };
-        causes::join_routes(findings, stack_name, &change.routes, is_cause);
-        causes::join_removals(findings);
+        merge_by_cause::join_routes(findings, stack_name, &change.routes, is_cause);
+        merge_by_cause::join_removals(findings);
     }
 }
 

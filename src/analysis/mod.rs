@@ -5,19 +5,17 @@
 //! To read the code, start with `prepare.rs`, which turns stack files into specs. `judge.rs` then runs the rules, and
 //! `outcome.rs` holds the result. Most other files are steps of these:
 //!
-//! - Preparing: `contents`, `problems`, `adapt` and `clearance`.
+//! - Preparing: `contents`, `problems`, `adapt_specs` and `removed_services`.
 //! - Placing tasks: `inventory`, `swarm`, `simulation` and `cluster_rules`.
 //! - Recording what a finding assumes: `certainty`, `defaults` and `unparsed`.
-//! - Joining, dropping and silencing findings: `indentation`, `causes`, `filters` and `suppressions`.
-//! - Matching the findings of two versions: `identify` and `tally`.
+//! - Joining, dropping and silencing findings: `indentation`, `merge_by_cause`, `filters` and `suppressions`.
+//! - Matching the findings of two versions: `identify` and `match_findings`.
 //!
 //! `settings` and `policy` read the user's configuration, `fix` applies fixes, and `verdict` decides whether a
 //! command fails.
 
-pub(crate) mod adapt;
-pub(crate) mod causes;
+pub(crate) mod adapt_specs;
 mod certainty;
-pub(crate) mod clearance;
 pub(crate) mod cluster_rules;
 mod conflicts;
 pub(crate) mod contents;
@@ -31,23 +29,25 @@ mod indentation;
 pub(crate) mod inventory;
 pub(crate) mod judge;
 pub(crate) mod manual_changes;
+pub(crate) mod match_findings;
+pub(crate) mod merge_by_cause;
 pub(crate) mod not_checked;
 pub(crate) mod outcome;
 pub(crate) mod partial;
+pub(crate) mod pending_tasks;
 pub(crate) mod policy;
 pub(crate) mod prepare;
 mod problems;
+pub(crate) mod removed_services;
 pub(crate) mod requests;
 pub mod settings;
 pub(crate) mod simulation;
 mod suppressions;
 pub(crate) mod swarm;
-pub(crate) mod tally;
 mod tool_findings;
 mod unparsed;
 pub(crate) mod value_origin;
 pub(crate) mod verdict;
-pub(crate) mod waiting;
 
 pub(crate) use contents::ContentLoading;
 pub(crate) use judge::{JudgmentScope, PlanRequest, RulesToRun, judge};

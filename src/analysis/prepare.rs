@@ -26,7 +26,7 @@ use crate::analysis::manual_changes::RevisionHistory;
 use crate::analysis::problems::{drop_consequences, is_independent_of_variables};
 use crate::analysis::swarm::{StackInSwarm, SwarmMember};
 use crate::analysis::value_origin::VariableOrigins;
-use crate::analysis::{Request, adapt, clearance, defaults};
+use crate::analysis::{Request, adapt_specs, defaults, removed_services};
 use crate::deploy_tools::Tool;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::deploy_tools::{DeployFlags, DeployMethod};
@@ -138,10 +138,10 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: DeployContext<'a>) -> 
         find_secrets(&mut stack, sources, &context);
     }
 
-    adapt::adapt(&mut specs, &mut facts, &stack, &context);
+    adapt_specs::adapt(&mut specs, &mut facts, &stack, &context);
     let assumed = with_running_values(&specs, &mut facts, &stack, &context);
 
-    let removed = clearance::removed_services(&specs, &context);
+    let removed = removed_services::removed_services(&specs, &context);
     let swarm = swarm_at_start(&specs, &removed, &context);
 
     PreparedDeploy {
@@ -208,8 +208,8 @@ fn swarm_at_start<'a>(
     context: &DeployContext<'a>,
 ) -> Option<Cow<'a, Cluster>> {
     let cluster = context.request.cluster?;
-    let jobs = clearance::started_jobs(specs, context);
-    let cleared = clearance::without(cluster, removed, &jobs);
+    let jobs = removed_services::started_jobs(specs, context);
+    let cleared = removed_services::without(cluster, removed, &jobs);
     Some(super::engine::on_all_nodes(cleared, context.request.levels.engine))
 }
 

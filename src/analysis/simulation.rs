@@ -15,7 +15,7 @@ use swarm_plan_core::scheduler::{self, PlacementSearch, Schedule};
 use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
 
-use crate::analysis::clearance;
+use crate::analysis::removed_services;
 use crate::analysis::swarm::SwarmMember;
 
 /// A stack in a simulation.
@@ -112,7 +112,7 @@ impl Simulation {
 
         let input = Arc::new(Input {
             title: title(parts.iter().map(|it| it.member.name.as_str())),
-            cluster: clearance::without(before, &removed, &jobs).into_owned(),
+            cluster: removed_services::without(before, &removed, &jobs).into_owned(),
             networks: joint_networks(&parts),
             policy: joint_policy(&parts, before),
             parts,

@@ -8,7 +8,7 @@ use indexmap::IndexSet;
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::Stack;
 
-use crate::models::words::backticked;
+use crate::models::message_format::backticked;
 use crate::rules;
 use crate::rules::framework::finding::JudgedFinding;
 

@@ -8,8 +8,8 @@ use swarm_plan_core::stack::Stack;
 
 use crate::analysis::PreparationDepth;
 use crate::analysis::RulesToRun;
-use crate::analysis::causes::join_routes;
 use crate::analysis::contents::running;
+use crate::analysis::merge_by_cause::join_routes;
 use crate::analysis::swarm::StackInSwarm;
 use crate::analysis::{
     self, ContentLoading, DeployAnalysis, DeployContext, JudgmentScope, PlanRequest, PreparedDeploy,
@@ -19,7 +19,7 @@ use crate::change::context::ChangedDeploy;
 use crate::change::history::FixedRejection;
 use crate::change::history::uncertain::UncertainBase;
 use crate::change::old_state::OldState;
-use crate::change::trial::TrialDeploy;
+use crate::change::stack_version::TrialDeploy;
 use crate::change::{age, debug_log, repair};
 use crate::deploy::DeployInputs;
 use crate::deploy::footprint::LoadedStack;

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use crate::change::departed_services::DepartedServices;
-use crate::change::reach::ChangeReach;
+use crate::change::indirect_inputs::ChangeReach;
 use crate::deploy::DeployInputs;
 
 /// The changed files and removed services that might affect one stack.

@@ -5,15 +5,15 @@ use std::sync::Arc;
 
 use swarm_plan_core::source::Files;
 
+use crate::analysis::match_findings::TallyEntry;
 use crate::analysis::not_checked::{GapKind, NotChecked};
-use crate::analysis::tally::TallyEntry;
 use crate::change::base::{ChangeBase, Predecessor};
 use crate::change::context::ChangeContext;
 use crate::change::departed_services::DepartedServices;
 use crate::change::history::StackHistory;
 use crate::change::lost_inputs::ReportedVersion;
 use crate::change::{
-    ChangeProximity, RepositoryChange, debug_log, destination, excuses, lost_inputs,
+    ChangeProximity, RepositoryChange, debug_log, destination, lost_inputs, withdraw_assumptions,
 };
 use crate::deploy::report::{RepositoryFinding, RepositoryReport, StackReport, StacksToCheck};
 use crate::deploy::{InputError, SharedFileSource, StackDeploy, full_path};
@@ -99,7 +99,7 @@ impl RepositoryChange {
 
         // A new unknown key is an error, even if `check` would give the deploy script the benefit of the doubt.
         let base = &self.bases[0];
-        excuses::raise_new_refusals_to_errors(base, today, &old_report, report);
+        withdraw_assumptions::raise_new_refusals_to_errors(base, today, &old_report, report);
 
         // A Traefik finding is not fixed if it only disappears because we can no longer read Traefik's configuration.
         base.drop_fixes_in_unread_routing(&old_report, report, &mut gone_findings);

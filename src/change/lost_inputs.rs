@@ -9,9 +9,9 @@ use memchr::memmem;
 use swarm_plan_core::source::Files;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
+use crate::change::documentation_edits::is_document;
 use crate::change::earlier::EarlierProject;
-use crate::change::prose::is_document;
-use crate::change::reach::required::{is_optional, is_required};
+use crate::change::indirect_inputs::required::{is_optional, is_required};
 use crate::change::read;
 use crate::deploy::report::StackReport;
 use crate::deploy::{StackDeploy, full_path, relativize_path};

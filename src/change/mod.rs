@@ -8,14 +8,17 @@
 //!
 //! Start with this file, and follow those steps through the others:
 //!
-//! - Step 1: `paths`, `earlier` and `base`. `reach` finds the changes that only affect a deploy through its scripts.
+//! - Step 1: `paths`, `earlier` and `base`. `indirect_inputs` finds the changes that only affect a deploy through its
+//!   scripts.
 //! - Step 2: `difference`, which also compares `routes` and finds `lost_inputs`.
-//! - Step 3: `old_state`, `compare` and `trial`. `history` searches Git if the base might never have been deployed.
+//! - Step 3: `old_state`, `compare` and `stack_version`. `history` searches Git if the base might never have been
+//!   deployed.
 //!
-//! `unfollowed_files`, `unshown_edits` and `outside_git` cover what the specs do not show, and `weigh` lists the
-//! problems for the verdict.
+//! `unfollowed_files`, `unshown_edits` and `outside_git` cover what the specs do not show, and `assess_problems` lists
+//! the problems for the verdict.
 
 pub(crate) mod age;
+pub(crate) mod assess_problems;
 mod base;
 pub(crate) mod compare;
 mod consequences;
@@ -24,28 +27,27 @@ mod debug_log;
 mod departed_services;
 mod destination;
 mod difference;
+pub(crate) mod documentation_edits;
 pub(crate) mod earlier;
-mod excuses;
 pub(crate) mod existing_failures;
 pub(crate) mod history;
+mod indirect_inputs;
 mod loose_findings;
 mod lost_inputs;
 pub(crate) mod not_checked;
 pub(crate) mod old_state;
 mod outside_git;
 mod paths;
-pub(crate) mod prose;
-mod reach;
 mod read;
 mod repair;
 mod routes;
 pub(crate) mod settings;
-mod trial;
+mod stack_version;
 mod unfollowed_files;
 mod unshown_edits;
 mod unused_inputs;
-pub(crate) mod weigh;
-mod written;
+mod withdraw_assumptions;
+mod yaml_text_diff;
 
 pub(crate) use consequences::{Consequences, consequences};
 pub(crate) use difference::StackImpact;
@@ -285,7 +287,7 @@ impl RepositoryChange {
         }
 
         base.reuse(today, |at| self.relations[at] == ChangeProximity::Unaffected);
-        excuses::mark_disputed_ports(base, today, &self.relations);
+        withdraw_assumptions::mark_disputed_ports(base, today, &self.relations);
 
         // The stacks that are not chosen were not asked what they read.
         self.only_neighbors_differ &=

@@ -18,9 +18,9 @@ use swarm_plan_core::swarm::validate;
 
 use crate::analysis::PreparationDepth;
 use crate::analysis::contents::running;
+use crate::analysis::match_findings::FindingTally;
 use crate::analysis::swarm::StackInSwarm;
 use crate::analysis::swarm::earlier::EarlierSwarm;
-use crate::analysis::tally::FindingTally;
 use crate::analysis::{self, ContentLoading, DeployContext};
 use crate::change::StackImpact;
 use crate::change::context::ChangeContext;

@@ -9,9 +9,9 @@ use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::Stack;
 
 use crate::change::context::{ChangeContext, ChangedDeploy};
-use crate::change::reach::ChangeReach;
+use crate::change::indirect_inputs::ChangeReach;
 use crate::change::unused_inputs::edits_only_unused_variables;
-use crate::change::{ChangeProximity, ChangeRequest, prose, read};
+use crate::change::{ChangeProximity, ChangeRequest, documentation_edits, read};
 use crate::deploy::report::{StackReads, StacksToCheck};
 use crate::deploy::{StackDeploy, Workspace, full_path};
 use crate::repository::discovery::{Origin, Project};
@@ -58,13 +58,13 @@ pub(super) fn unversioned(request: &ChangeRequest, today: &StacksToCheck) -> BTr
 /// Whether `path` is a document whose commands are those that it has in `base`.
 fn is_prose_edit(path: &Path, root: &Path, base: &Revision) -> bool {
     let Ok(inside) = path.strip_prefix(root) else { return false };
-    if !prose::is_document(inside) {
+    if !documentation_edits::is_document(inside) {
         return false;
     }
 
     let old = read::if_readable(base.show(&inside.to_string_lossy().replace('\\', "/")), path);
     let new = read::bytes(base.later(), path);
-    old.zip(new).is_some_and(|(old, new)| prose::has_same_commands(&old, &new))
+    old.zip(new).is_some_and(|(old, new)| documentation_edits::has_same_commands(&old, &new))
 }
 
 impl ChangedPaths {

@@ -6,7 +6,7 @@ use swarm_plan_core::source::Sources;
 use crate::analysis::{DeployContext, JudgmentScope, PreparationDepth, RulesToRun};
 use crate::change::StackImpact;
 use crate::change::old_state::OldState;
-use crate::change::trial::TrialDeploy;
+use crate::change::stack_version::TrialDeploy;
 use crate::deploy::DeployInputs;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Severity;

@@ -11,10 +11,10 @@ use crate::change::read::OrLog;
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::report::{RepositoryFinding, RepositoryReport, StackReport, StacksToCheck};
 use crate::deploy::{StackDeploy, Workspace};
-use crate::models::reach::ProxyKind;
+use crate::models::proxy_networks::ProxyKind;
 use crate::models::traefik;
 use crate::models::traefik::route_change::{self, RouteChange};
-use crate::models::traefik::side::RoutingState;
+use crate::models::traefik::swarm_state::RoutingState;
 use crate::rules::framework::rule::FailureScope;
 
 /// The changed routes, by the indexes of today's stacks that cause them.

@@ -17,10 +17,10 @@ use swarm_plan_core::value::keyword::MountType;
 
 use crate::change::context::ChangedDeploy;
 use crate::change::debug_log;
-use crate::change::reach::{DeployUnknowns, ReloadKind, ScriptedReloads};
+use crate::change::indirect_inputs::{DeployUnknowns, ReloadKind, ScriptedReloads};
 use crate::change::read;
 use crate::deploy_tools::jinja;
-use crate::models::words::backticked_short_list;
+use crate::models::message_format::backticked_short_list;
 use crate::repository::discovery::{DeployEvidence, Origin, path};
 use crate::repository::disk;
 use crate::repository::disk::changes::changes_below;

@@ -10,7 +10,7 @@ use swarm_plan_core::value::interpolation::substitute;
 
 use crate::analysis::{DeployContext, PreparationDepth, prepare};
 use crate::change::read;
-use crate::change::written::{self, YamlText};
+use crate::change::yaml_text_diff::{self, YamlText};
 use crate::deploy::{DeployInputs, SharedFileSource, StackDeploy, full_path};
 use crate::rules::framework::change::{UnshownEdit, WrittenEdit, WrittenLine};
 
@@ -44,7 +44,7 @@ impl DeployInputs {
                 has_unread_line(&edit.added, after, stack)
                     || has_unread_line(&edit.removed, before, &old_stack)
             };
-            for edit in written::edits(before, after) {
+            for edit in yaml_text_diff::edits(before, after) {
                 if is_preprocessed
                     && is_missing_from_diff(&edit, diff)
                     && touches_unread_line(&edit)

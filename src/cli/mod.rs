@@ -1,7 +1,7 @@
 //! The command line: parses arguments, runs a command, and sets the exit code.
 //!
-//! Start at `main`. `usage` parses the arguments that `command` defines, `safety` turns on the masking of secrets,
-//! and `dispatch` calls the module named after the subcommand.
+//! Start at `main`. `usage` parses the arguments that `command` defines, `output_protection` turns on the masking of
+//! secrets, and `dispatch` calls the module named after the subcommand.
 //!
 //! The subcommands share the other files. `project` opens repositories, `choose` finds the stacks that the
 //! arguments name, and `swarm` and `live` supply the nodes. `terminal` prints, and `write` saves files.
@@ -28,6 +28,7 @@ mod lsp;
 mod maintenance;
 mod nodes;
 mod outcome;
+mod output_protection;
 mod page_origin;
 mod plan;
 mod ports;
@@ -37,16 +38,15 @@ mod rule_groups;
 mod rule_selection;
 mod rules;
 mod running_stacks;
-mod safety;
 mod schema;
 mod snapshot;
 mod specs;
 mod statistics;
 mod swarm;
 mod swarm_args;
+mod swarm_health;
 mod terminal;
 mod tips;
-mod troubles;
 mod unused;
 mod usage;
 mod version;
@@ -83,7 +83,7 @@ pub fn main() -> ExitCode {
 }
 
 fn run(arguments: Arguments) -> ExitCode {
-    let mut terminal = safety::start(&arguments);
+    let mut terminal = output_protection::start(&arguments);
     arguments.invocation().remember();
     log::start();
     let _phase = Phase::start("the command");

@@ -6,7 +6,7 @@ use termcolor::{Buffer, WriteColor};
 
 use crate::analysis::partial::findings_of_diff;
 use crate::analysis::verdict::{Blame, Effect, Policy, ProblemAssessment, Verdict};
-use crate::change::weigh::failure_beyond;
+use crate::change::assess_problems::failure_beyond;
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::views::status_findings;
 use crate::output::{

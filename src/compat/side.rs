@@ -1,6 +1,6 @@
 //! One side of a comparison: a stack and the specs that its deploy sends.
 
-pub use crate::analysis::adapt::keep_images;
+pub use crate::analysis::adapt_specs::keep_images;
 pub use crate::analysis::contents::{Remembered, running};
 pub use crate::analysis::judge::knows_tasks;
 pub use crate::analysis::prepare::refusal;

@@ -18,7 +18,7 @@ use crate::analysis::fix::safety::{
 };
 use crate::analysis::{self, DeployContext, PreparationDepth, Request, prepare};
 use crate::deploy::{DeployInputs, StackDeploy, Workspace, full_path};
-use crate::models::words::backticked;
+use crate::models::message_format::backticked;
 use crate::rules::framework::diagnostic::Diagnostic;
 
 /// The known stacks of a repository, which no safe fix may change.

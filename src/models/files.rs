@@ -8,8 +8,8 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::path;
 
 pub(crate) use crate::models::calls::config::mounts::{config_path, secret_path};
+use crate::models::message_format::edit_distance_within;
 use crate::models::mounts::could_mount;
-use crate::models::words::edit_distance_within;
 
 /// Returns an absolute path as seen from the directory in which the user has named the stack file. A report can be
 /// read on another machine, where the absolute path is wrong.

@@ -4,16 +4,16 @@
 //!
 //! The two large models are `calls`, the connections between services, and `traefik`, the routing table. Start with
 //! the `mod.rs` of either. The other files each answer one kind of question, such as what a container executes
-//! (`execution`), what it mounts (`mounts`), or which networks it shares with a proxy (`reach`).
+//! (`execution`), what it mounts (`mounts`), or which networks it shares with a proxy (`proxy_networks`).
 
 pub(crate) mod calls;
 pub(crate) mod constraints;
 pub(crate) mod execution;
 pub(crate) mod files;
 pub(crate) mod manual_change;
+pub(crate) mod message_format;
 pub(crate) mod mounts;
-pub(crate) mod reach;
+pub(crate) mod proxy_networks;
 pub(crate) mod services;
 pub(crate) mod subject;
 pub(crate) mod traefik;
-pub(crate) mod words;

@@ -17,7 +17,7 @@ use swarm_plan_core::value::image::Image;
 use swarm_plan_core::value::keyword::{ServiceMode, UpdateOrder};
 
 use crate::models::constraints::parsed_constraints;
-use crate::models::words::backticked;
+use crate::models::message_format::backticked;
 
 /// Returns the image, or `None` if it is empty or unknown.
 pub(crate) fn resolved_image_text(service: &Service) -> Option<&Text> {

@@ -199,7 +199,7 @@ pub(crate) fn has_check(id: &str, matches: impl Fn(&framework::rule::Check) -> b
 }
 
 /// The candidate that is closest to a misspelled word.
-pub use crate::models::words::closest_spelling as near;
+pub use crate::models::message_format::closest_spelling as near;
 
 /// The id of the rule that is closest to a misspelled name.
 pub fn nearest(name: &str) -> Option<&'static str> {

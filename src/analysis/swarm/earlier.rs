@@ -10,8 +10,8 @@ use swarm_plan_core::plan::{self, Assumptions, Plan};
 use swarm_plan_core::source::{SourceId, Sources};
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec, Specs};
 
-use crate::analysis::clearance::ServiceRemoval;
 use crate::analysis::inventory::assume;
+use crate::analysis::removed_services::ServiceRemoval;
 use crate::analysis::swarm::{StackInSwarm, SwarmEntry, SwarmMember, SwarmModel};
 use crate::analysis::{DeployContext, PreparationDepth, PreparedDeploy, prepare};
 

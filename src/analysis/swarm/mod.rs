@@ -20,11 +20,11 @@ use swarm_plan_core::stack::{Problem, Stack, Step};
 use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::Specs;
 
-use crate::analysis::clearance::ServiceRemoval;
 use crate::analysis::problems::lacks_file_object;
+use crate::analysis::removed_services::ServiceRemoval;
 use crate::analysis::simulation::{SimulatedStack, Simulation};
 use crate::analysis::unparsed::UnparsedLines;
-use crate::analysis::{PreparedDeploy, clearance};
+use crate::analysis::{PreparedDeploy, removed_services};
 use crate::rules;
 
 /// The services and requirements that a deploy adds to its swarm.
@@ -79,7 +79,7 @@ impl SwarmMember {
             facts: prepared.facts.clone(),
             removed: prepared.removed.clone(),
             clearance: ServiceRemoval::of(context),
-            jobs: clearance::started_jobs(&specs, context),
+            jobs: removed_services::started_jobs(&specs, context),
             survive: policy.survive.iter().map(|it| it.value.clone()).collect(),
             min_available: policy.min_available.clone(),
             specs,

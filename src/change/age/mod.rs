@@ -15,7 +15,7 @@ mod running;
 mod subtract;
 mod uncovered;
 
-use crate::analysis::tally::{FindingTally, is_of_leaks};
+use crate::analysis::match_findings::{FindingTally, is_of_leaks};
 use crate::change::old_state::OldState;
 use crate::change::{ChangeProximity, RepositoryChange};
 use crate::deploy::report::{RepositoryFinding, RepositoryReport, StackReport};

@@ -14,8 +14,8 @@ use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::swarm::convert::{Existing, IMAGE_LABEL};
 
 use crate::analysis::contents::running;
+use crate::analysis::match_findings::FindingTally;
 use crate::analysis::outcome::starts_tasks;
-use crate::analysis::tally::FindingTally;
 use crate::analysis::{self, AnalyzedDeploy, DeployContext, Request};
 use crate::change::age;
 use crate::deploy::DeployInputs;

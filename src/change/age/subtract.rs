@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashSet;
 
-use crate::analysis::tally::{FindingTally, TallyEntry, is_of_leaks};
+use crate::analysis::match_findings::{FindingTally, TallyEntry, is_of_leaks};
 use crate::change::ChangeProximity;
 use crate::change::base::{ChangeBase, Predecessor};
 use crate::deploy::report::{

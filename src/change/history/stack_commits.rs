@@ -7,7 +7,7 @@ use std::collections::{BTreeSet, VecDeque};
 use std::path::{Path, PathBuf};
 
 use crate::change::history::commits::deploy_files;
-use crate::change::{prose, read};
+use crate::change::{documentation_edits, read};
 use crate::deploy::report::StackReads;
 use crate::deploy::{SharedFileSource, StackDeploy, Workspace, full_path};
 use crate::repository::discovery::{Origin, Project, root_of};
@@ -61,7 +61,7 @@ impl StackCommits {
 
         let mut paths = deploy_files(deploy);
         if let Some(Origin::Deployed { path, .. }) = &deploy.source.origin
-            && prose::is_document(Path::new(path))
+            && documentation_edits::is_document(Path::new(path))
         {
             self.documents.insert(path.clone());
             paths.insert(self.root.join(path));
@@ -91,8 +91,11 @@ impl StackCommits {
 
     /// Also selects the commits that change a deploy of the `project` for which discovery has found no stack.
     pub(crate) fn count_unfollowed_deploys(&mut self, project: &Project) {
-        let gaps =
-            project.overview.gaps.iter().filter(|it| !prose::is_document(Path::new(&it.script)));
+        let gaps = project
+            .overview
+            .gaps
+            .iter()
+            .filter(|it| !documentation_edits::is_document(Path::new(&it.script)));
         self.unfollowed.extend(gaps.flat_map(|it| it.reads.iter().chain([&it.script])).cloned());
     }
 
@@ -119,7 +122,8 @@ impl StackCommits {
             let versions =
                 || self.content(&step.parent, path).zip(self.content(&step.commit, path));
             if self.documents.contains(path) {
-                versions().is_none_or(|(old, new)| !prose::has_same_commands(&old, &new))
+                versions()
+                    .is_none_or(|(old, new)| !documentation_edits::has_same_commands(&old, &new))
             } else if path.starts_with(".github/workflows/") {
                 versions().is_none_or(|(old, new)| {
                     without_action_versions(&old) != without_action_versions(&new)

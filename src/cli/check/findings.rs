@@ -10,7 +10,7 @@ use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::check::fix::FixApplier;
 use crate::cli::check::levels::SeverityThresholds;
 use crate::cli::check::stack_selection::{SelectedStacks, report_of};
-use crate::cli::check::{ineffective_overrides, novelty};
+use crate::cli::check::{ineffective_overrides, new_findings};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::{self, Terminal};
@@ -48,7 +48,7 @@ pub(super) fn judge(
     };
 
     let novelty = match change {
-        Some(change) => novelty::mark(change, stacks, &mut report, args, levels.compared),
+        Some(change) => new_findings::mark(change, stacks, &mut report, args, levels.compared),
         None => None,
     };
 
@@ -77,7 +77,7 @@ pub(super) fn judge(
 }
 
 fn warn_about_ignored_impacts(report: &RepositoryReport) {
-    for impact in novelty::unnamed_impacts(report) {
+    for impact in new_findings::unnamed_impacts(report) {
         terminal::complain(&format!("ignored by a comment: {impact}"));
     }
 }
@@ -99,7 +99,7 @@ impl CheckResults {
     /// Hides the findings that the change does not add, and with `--quiet` those that do not fail.
     fn hide_unwanted(&mut self, global: &GlobalArgs) {
         if let Some(novelty) = &mut self.novelty {
-            novelty::hide_kept(&mut self.stacks, novelty);
+            new_findings::hide_kept(&mut self.stacks, novelty);
         }
 
         if global.quiet {

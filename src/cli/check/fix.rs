@@ -12,7 +12,7 @@ use swarm_plan_core::stack::model::is_true;
 
 use crate::analysis::Analysis;
 use crate::analysis::fix::{self, Fixed};
-use crate::analysis::tally::FindingTally;
+use crate::analysis::match_findings::FindingTally;
 use crate::change::{RepositoryChange, age};
 use crate::cli::args::{ColorArg, GlobalArgs};
 use crate::cli::check::arguments::Arguments;

@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 
 use swarm_plan_core::source::Files;
 
+use crate::change::documentation_edits;
 use crate::change::earlier;
-use crate::change::prose;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::pre_commit::{self, BatchPosition, PreCommitRun};
 use crate::cli::check::push::{Push, PushHook, variable};
@@ -138,10 +138,10 @@ fn only_prose(args: &Arguments, root: &Path) -> Option<Vec<PathBuf>> {
 
 /// Whether a document has the commands of the last commit; `None` if it is not a document, or cannot be read.
 fn keeps_commands(path: &Path, root: &Path) -> Option<bool> {
-    let name = path.strip_prefix(root).ok().filter(|it| prose::is_document(it))?;
+    let name = path.strip_prefix(root).ok().filter(|it| documentation_edits::is_document(it))?;
     let object = format!("HEAD:{}", name.to_str()?.replace('\\', "/"));
     let old = ask_git(root, &["cat-file", "blob", &object])?;
-    Some(prose::has_same_commands(old.as_bytes(), &Disk.read(path).ok()?))
+    Some(documentation_edits::has_same_commands(old.as_bytes(), &Disk.read(path).ok()?))
 }
 
 /// Whether the caller provides the list of changed files. The list may be empty.

@@ -1,7 +1,7 @@
 //! `swarm-plan check [PATH…]`
 //!
 //! Start at `run`: `stack_selection` finds the stacks, `findings` judges them, and `print` writes the report.
-//! Options add steps: `fix` for `--fix` and `--diff`, `novelty` for `--new` and `--changed`, and `gate` for a CI
+//! Options add steps: `fix` for `--fix` and `--diff`, `new_findings` for `--new` and `--changed`, and `gate` for a CI
 //! job. Before `run`, `hook` adapts the arguments to a commit or a push, with the help of `pre_commit` and `push`.
 
 mod arguments;
@@ -15,7 +15,7 @@ pub(super) mod hook;
 mod ineffective_overrides;
 mod left_out;
 mod levels;
-mod novelty;
+mod new_findings;
 mod offered_fixes;
 mod patch;
 mod pre_commit;

@@ -13,7 +13,7 @@ use crate::analysis::not_checked::NotChecked;
 use crate::change::{ChangeProximity, RepositoryChange};
 use crate::cli::args::{GlobalArgs, StackArgs};
 use crate::cli::check::arguments::Arguments;
-use crate::cli::check::{ineffective_overrides, left_out, novelty};
+use crate::cli::check::{ineffective_overrides, left_out, new_findings};
 use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::error::path_for_display;
@@ -148,7 +148,7 @@ fn open_change(
         return Ok(None);
     }
 
-    let mut change = novelty::open(stacks, args, global, apply_options, projects)?;
+    let mut change = new_findings::open(stacks, args, global, apply_options, projects)?;
     if args.lists_old_findings() && !args.changed {
         // The report would drop the old findings of a bystander.
         for relation in &mut change.relations {

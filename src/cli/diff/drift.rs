@@ -16,7 +16,7 @@ use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::compare::Comparer;
 use crate::cli::diff::pair::{OldSideSource, StackPair};
 use crate::cli::error::Error;
-use crate::cli::troubles::{missing, of_managers, of_workers, troubles};
+use crate::cli::swarm_health::{missing, of_managers, of_workers, troubles};
 use crate::deploy::StackDeploy;
 use crate::deploy::drift::{self, DriftedKeys};
 use crate::deploy_tools::command::SwarmSelection;

@@ -5,10 +5,10 @@ use std::path::{Path, PathBuf};
 use crate::change::history::stack_commits::{Candidate, StackCommits};
 use crate::cli::args::{GlobalArgs, PlanFormatArg};
 use crate::cli::diff::arguments::Arguments;
+use crate::cli::diff::operands;
 use crate::cli::diff::pair::OldSideSource;
 use crate::cli::diff::run::compare_all;
 use crate::cli::diff::sides::sides;
-use crate::cli::diff::words;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::project::{OpenProjects, SearchDepth};
@@ -147,7 +147,7 @@ impl HistoryReview<'_> {
     fn compare_commit(&mut self, step: &CommitChanges) -> Result<ComparedChange, Error> {
         log::debug!("comparing commit {:.8}", step.commit);
         let source = TreeSource::Commit(step.commit.clone());
-        let mut projects = words::open(&self.root, &source, &self.args, self.global)?.muted();
+        let mut projects = operands::open(&self.root, &source, &self.args, self.global)?.muted();
         let compared = self.compare_with(&step.parent, &mut projects);
 
         // Discovery skips a file that Git cannot give, so that its stack would seem to be absent.

@@ -1,6 +1,6 @@
 //! `swarm-plan diff`: shows what a deploy would change.
 //!
-//! Start at the function `run`. `words` interprets the arguments, and `sides` makes a `StackPair` for each stack,
+//! Start at the function `run`. `operands` interprets the arguments, and `sides` makes a `StackPair` for each stack,
 //! using `revision` if the old side is a commit or a directory. `run.rs` passes each pair to `compare`, and prints
 //! the report. `last`, `drift` and `saved` serve `--last`, the overview of a swarm, and `--output` and `--check`.
 
@@ -8,12 +8,12 @@ mod arguments;
 mod compare;
 mod drift;
 mod last;
+mod operands;
 mod pair;
 mod revision;
 mod run;
 mod saved;
 mod sides;
-mod words;
 
 pub(super) use arguments::Arguments;
 
@@ -45,7 +45,7 @@ pub(super) fn run(
         return last::run(wanted.get(), args, global, terminal);
     }
 
-    let mut projects = words::resolve(&mut args, global)?;
+    let mut projects = operands::resolve(&mut args, global)?;
     let mut sides = sides(&args, &mut projects, global)?;
     if let Some(path) = &args.check {
         saved::use_saved_names(path, &mut sides.pairs);

@@ -9,9 +9,9 @@ use swarm_plan_core::cluster::snapshot::Snapshot;
 
 use crate::cli::args::GlobalArgs;
 use crate::cli::diff::arguments::{Arguments, PathSide};
+use crate::cli::diff::operands;
 use crate::cli::diff::pair::{OldSideSource, StackPair, UnattributedChange};
 use crate::cli::diff::revision;
-use crate::cli::diff::words;
 use crate::cli::error::Error;
 use crate::cli::project::OpenProjects;
 use crate::cli::{check, choose, live};
@@ -147,7 +147,7 @@ fn revision_and_file(
     global: &GlobalArgs,
 ) -> Result<(OldSideSource, StackDeploy), Error> {
     let root = root_of(&projects.current_dir, &Disk);
-    let mut earlier = words::open(&root, &TreeSource::Commit(name.to_owned()), args, global)?;
+    let mut earlier = operands::open(&root, &TreeSource::Commit(name.to_owned()), args, global)?;
     let deploy = choose::one(&[], &args.stack, &mut earlier)?;
 
     let new = deploy.clone().with_files(vec![path.to_owned()]).with_name(deploy.stack_name());

@@ -10,10 +10,10 @@ use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::project::OpenProjects;
 use crate::cli::swarm_args::EngineArgs;
-use crate::cli::watch::again;
 use crate::cli::watch::arguments::Arguments;
 use crate::cli::watch::command::WatchedCommand;
 use crate::cli::watch::files::DeclaredState;
+use crate::cli::watch::rerun_command;
 use crate::cli::watch::scope::WatchScope;
 use crate::cli::watch::versions::ServicesSnapshot;
 use crate::deploy::StackDeploy;
@@ -117,7 +117,7 @@ impl<'a> WatchedDeploy<'a> {
             unattributed: scope.unattributed.into_iter().map(|it| it.name).collect(),
             paused_before: paused.map(|it| it.name.clone()).collect(),
             was_run,
-            again: again::command(&swarm, &self.args.command, self.stack.as_ref(), &title),
+            again: rerun_command::command(&swarm, &self.args.command, self.stack.as_ref(), &title),
         }
     }
 

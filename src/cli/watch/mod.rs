@@ -4,12 +4,12 @@
 //! `follow` polls them while `show` prints their progress. Finally, `verdict` verifies the result and collects what
 //! explains it.
 
-mod again;
 mod arguments;
 mod command;
 mod deploy;
 mod files;
 mod follow;
+mod rerun_command;
 mod scope;
 mod show;
 mod verdict;

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use swarm_plan_core::cluster::{Cluster, NodeStatus, TaskState};
 use swarm_plan_core::watch::State;
 
-use crate::analysis::waiting;
+use crate::analysis::pending_tasks;
 use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
 use crate::cli::live;
@@ -117,7 +117,7 @@ fn refusals(end: &WatchEnd, engine: &EngineArgs) -> BTreeMap<String, Vec<NodeRef
     }
 
     let Some(cluster) = read_cluster(engine) else { return BTreeMap::new() };
-    waiting::explain(&cluster, &names, node_refusals)
+    pending_tasks::explain(&cluster, &names, node_refusals)
 }
 
 fn read_cluster(engine: &EngineArgs) -> Option<Cluster> {

@@ -12,6 +12,7 @@ mod agent;
 mod base;
 #[doc(hidden)]
 pub mod build;
+mod completions;
 #[doc(hidden)]
 pub mod dockerfile;
 mod end_of_life;
@@ -19,9 +20,7 @@ mod end_of_life;
 pub mod facts;
 mod file_variable;
 mod mirror;
-mod offered;
 mod official;
-mod open;
 mod product;
 #[doc(hidden)]
 pub mod program;
@@ -31,6 +30,7 @@ mod settings;
 mod table;
 #[doc(hidden)]
 pub mod traefik;
+mod unauthenticated;
 mod unchecked;
 #[doc(hidden)]
 pub mod upgrade;
@@ -43,16 +43,13 @@ pub use end_of_life::{checked, ended_by};
 
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::ended;
+pub use completions::{names, variables, versions};
 pub use file_variable::{Both, FileVariable, file_variable, file_variables};
 #[doc(hidden)]
 pub use file_variable::{reads_file, secret_reference, takes_secret_name};
 #[doc(hidden)]
 pub use mirror::upstream;
-pub use offered::{names, variables, versions};
 pub use official::is_official;
-#[doc(hidden)]
-pub use open::page_port;
-pub use open::{is_open, is_open_page};
 #[doc(hidden)]
 pub use product::recognized;
 pub use product::{
@@ -64,6 +61,9 @@ pub use product::{has_role, program_for_image};
 pub use settings::config_location;
 pub use settings::{Unread, unread, wants_executable, writes_settings};
 pub use traefik::{Unknown, labels as traefik_labels, options as traefik_options, unknown_option};
+#[doc(hidden)]
+pub use unauthenticated::page_port;
+pub use unauthenticated::{is_open, is_open_page};
 pub use unchecked::accepts_any_certificate;
 pub use version::parse_tag_version;
 

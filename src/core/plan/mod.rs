@@ -9,8 +9,8 @@
 //! tasks. If tasks are replaced, `existing` compares the specs and `deploy` simulates the rollout. The result
 //! is the *settled* cluster: the swarm as it is once the deploy has ended.
 //!
-//! The other files each answer a question about that result. `pending` and `why` explain it. `load`, `capacity`
-//! and `address` measure it. `update_simulation`, `job`, `failure` and `maintenance` simulate events on it.
+//! The other files each answer a question about that result. `pending` and `explain_placement` explain it. `load`,
+//! `capacity` and `address` measure it. `update_simulation`, `job`, `failure` and `maintenance` simulate events on it.
 //! `fix`, `order` and `update_fixes` look for remedies. The folder `diff` is separate: it lists what a deploy
 //! changes, not where the tasks go.
 //!
@@ -22,12 +22,12 @@ mod assume;
 mod assumptions;
 mod budget;
 mod capacity;
-mod chance;
 mod crash;
 mod deploy;
 pub mod diff;
 pub mod effect;
 mod existing;
+mod explain_placement;
 mod failure;
 mod fix;
 mod frozen;
@@ -40,6 +40,7 @@ pub mod maintenance;
 pub mod moved;
 mod one_shot;
 mod order;
+mod order_dependent_recovery;
 mod pending;
 mod place;
 mod planner;
@@ -61,7 +62,6 @@ mod update;
 mod update_fixes;
 mod update_simulation;
 mod what_if;
-mod why;
 
 #[doc(hidden)]
 pub use crate::swarm::local_data::{
@@ -81,6 +81,7 @@ pub use crash::Crash;
 pub use deploy::refusal;
 #[doc(hidden)]
 pub use deploy::replaces_all_tasks;
+pub use explain_placement::{Spread, Why};
 pub use failure::{DisplacedTask, Failure, Hit, Lost, Outcome};
 pub use fix::{Fix, Remedy};
 #[doc(hidden)]
@@ -101,7 +102,6 @@ pub use stacks::{DeployedStacks, can_compete, reserves};
 pub use subnet::subnet_size;
 pub use update::{Happens, Step, Track, Update};
 pub use what_if::{WhatIf, add_nodes};
-pub use why::{Spread, Why};
 
 use crate::cluster::Cluster;
 use crate::cluster::running::shortfall::matching_nodes;

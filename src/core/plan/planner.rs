@@ -6,8 +6,8 @@ use crate::plan::failure::{self, FailureSimulator};
 use crate::plan::fix::PendingFixes;
 use crate::plan::place::{self, PlacedServices};
 use crate::plan::{
-    DeployedStacks, Plan, Progress, Request, Stage, address, capacity, job, load, order, pending,
-    rejected, update_simulation, why,
+    DeployedStacks, Plan, Progress, Request, Stage, address, capacity, explain_placement, job,
+    load, order, pending, rejected, update_simulation,
 };
 use crate::rollout::Settled;
 use crate::scheduler::{EmptyCluster, Options, PlacementSearch};
@@ -131,7 +131,8 @@ impl<'p, 'a> Planner<'p, 'a> {
         }
 
         let services = placed.services.iter().enumerate();
-        let whys: Vec<_> = services.map(|(at, service)| why::of(at, service, &schedule)).collect();
+        let whys: Vec<_> =
+            services.map(|(at, service)| explain_placement::of(at, service, &schedule)).collect();
 
         let deploy = self.deploy(&placed.existing);
         let settled = Settled::new(&placed.settled, &schedule, &options.networks);

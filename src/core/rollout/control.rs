@@ -5,8 +5,8 @@
 use crate::cluster::TaskState;
 use crate::rollout::run::RolloutRun;
 use crate::rollout::scenario::Action;
+use crate::rollout::state::Notification;
 use crate::rollout::timeline::{RolloutEventKind, Status, UpdateState};
-use crate::rollout::world::Notification;
 use crate::swarm::spec::{ServiceSpec, Specs};
 use crate::swarm::validate;
 

@@ -1,7 +1,7 @@
 //! Simulates rolling updates in virtual time, with a model of SwarmKit's updater, orchestrators,
 //! restart supervisor and agents. The inputs are specs, nodes and assumptions about containers.
 //!
-//! `world` holds the managers' state and queues an event for each change. `run` is the event loop:
+//! `state` holds the managers' state and queues an event for each change. `run` is the event loop:
 //! it delivers these events through `observe` until nothing is left to do, and then advances the
 //! `clock`. The result is a [`Timeline`].
 //!
@@ -35,13 +35,13 @@ mod run;
 mod scenario;
 mod scheduling;
 mod settled;
+mod state;
 mod task;
 #[cfg(test)]
 #[expect(clippy::unwrap_used, reason = "a test may panic")]
 mod tests;
 mod timeline;
 mod updater;
-mod world;
 
 pub use container::{Behaviour, Containers, Fault, FaultKind};
 pub use dead_end::{DeadEnd, DeadEndKind, PATIENCE, dead_ends};

@@ -3,8 +3,8 @@
 use crate::cluster::{Availability, NodeStatus, TaskState};
 use crate::rollout::replicated::is_lost;
 use crate::rollout::run::RolloutRun;
+use crate::rollout::state::Notification;
 use crate::rollout::timeline::SlotOrNode;
-use crate::rollout::world::Notification;
 use crate::swarm::spec::Mode;
 
 impl RolloutRun<'_> {

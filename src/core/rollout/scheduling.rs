@@ -5,7 +5,7 @@
 use crate::cluster::TaskState;
 use crate::rollout::clock::Timer;
 use crate::rollout::run::RolloutRun;
-use crate::rollout::world::RolloutState;
+use crate::rollout::state::RolloutState;
 use crate::scheduler::{
     FILTERS, GroupResult, RejectionCounts, TaskAllocation, no_suitable_node, place,
 };
@@ -198,7 +198,7 @@ fn assign<'a>(world: &mut RolloutState<'a>, task: u32, held: TaskAllocation<'a>)
 fn failures(
     all: &BTreeMap<u32, BTreeMap<u32, std::collections::VecDeque<u64>>>,
     version: u32,
-    nodes: &[crate::rollout::world::NodeHandle<'_>],
+    nodes: &[crate::rollout::state::NodeHandle<'_>],
     now: u64,
 ) -> BTreeMap<u32, u32> {
     let nodes = all.get(&version).into_iter().flatten().filter_map(|(&node, times)| {

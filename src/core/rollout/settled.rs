@@ -11,8 +11,8 @@ use crate::rollout::queues::PendingQueues;
 use crate::rollout::replicated::is_lost;
 use crate::rollout::run::RolloutRun;
 use crate::rollout::scenario::{Action, Scenario, Step, horizon};
+use crate::rollout::state::RolloutState;
 use crate::rollout::timeline::Timeline;
-use crate::rollout::world::RolloutState;
 use crate::scheduler::{
     Demand, Live, NetworkDrivers, Schedule, Scheduled, State, TaskAllocation, TaskDisposition,
     TieBreaker,

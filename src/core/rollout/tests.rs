@@ -2,7 +2,7 @@
 
 use crate::cluster::{Availability, Cluster, Node, NodeStatus, TaskState};
 use crate::rollout::run::{RolloutRun, clusters};
-use crate::rollout::world::RolloutState;
+use crate::rollout::state::RolloutState;
 use crate::rollout::{
     Action, Behaviour, Containers, DeadEndKind, Effect, Fault, FaultKind, Scenario, Step, Timeline,
     UpdateState, dead_ends, effect, play,

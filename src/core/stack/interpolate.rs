@@ -12,7 +12,7 @@ use crate::stack::placeholder::is_filled_by_tool;
 use crate::stack::problem::{FileStep, Problem, Step};
 use crate::stack::search::Search;
 use crate::stack::unknown::UnknownValues;
-use crate::stack::{decode, marks};
+use crate::stack::{decode, substitution_markers};
 use crate::value::cast::{Cast, Scalar};
 use crate::value::interpolation::{self, Error, ErrorKind, Operator, Substitution};
 use crate::yaml::{Entry, Key, Map, Node, Value};
@@ -108,7 +108,7 @@ impl Interpolation<'_> {
         let marks: Vec<_> = self.marks_in(place.span).collect();
         let mut masked_text = text.to_owned();
         for mark in marks.iter().map(|it| &self.source[it.range()]) {
-            masked_text = masked_text.replace(mark, &marks::masked(mark));
+            masked_text = masked_text.replace(mark, &substitution_markers::masked(mark));
         }
         let text = masked_text.as_str();
 
@@ -312,8 +312,8 @@ impl Interpolation<'_> {
     /// Writes `${NAME}` for a mark in a value, or for the whole value if the mark is not found there.
     fn replace_mark(&mut self, value: &str, mark: Span) -> String {
         let written = &self.source[mark.range()];
-        let name = marks::name(written);
-        let masked = marks::masked(written);
+        let name = substitution_markers::name(written);
+        let masked = substitution_markers::masked(written);
         let placeholder = format!("${{{name}}}");
         self.values.names.extend([&name]);
 

@@ -15,7 +15,9 @@ use crate::stack::interpolate::Interpolation;
 use crate::stack::model::is_true;
 use crate::stack::problem::{FileStep, Problem, Step};
 use crate::stack::unknown::{Elsewhere, PartialStack};
-use crate::stack::{File, Stack, check, exposure, image, marks, merge, support, version};
+use crate::stack::{
+    File, Stack, check, exposure, image, merge, substitution_markers, support, version,
+};
 use crate::value::release::Release;
 use crate::value::{duration, port};
 use crate::yaml::{Document, Node, Value};
@@ -41,7 +43,9 @@ pub fn load(sources: &mut Sources, input: &Input) -> Stack {
     }
 
     let marks = &input.environment.unknown().substitution_markers;
-    let parse = |&file: &SourceId| (file, marks::parse(file, &sources.get(file).text, marks));
+    let parse = |&file: &SourceId| {
+        (file, substitution_markers::parse(file, &sources.get(file).text, marks))
+    };
     let documents = input.files.iter().map(parse).collect();
     load_documents(sources, input, documents, None)
 }
@@ -294,7 +298,7 @@ fn interpolate(
         given: &mut stack.unknown_value_spans,
         unknown: &mut stack.unknown_variables,
         values: &mut stack.unknown_values,
-        marks: marks::find(source, &stack.unknown.substitution_markers),
+        marks: substitution_markers::find(source, &stack.unknown.substitution_markers),
     };
     interpolation.tree(&file.document.root)
 }

@@ -5,15 +5,14 @@
 //! `decode`, and then `merge` combines the files. The result is a [`Stack`], with the types of `model`. The
 //! other files fall into these groups:
 //!
-//! - Errors: a `problem` locates a `fact`, `answer` puts it into Docker's words, and `verdict` picks the one
+//! - Errors: a `problem` locates a `fact`, `docker_message` puts it into Docker's words, and `verdict` picks the one
 //!   that Docker prints.
-//! - Inputs: `environment` has the variables. `unknown`, `marks` and `placeholder` describe what only the
-//!   deploy knows, and `field` lets rules tell such values from known ones.
+//! - Inputs: `environment` has the variables. `unknown`, `substitution_markers` and `placeholder` describe what only
+//!   the deploy knows, and `field` lets rules tell such values from known ones.
 //! - Context for the rules: secrets in plain text (`exposure`), related files (`beside`), other stacks
 //!   (`neighbors`, `neighborhood`) and nodes (`nodes`, `assumed_nodes`).
 //! - Output: `show` prints a stack as `docker stack config` does.
 
-mod answer;
 #[doc(hidden)]
 pub mod assumed_nodes;
 pub mod beside;
@@ -21,6 +20,7 @@ pub mod check;
 mod decode;
 #[doc(hidden)]
 pub mod derived;
+mod docker_message;
 pub mod environment;
 pub mod exposure;
 pub mod fact;
@@ -36,8 +36,6 @@ mod known_part;
 mod load;
 #[doc(hidden)]
 pub mod loader;
-#[doc(hidden)]
-pub mod marks;
 mod merge;
 pub mod model;
 #[doc(hidden)]
@@ -53,6 +51,8 @@ pub mod public_names;
 pub mod refused;
 mod search;
 mod show;
+#[doc(hidden)]
+pub mod substitution_markers;
 mod support;
 #[doc(hidden)]
 pub mod unknown;

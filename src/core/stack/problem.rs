@@ -4,7 +4,7 @@
 pub use crate::compat::{Grammar, Kind, Refused};
 
 use crate::source::{Span, ValueLocation};
-use crate::stack::answer::ErrorGroup;
+use crate::stack::docker_message::ErrorGroup;
 use crate::stack::fact::StackProblemDetails;
 use crate::value::release::Release;
 

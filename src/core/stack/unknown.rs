@@ -66,15 +66,19 @@ impl UnknownDeployInputs {
     /// Whether the name of an object comes from a key with a mark.
     pub(crate) fn has_mark(&self, name: &str) -> bool {
         self.substitution_markers.iter().any(|mark| {
-            name.contains(&super::marks::masked(mark))
-                || name.contains(&super::marks::in_object_name(mark))
+            name.contains(&super::substitution_markers::masked(mark))
+                || name.contains(&super::substitution_markers::in_object_name(mark))
         })
     }
 
     /// Returns the marks as reports show them. Jinja statements can span whole blocks, so their text is left out.
     pub fn shown_marks(&self) -> BTreeSet<String> {
         let shown = |mark: &String| {
-            if super::marks::is_statement(mark) { "{% … %}".to_owned() } else { mark.clone() }
+            if super::substitution_markers::is_statement(mark) {
+                "{% … %}".to_owned()
+            } else {
+                mark.clone()
+            }
         };
         self.substitution_markers.iter().map(shown).collect()
     }

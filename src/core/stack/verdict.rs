@@ -2,7 +2,7 @@
 
 use crate::sentence::Sentence;
 use crate::source::Span;
-use crate::stack::answer::{ErrorGroup, whole};
+use crate::stack::docker_message::{ErrorGroup, whole};
 use crate::stack::problem::{FileStep, Problem, Refusal, Step};
 
 /// The error with which Docker refuses a stack.

@@ -1,11 +1,11 @@
 //! Decides from a manager's responses whether a deploy has converged. This module has no I/O and no
 //! clock, so the same responses at the same times give the same verdicts.
 //!
-//! Start with `Watch`, which keeps the history between polls. `answer` and `context` read the responses,
+//! Start with `Watch`, which keeps the history between polls. `api_types` and `context` read the responses,
 //! `failure` and `health` record what has gone wrong, and `judge` derives the state of each service. `log` and
 //! `generated` make the log of a task safe to print.
 
-mod answer;
+mod api_types;
 mod context;
 mod failure;
 mod generated;
@@ -14,7 +14,7 @@ mod judge;
 mod log;
 mod rollback;
 
-pub use answer::{Kind, Restart, Service, Task};
+pub use api_types::{Kind, Restart, Service, Task};
 #[doc(hidden)]
 pub use context::WatchContext;
 #[doc(hidden)]

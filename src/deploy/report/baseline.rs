@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use serde::Deserialize;
 use swarm_plan_core::source::{Files, read_json};
 
-use crate::analysis::tally::{FindingTally, TallyEntry};
+use crate::analysis::match_findings::{FindingTally, TallyEntry};
 use crate::deploy::report::StackReport;
 use crate::deploy::{InputError, StackDeploy, directory_of, full_path, relativize_path};
 use crate::models::subject::step;

@@ -13,7 +13,7 @@ use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
 use crate::deploy::report::RepositoryFinding;
 use crate::deploy::{DeployInputs, make_names_relative};
 use crate::models::traefik;
-use crate::models::traefik::side;
+use crate::models::traefik::swarm_state;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::{Finding, TrackedFinding};
@@ -51,7 +51,7 @@ pub(crate) struct StackReport {
     pub variables: BTreeMap<String, bool>,
     /// The variables and placeholders that it uses, and that the shell or the deploy fills in.
     pub outside_values: BTreeSet<String>,
-    /// See [`side::digest`].
+    /// See [`swarm_state::digest`].
     pub routing: Option<u64>,
     /// The stack and its specs, if keeping them takes no further memory. Fixes are compared with them.
     pub analyzed: Option<Arc<AnalyzedDeploy>>,
@@ -101,7 +101,7 @@ impl StackReport {
             .problems
             .iter()
             .any(|problem| matches!(problem.fact, StackProblemDetails::Shape(_)));
-        let traefik_labels_hash = side::digest(stack);
+        let traefik_labels_hash = swarm_state::digest(stack);
 
         let label = inputs.deploy.label();
         Self {

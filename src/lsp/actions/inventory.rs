@@ -3,7 +3,7 @@
 use swarm_plan_core::cluster::{Kind, Problem};
 
 use crate::lsp::actions::{ActionContext, EditorAction};
-use crate::models::words;
+use crate::models::message_format;
 use crate::rules::framework::diagnostic::Edit;
 use crate::rules::id;
 
@@ -19,7 +19,7 @@ fn correction(problem: &Problem, text: &str) -> Option<EditorAction> {
     else {
         return None;
     };
-    let meant = words::closest_spelling(word, known.iter().copied())?;
+    let meant = message_format::closest_spelling(word, known.iter().copied())?;
     let start = text.get(problem.span.range())?.find(word.as_str())?;
 
     let span = problem.span.part(start, start + word.len());

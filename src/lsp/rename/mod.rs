@@ -1,11 +1,11 @@
 //! Renames a service, network, volume, secret, config or anchor, without changing what else the stack deploys.
 //!
-//! Start at `rename`. This file collects the edits to the name, and `keep` adds `name:` or `target:` where the new
-//! key would change the deploy. `verify` then compares the specs before and after, and gets its warnings from
+//! Start at `rename`. This file collects the edits to the name, and `preserve_names` adds `name:` or `target:` where
+//! the new key would change the deploy. `verify` then compares the specs before and after, and gets its warnings from
 //! `effects`.
 
 mod effects;
-mod keep;
+mod preserve_names;
 mod verify;
 
 use std::collections::BTreeMap;

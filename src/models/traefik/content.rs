@@ -17,11 +17,11 @@ use crate::models::calls::config::traefik::file::{
 use crate::models::calls::config::traefik::tree::{
     TraefikFileRange, TraefikLocation, TraefikNode, TraefikOrigin, TraefikValue,
 };
+use crate::models::message_format::backticked;
 use crate::models::mounts::{has_unknown_target, path_contains};
 use crate::models::traefik::decode::TraefikTreeKind;
 use crate::models::traefik::fault::{FaultCertainty, FaultTopic, TraefikFault};
 use crate::models::traefik::template::{self, TemplateInfluence, TemplateMistake};
-use crate::models::words::backticked;
 
 /// The endings of the files that Traefik reads, in the order in which it looks for them.
 pub(super) const ENDINGS: [&str; 3] = [".toml", ".yaml", ".yml"];

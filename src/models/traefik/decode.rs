@@ -5,11 +5,11 @@ use swarm_plan_core::image::traefik::{TraefikKey, TraefikKeyScope, TraefikKeyTyp
 use crate::models::calls::config::traefik::tree::{
     TraefikNode, TraefikValue, boolean, has_unknown_part, nanoseconds,
 };
+use crate::models::message_format::{backticked, backticked_sorted_list, closest_spelling};
 use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
 use crate::models::traefik::form::OptionsSyntax;
 use crate::models::traefik::placeholder;
 use crate::models::traefik::version::{ReleaseRange, shown};
-use crate::models::words::{backticked, backticked_sorted_list, closest_spelling};
 
 /// What a tree holds.
 #[derive(Clone, Copy, PartialEq, Eq)]

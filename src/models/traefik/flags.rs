@@ -11,9 +11,9 @@ use crate::models::calls::config::traefik::tree::{
     MAX_SETTINGS, TraefikLocation, TraefikNode, TraefikOrigin, TraefikValue, has_unknown_part,
 };
 use crate::models::execution;
+use crate::models::message_format::backticked;
 use crate::models::services::{command_line, has_unknown_variable};
 use crate::models::traefik::fault::{FaultEffect, FaultTopic, TraefikFault};
-use crate::models::words::backticked;
 
 /// The options of one source, before they are decoded.
 #[derive(Default)]

@@ -5,14 +5,14 @@ use std::cell::LazyCell;
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::stack::Stack;
 
+use crate::models::message_format::backticked;
 use crate::models::subject::FindingSubject;
 use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
 use crate::models::traefik::labels::{TraefikProtocol, TraefikSection};
 use crate::models::traefik::select::ProviderSelection;
 use crate::models::traefik::unresolved::ReferenceChecker;
 use crate::models::traefik::view::{LabelLevel, ProxyView, TraefikDefinition};
-use crate::models::traefik::{complete, matchers, merge, select, shadow, values};
-use crate::models::words::backticked;
+use crate::models::traefik::{implicit_defaults, matchers, merge, select, shadow, values};
 
 /// Returns the faults of a definition itself, without those of the definitions that it uses.
 pub(super) fn check(
@@ -25,8 +25,8 @@ pub(super) fn check(
 
     match object.section {
         TraefikSection::Routers => {
-            faults.extend(complete::check_service(definition, view));
-            faults.extend(complete::check_rule(definition, view));
+            faults.extend(implicit_defaults::check_service(definition, view));
+            faults.extend(implicit_defaults::check_rule(definition, view));
             faults.extend(matchers::check(object, view.proxy()));
         }
         TraefikSection::Middlewares => {

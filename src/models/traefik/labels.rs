@@ -14,11 +14,11 @@ use crate::models::calls::config::traefik::tree::{
     MAX_SETTINGS, TraefikLocation, TraefikNode, TraefikOrigin, TraefikValue, boolean,
     has_unknown_part, may_be_equal,
 };
+use crate::models::message_format::{backticked, closest_spelling};
 use crate::models::traefik::decode::{TraefikTreeKind, decode, only_in_files};
 use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
 use crate::models::traefik::proxy::TRAEFIK;
 use crate::models::traefik::version::ReleaseRange;
-use crate::models::words::{backticked, closest_spelling};
 
 const PREFIX: &str = "traefik.";
 

@@ -4,15 +4,15 @@ use std::net::IpAddr;
 
 use crate::models::calls::config::traefik::tree::{TraefikLocation, has_unknown_part};
 pub(crate) use crate::models::calls::route::RequestPattern;
+use crate::models::message_format::{
+    backticked, backticked_snippet, backticked_sorted_list, closest_spelling,
+};
 use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
 use crate::models::traefik::labels::{TraefikObject, TraefikProtocol};
 use crate::models::traefik::proxy::TraefikProxy;
 use crate::models::traefik::rule::{MatcherCall, RuleExpression, RuleParseError, parse};
 use crate::models::traefik::values::{is_range, regex_problem};
 use crate::models::traefik::version::ReleaseRange;
-use crate::models::words::{
-    backticked, backticked_snippet, backticked_sorted_list, closest_spelling,
-};
 
 /// The number of alternatives of a rule that are told apart.
 const MAX_ALTERNATIVES: usize = 256;

@@ -10,14 +10,14 @@ use swarm_plan_core::stack::neighbors::is_certain;
 use crate::models::calls::config::traefik::tree::{
     TraefikLocation, TraefikNode, boolean, has_unknown_part, nanoseconds,
 };
+use crate::models::message_format::backticked;
 use crate::models::subject::FindingSubject;
-use crate::models::traefik::complete::{is_separate_router, service_of};
 use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
+use crate::models::traefik::implicit_defaults::{is_separate_router, service_of};
 use crate::models::traefik::labels::{TraefikObject, TraefikSection};
 use crate::models::traefik::select::ProviderSelection;
 use crate::models::traefik::values::is_zero;
 use crate::models::traefik::view::{ProviderEntry, ProxyView, TraefikDefinition};
-use crate::models::words::backticked;
 
 /// The number of other definitions with which one is compared.
 const MAX_COMPARED: usize = 16;

@@ -7,7 +7,7 @@
 //! |---|---|---|
 //! | select | [`select`] | which services Traefik reads |
 //! | decode | [`labels`], [`decode`] | whether each key exists, and its value has the right type |
-//! | complete | [`complete`] | whether each service has a port, and each router a service and a rule |
+//! | complete | [`implicit_defaults`] | whether each service has a port, and each router a service and a rule |
 //! | merge | [`merge`] | whether definitions of one name agree |
 //! | resolve | [`resolve`], [`unresolved`] | what each name refers to |
 //! | build | [`values`], [`matchers`], [`shadow`] | whether values and rules can work |
@@ -16,13 +16,13 @@
 //! of all proxies that a stack can see.
 
 mod addresses;
-mod complete;
 mod content;
 mod decode;
 mod disabled;
 pub(crate) mod fault;
 mod flags;
 mod form;
+mod implicit_defaults;
 mod judge;
 pub(crate) mod labels;
 pub(crate) mod matchers;
@@ -35,8 +35,8 @@ pub(crate) mod route_change;
 mod rule;
 mod select;
 mod shadow;
-pub(crate) mod side;
 mod startup;
+pub(crate) mod swarm_state;
 pub(crate) mod tables;
 mod template;
 mod unresolved;

@@ -3,8 +3,8 @@
 use swarm_plan_core::image::traefik::TraefikValueKind;
 
 use crate::models::calls::config::traefik::tree::TraefikNode;
+use crate::models::message_format::backticked;
 use crate::models::traefik::fault::{FaultEffect, FaultTopic, TraefikFault};
-use crate::models::words::backticked;
 
 /// Returns the first value of a node that has a placeholder for a variable, although nothing renders its file.
 fn unreplaced(node: &TraefikNode) -> Option<&str> {

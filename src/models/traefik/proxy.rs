@@ -9,6 +9,7 @@ use swarm_plan_core::stack::neighbors::is_certain;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::config::traefik::tree::{TraefikNode, has_unknown_part};
+use crate::models::message_format::{backticked, closest_spelling};
 use crate::models::mounts::path_contains;
 use crate::models::services::{has_unknown_option, network, recognized_image};
 use crate::models::traefik::content::{ContainerFiles, ENDINGS, PathContent};
@@ -18,7 +19,6 @@ use crate::models::traefik::flags::RawOptions;
 use crate::models::traefik::form::OptionsSyntax;
 use crate::models::traefik::startup;
 use crate::models::traefik::version::ReleaseRange;
-use crate::models::words::{backticked, closest_spelling};
 
 /// The name of the image, and of the entry point that Traefik creates for its own pages.
 pub(super) const TRAEFIK: &str = "traefik";

@@ -4,7 +4,7 @@ use rustc_hash::FxHashSet;
 use swarm_plan_core::image::traefik::TraefikValueKind;
 
 use crate::models::calls::config::traefik::tree::{TraefikNode, may_be_equal};
-use crate::models::traefik::complete::service_of;
+use crate::models::traefik::implicit_defaults::service_of;
 use crate::models::traefik::labels::{TraefikObject, TraefikProtocol, TraefikSection};
 use crate::models::traefik::proxy::{TRAEFIK, TraefikProxy};
 use crate::models::traefik::startup::EntryPoint;

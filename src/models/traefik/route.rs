@@ -9,16 +9,16 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 use crate::models::calls::ServiceId;
 use crate::models::calls::config::traefik::tree::TraefikNode;
 pub(crate) use crate::models::calls::route::{Presence, Route};
-use crate::models::traefik::complete::service_of;
 use crate::models::traefik::disabled::{DisabledRoutes, DisabledScope};
 use crate::models::traefik::fault::{FaultEffect, TraefikFault};
+use crate::models::traefik::implicit_defaults::service_of;
 use crate::models::traefik::labels::{self, TraefikObject, TraefikProtocol, TraefikSection};
 use crate::models::traefik::matchers::RequestPattern;
 use crate::models::traefik::proxy::is_traefik;
 use crate::models::traefik::resolve::UsedDefinitions;
 use crate::models::traefik::select::ProviderSelection;
-use crate::models::traefik::side::RoutingState;
 use crate::models::traefik::startup::EntryPoint;
+use crate::models::traefik::swarm_state::RoutingState;
 use crate::models::traefik::tables::{proxies, readers};
 use crate::models::traefik::unresolved::ReferenceChecker;
 use crate::models::traefik::view::{

@@ -15,7 +15,7 @@ pub(crate) use crate::models::calls::route::{RouteChange, RouteEvent};
 use crate::models::traefik::addresses;
 use crate::models::traefik::proxy::is_traefik;
 use crate::models::traefik::route::{Route, RoutingTable};
-use crate::models::traefik::side::{RoutingService, RoutingState};
+use crate::models::traefik::swarm_state::{RoutingService, RoutingState};
 
 /// A part of a path with at least this many letters and digits in a row may be a token.
 const TOKEN_LENGTH: usize = 16;

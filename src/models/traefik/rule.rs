@@ -1,6 +1,6 @@
 //! Parses the expressions of routers and constraints: calls with strings, `&&`, `||`, `!` and parentheses.
 
-use crate::models::words::backticked;
+use crate::models::message_format::backticked;
 
 /// The deepest nesting that is parsed.
 const MAX_DEPTH: usize = 64;

@@ -4,13 +4,13 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::stack::Stack;
 
 use crate::models::calls::config::traefik::tree::TraefikNode;
-use crate::models::traefik::complete::service_of;
+use crate::models::message_format::backticked;
 use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
+use crate::models::traefik::implicit_defaults::service_of;
 use crate::models::traefik::labels::TraefikProtocol;
 use crate::models::traefik::matchers::RequestPattern;
 use crate::models::traefik::merge::between;
 use crate::models::traefik::view::{ProviderEntry, ProxyView, TraefikDefinition};
-use crate::models::words::backticked;
 
 /// The number of routers of one host with which a router is compared.
 const MAX_COMPARED: usize = 64;

@@ -3,12 +3,12 @@
 use rustc_hash::FxHashMap;
 
 use crate::models::calls::config::traefik::tree::TraefikNode;
+use crate::models::message_format::backticked;
 use crate::models::traefik::decode::{TraefikTreeKind, decode};
 use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
 use crate::models::traefik::proxy::{TRAEFIK, TraefikProxy};
 use crate::models::traefik::version::ReleaseRange;
 use crate::models::traefik::{select, values};
-use crate::models::words::backticked;
 
 /// The options for which version 3 searches its command, even if it reads a file.
 const REMOVED: [&str; 4] =

@@ -10,7 +10,7 @@ use swarm_plan_core::stack::neighbors::SameSwarmEvidence;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::config::traefik::tree::{TraefikNode, TraefikOrigin, TraefikValue};
-use crate::models::reach;
+use crate::models::proxy_networks;
 use crate::models::traefik::fault::{FaultCertainty, TraefikFault};
 use crate::models::traefik::flags::arguments;
 use crate::models::traefik::judge;
@@ -162,23 +162,29 @@ pub(super) fn proxies(own: &DerivedCache, stack: &Stack) -> Vec<VisibleProxy> {
     });
 
     let neighbors = stack.neighborhood();
-    let others = neighbors.services(reach::ProxyKind::Traefik).take(MAX_PROXIES + 1).map(|other| {
-        let service = &other.service.service;
-        let (stack_index, _) = other.order;
-        let kept = neighbors.routing(stack_index).and_then(DerivedCache::get::<Kept>);
-        let cached_proxy = kept.and_then(|it| {
-            it.proxies.iter().find(|it| it.service.name.value == service.name.value)
+    let others =
+        neighbors.services(proxy_networks::ProxyKind::Traefik).take(MAX_PROXIES + 1).map(|other| {
+            let service = &other.service.service;
+            let (stack_index, _) = other.order;
+            let kept = neighbors.routing(stack_index).and_then(DerivedCache::get::<Kept>);
+            let cached_proxy = kept.and_then(|it| {
+                it.proxies.iter().find(|it| it.service.name.value == service.name.value)
+            });
+            // If the neighbor has no cached proxy, read what its service alone shows, without files.
+            let proxy = cached_proxy.cloned().unwrap_or_else(|| {
+                Arc::new(TraefikProxy::read(
+                    service,
+                    &Stack::default(),
+                    &Builds::default(),
+                    &NoFiles,
+                ))
+            });
+            VisibleProxy {
+                proxy,
+                stack: Some(other.stack.name.clone()),
+                is_tied: other.tie > SameSwarmEvidence::Named,
+            }
         });
-        // If the neighbor has no cached proxy, read what its service alone shows, without files.
-        let proxy = cached_proxy.cloned().unwrap_or_else(|| {
-            Arc::new(TraefikProxy::read(service, &Stack::default(), &Builds::default(), &NoFiles))
-        });
-        VisibleProxy {
-            proxy,
-            stack: Some(other.stack.name.clone()),
-            is_tied: other.tie > SameSwarmEvidence::Named,
-        }
-    });
     own.chain(others).collect()
 }
 

@@ -5,6 +5,9 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::neighbors::{NeighborService, names};
 
 use crate::models::calls::config::traefik::tree::{TraefikNode, has_unknown_part, may_be_equal};
+use crate::models::message_format::{
+    backticked, backticked_short_list, backticked_sorted_list, closest_spelling,
+};
 use crate::models::subject::{FindingSubject, step};
 use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
 use crate::models::traefik::labels::{TraefikLabels, TraefikProtocol, TraefikSection};
@@ -13,9 +16,6 @@ use crate::models::traefik::resolve::{INTERNAL, MAX_VISITED, TraefikReference, r
 use crate::models::traefik::startup::EntryPoint;
 use crate::models::traefik::view::{
     CrossStackLink, LabelLevel, OfContainer, ProxyView, TraefikDefinition,
-};
-use crate::models::words::{
-    backticked, backticked_short_list, backticked_sorted_list, closest_spelling,
 };
 
 /// Checks the names in a definition, or in the options of the proxy.

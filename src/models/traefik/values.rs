@@ -6,12 +6,12 @@ use swarm_plan_core::image::traefik::{TraefikKeyType, TraefikValueKind};
 
 use crate::models::calls::config::traefik::tree::{TraefikNode, boolean, has_unknown_part};
 use crate::models::files::may_exist;
+use crate::models::message_format::{backticked, backticked_short_list, backticked_sorted_list};
 use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
 use crate::models::traefik::labels::TraefikObject;
 use crate::models::traefik::placeholder;
 use crate::models::traefik::proxy::TraefikProxy;
 use crate::models::traefik::startup::ListenAddress;
-use crate::models::words::{backticked, backticked_short_list, backticked_sorted_list};
 
 const FAILS: FaultEffect = FaultEffect::Other("The router exists, but its requests will fail.");
 

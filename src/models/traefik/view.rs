@@ -14,8 +14,8 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::config::traefik::tree::{TraefikNode, has_unknown_part};
 use crate::models::services::known_replica_count;
-use crate::models::traefik::complete;
 use crate::models::traefik::fault::{FaultEffect, TraefikFault};
+use crate::models::traefik::implicit_defaults;
 use crate::models::traefik::labels::{
     self, TraefikLabels, TraefikObject, TraefikProtocol, TraefikSection,
 };
@@ -349,8 +349,8 @@ impl ProxyView {
         };
 
         let fault: Option<TraefikFault> = match self.level {
-            LabelLevel::Service => complete::check_ports(&entry, self.version(), stack),
-            LabelLevel::Container => complete::check_replicas(&entry, stack),
+            LabelLevel::Service => implicit_defaults::check_ports(&entry, self.version(), stack),
+            LabelLevel::Container => implicit_defaults::check_replicas(&entry, stack),
         };
         if let Some(fault) = fault {
             Arc::make_mut(&mut entry.labels).faults.push(fault);

@@ -13,7 +13,7 @@ use crate::analysis::requests::InboundRoutes;
 use crate::masking::mask::Mask;
 use crate::models::calls::incoming;
 use crate::models::calls::{Balancing, HostResolution, ServiceCall, ServiceCalls, ServiceId};
-use crate::models::reach::ProxyKind;
+use crate::models::proxy_networks::ProxyKind;
 use crate::models::traefik::route;
 use crate::output::{StackDiagnostics, place};
 use crate::rules::advice::dependents::{Caller, Dependents, PublicRoute};

@@ -12,7 +12,7 @@ use termcolor::WriteColor;
 
 use crate::analysis::outcome::DeployStatus;
 use crate::output::plan::page::TerminalPage;
-use crate::output::plan::words;
+use crate::output::plan::wording;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::{ColumnTable, TableCell};
 use crate::output::text::join_at_most;
@@ -46,7 +46,7 @@ pub fn write_nodes(
         page.line(0, &format!("and {}", format_count(more, "more node")))?;
     }
 
-    let mut remarks = Vec::from_iter(words::quorum(&Quorum::of(cluster)));
+    let mut remarks = Vec::from_iter(wording::quorum(&Quorum::of(cluster)));
     if cluster.nodes.iter().any(|it| it.firewall.is_some()) {
         remarks.push("Not checked: the ports that stacks need (run `swarm-plan ports`)".to_owned());
     }

@@ -7,7 +7,7 @@ use swarm_plan_core::plan::Failure;
 
 use crate::output::markdown::escape_markdown;
 use crate::output::plan::report::{PlanSummary, SwarmSummary, table_after};
-use crate::output::plan::{ShownSections, SwarmPlan, human, mermaid, words};
+use crate::output::plan::{ShownSections, SwarmPlan, human, mermaid, wording};
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::ColumnTable;
 
@@ -42,7 +42,7 @@ fn write_swarm(swarm: &SwarmSummary, is_whole: bool, out: &mut dyn Write) -> io:
         table(nodes, out)?;
     }
 
-    let assumption = words::assumed_nodes(planned).filter(|_| !planned.hides_nodes());
+    let assumption = wording::assumed_nodes(planned).filter(|_| !planned.hides_nodes());
     assumption.iter().chain(&swarm.remarks).try_for_each(|it| writeln!(out, "\n{}", rich(it)))?;
     if !plan.updates.is_empty() {
         details(out, "Updates", |out| updates(planned, out))?;
@@ -53,22 +53,22 @@ fn write_swarm(swarm: &SwarmSummary, is_whole: bool, out: &mut dyn Write) -> io:
 /// Writes the effect of `--down` and `--drain` on each service.
 fn what_if(planned: &SwarmPlan, failure: &Failure, out: &mut dyn Write) -> io::Result<()> {
     let plan = planned.plan;
-    writeln!(out, "\nIf {}:\n", escape_markdown(&words::lost(plan, &failure.lost)))?;
+    writeln!(out, "\nIf {}:\n", escape_markdown(&wording::lost(plan, &failure.lost)))?;
     let dependents = planned.connections.dependents();
     for hit in &failure.hits {
         let name = plan.services[hit.service].name;
-        let text = words::hit(plan, failure, hit);
+        let text = wording::hit(plan, failure, hit);
         writeln!(out, "- {}: {}", escape_markdown(name), rich(&text))?;
-        let address = words::dead_address(plan, failure.moves_of(hit.service));
-        for text in address.into_iter().chain(words::affected(plan, hit, &dependents)) {
+        let address = wording::dead_address(plan, failure.moves_of(hit.service));
+        for text in address.into_iter().chain(wording::affected(plan, hit, &dependents)) {
             writeln!(out, "  - {}", escape_markdown(&text))?;
         }
     }
 
     if plan.first_moved_port().is_some() {
-        writeln!(out, "\n{}", rich(words::KEEP_ADDRESS))?;
+        writeln!(out, "\n{}", rich(wording::KEEP_ADDRESS))?;
     }
-    if let Some(text) = words::chance(plan) {
+    if let Some(text) = wording::chance(plan) {
         writeln!(out, "\n{}", escape_markdown(&text))?;
     }
     Ok(())
@@ -101,8 +101,9 @@ fn updates(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
     let plan = planned.plan;
     for update in &plan.updates {
         let name = escape_markdown(plan.services[update.service].name);
-        writeln!(out, "- {name}: {}", rich(&words::crash(plan, update, planned.entrances)))?;
-        for (_, text) in words::dead_ends(plan, update).into_iter().filter(|(blocks, _)| !blocks) {
+        writeln!(out, "- {name}: {}", rich(&wording::crash(plan, update, planned.entrances)))?;
+        for (_, text) in wording::dead_ends(plan, update).into_iter().filter(|(blocks, _)| !blocks)
+        {
             writeln!(out, "  - {} {}", StatusSymbol::Risk.emoji(), rich(&text))?;
         }
     }

@@ -1,5 +1,5 @@
 //! The output of `plan`. Start with `report`, which decides what a plan says. Each format has its own file or
-//! directory, and `words` has the phrases that they share with JSON.
+//! directory, and `wording` has the phrases that they share with JSON.
 
 mod chart;
 mod html;
@@ -14,7 +14,7 @@ mod refusal;
 mod report;
 mod swarm;
 mod view;
-mod words;
+mod wording;
 
 pub(crate) use chart::UpdateChart;
 pub(in crate::output) use html::{STYLE, SwarmPage, escaped as escaped_html};
@@ -28,7 +28,7 @@ pub(crate) use report::PlanReport;
 pub(crate) use swarm::{AssumedNodes, SwarmPlan};
 pub use view::PlanSection;
 pub(crate) use view::ShownSections;
-pub(in crate::output) use words::{capitalized, left_out, nowhere, order_sentence, resumes};
+pub(in crate::output) use wording::{capitalized, left_out, nowhere, order_sentence, resumes};
 
 use std::collections::BTreeMap;
 
@@ -41,8 +41,9 @@ use crate::output::table::ColumnTable;
 
 /// Returns a clause for each kind of problem for which a plan fails.
 pub(in crate::output) fn causes(plan: &Plan) -> Vec<String> {
-    let causes =
-        words::verdict(&SwarmPlan::of_simulation(plan, SwarmSelection::DEFAULT)).causes.into_iter();
+    let causes = wording::verdict(&SwarmPlan::of_simulation(plan, SwarmSelection::DEFAULT))
+        .causes
+        .into_iter();
     causes.filter(|(cause, _)| cause.is_fatal()).map(|(_, text)| text).collect()
 }
 
@@ -62,7 +63,7 @@ pub(in crate::output) fn placement_table(
 pub(in crate::output) fn lost_managers(plan: &Plan) -> Option<String> {
     let lacks_manager =
         plan.cluster.down_nodes().any(|it| plan.quorum.managers.contains(&(it as u32)));
-    if lacks_manager && plan.quorum.is_kept() { words::lost_nodes(plan) } else { None }
+    if lacks_manager && plan.quorum.is_kept() { wording::lost_nodes(plan) } else { None }
 }
 
 /// The output format of a plan.

@@ -3,7 +3,7 @@
 use serde::Serialize;
 use swarm_plan_core::plan::{Plan, Reason};
 
-use crate::output::plan::words;
+use crate::output::plan::wording;
 
 /// Nodes that refuse a task for the same reasons.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -18,7 +18,7 @@ pub(crate) struct NodeRefusal {
 pub(crate) fn node_refusals(plan: &Plan, reasons: &[Reason]) -> Vec<NodeRefusal> {
     let describe = |reason: &Reason| NodeRefusal {
         nodes: reason.nodes.iter().map(|it| plan.node(*it).to_owned()).collect(),
-        text: words::lacks(plan, reason),
+        text: wording::lacks(plan, reason),
     };
     reasons.iter().map(describe).collect()
 }

@@ -7,12 +7,12 @@ use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
 use crate::analysis::{DeployAnalysis, JudgmentScope, PlanRequest, PreparedDeploy};
+use crate::change::assess_problems::Scale;
 use crate::change::compare::{judge_after, judge_rejected, judge_unchanged};
 use crate::change::history::FixedRejection;
 use crate::change::not_checked::not_checked;
 use crate::change::old_state::{OldStack, OldState};
 use crate::change::settings::WrittenStack;
-use crate::change::weigh::Scale;
 use crate::deploy::rejected_files::RejectedFiles;
 use crate::deploy::report::RepositoryFinding;
 use crate::deploy::{DeployInputs, digests, make_names_relative};

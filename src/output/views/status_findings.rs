@@ -7,7 +7,7 @@ use crate::analysis::DeployAnalysis;
 use crate::analysis::outcome::{StatusFinding, doubted_service};
 use crate::analysis::verdict::ProblemAssessment;
 use crate::change::LooseFinding;
-use crate::change::weigh::weigh_alone;
+use crate::change::assess_problems::weigh_alone;
 use crate::deploy::judged_swarm::RejectedStack;
 use crate::deploy::{DeployInputs, make_names_relative};
 use crate::output::finding::{FindingLocation, OwnNames};

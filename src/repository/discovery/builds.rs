@@ -7,7 +7,7 @@ use swarm_plan_core::image::image_repository_name;
 
 use crate::deploy_tools::Tool;
 use crate::repository::discovery::facts::DeployFacts;
-use crate::repository::discovery::world::DiscoveryFiles;
+use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::{path, placeholder};
 
 /// The most builds, pushes and updates that are kept of each.

@@ -8,9 +8,9 @@ use swarm_plan_core::stack::{self, Input};
 use swarm_plan_core::yaml;
 
 use crate::repository::discovery::facts::DiscoveredStack;
+use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::heuristics::RepositoryContext;
 use crate::repository::discovery::role::is_named_for_swarm;
-use crate::repository::discovery::world::DiscoveryFiles;
 use crate::repository::discovery::{DeployEvidence, ExcludedStackFile, Reason, path, script};
 use crate::rules;
 

@@ -3,9 +3,9 @@
 use swarm_plan_core::stack::Object;
 
 use crate::repository::discovery::DeployEvidence;
-use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::route::DeployTarget;
 use crate::repository::discovery::script_facts::{DeployCommand, RunMoment};
+use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
 
 /// The result of a command such as `docker secret create`.
 #[derive(Debug, PartialEq, Eq, Hash)]

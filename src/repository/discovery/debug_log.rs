@@ -5,7 +5,7 @@
 
 use log::{Level, debug, log_enabled};
 
-use crate::repository::discovery::kind::detect_script_format;
+use crate::repository::discovery::script_format::detect_script_format;
 use crate::repository::discovery::{
     DeployEvidence, DeployFacts, ExcludedStackFile, Origin, Project, Reason, StackDefinition, Tree,
 };

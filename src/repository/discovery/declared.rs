@@ -9,7 +9,7 @@ use swarm_plan_core::source::Spanned;
 
 use crate::analysis::settings::{PlaceholderPattern, WILDCARD};
 use crate::repository::discovery::facts::{DiscoveredStack, ListedEntry};
-use crate::repository::discovery::open::{Failure, relative_to};
+use crate::repository::discovery::project::{Failure, relative_to};
 use crate::repository::discovery::settings::{NAME, ProjectSettings, SettingsCache};
 use crate::repository::discovery::{DeployEvidence, Origin, StackDefinition, Tree, path};
 

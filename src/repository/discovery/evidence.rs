@@ -9,7 +9,7 @@ use rustc_hash::FxHashSet;
 
 use crate::repository::discovery::deployment::StackDefinition;
 use crate::repository::discovery::facts::DiscoveredStack;
-use crate::repository::discovery::world::DiscoveryFiles;
+use crate::repository::discovery::file_matching::DiscoveryFiles;
 
 /// The evidence for a stack, from the weakest to the strongest.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]

@@ -7,8 +7,8 @@ use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 
 use crate::deploy_tools::shell_file;
 use crate::repository::discovery::facts::DiscoveredStack;
+use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::gather::is_always_set;
-use crate::repository::discovery::world::DiscoveryFiles;
 use crate::repository::discovery::{DeployEvidence, DeployFacts, StackDefinition, Tree};
 
 /// The most deploys, or commands of one deploy, that are compared with each other.

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use crate::deploy_tools::DeployMethod;
 use crate::repository::discovery::deployment::{Origin, StackDefinition};
+use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::path;
 use crate::repository::discovery::tree::Tree;
 use crate::repository::discovery::words::split_lowercase_words;
-use crate::repository::discovery::world::DiscoveryFiles;
 use crate::repository::discovery::writes;
 
 /// Suffixes that mark an example of an env file.

@@ -11,11 +11,11 @@ use swarm_plan_core::yaml::{self, Node};
 use crate::repository::discovery::deployment::{
     ExcludedStackFile, Origin, Reason, StackDefinition,
 };
+use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::marks::without_template_ending;
 use crate::repository::discovery::purpose::{PathPurposes, PathWordMeaning, is_vendored, means};
 use crate::repository::discovery::role::{FileRole, needs_swarm};
 use crate::repository::discovery::stack_file::{StackFile, is_true};
-use crate::repository::discovery::world::DiscoveryFiles;
 use crate::repository::discovery::{path, script};
 use crate::repository::disk::discover::{Kind, kind_of};
 

@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use crate::deploy_tools::compose::DEFAULT_FILES;
-use crate::repository::discovery::kind::ScriptFormat;
+use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::path;
 use crate::repository::discovery::script::ScriptFile;
+use crate::repository::discovery::script_format::ScriptFormat;
 use crate::repository::discovery::shell::options;
-use crate::repository::discovery::world::DiscoveryFiles;
 
 /// Returns the files for which a document, or their own first comment, has a `docker compose up`.
 ///

@@ -1,11 +1,13 @@
 //! Finds the file that a deploy command names, without mistaking a file of the same name for it.
 
-use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
+use crate::repository::discovery::file_matching::{
+    DiscoveryFiles, PathMatch, SearchAmong, has_glob,
+};
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::script_facts::DeployCommand;
+use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::shell::ScriptPath;
-use crate::repository::discovery::world::{DiscoveryFiles, PathMatch, SearchAmong, has_glob};
 
 /// The extensions of templates from which a deploy generates a file.
 pub(super) const TEMPLATES: [&str; 10] =

@@ -8,7 +8,7 @@ use memchr::memmem;
 use regex::Regex;
 use swarm_plan_core::memo::Memo;
 
-use crate::models::words::edit_distance_within;
+use crate::models::message_format::edit_distance_within;
 use crate::repository::discovery::locate::TEMPLATES;
 use crate::repository::discovery::programs::ProgramAction;
 use crate::repository::discovery::shell::{SedSubstitution, substitutions, used};

@@ -3,9 +3,9 @@
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::repository::discovery::facts::DiscoveredStack;
+use crate::repository::discovery::file_matching::{DiscoveryFiles, has_glob};
 use crate::repository::discovery::script_facts::{DeployCommand, ScriptFacts, StackFileArgument};
 use crate::repository::discovery::shell::ScriptPath;
-use crate::repository::discovery::world::{DiscoveryFiles, has_glob};
 use crate::repository::discovery::{DeployEvidence, DeployRoute, path, placeholder};
 
 /// A file that a command would deploy if it existed. Paths are relative to the root.

@@ -32,26 +32,25 @@ mod doubt;
 mod earlier;
 mod evidence;
 mod facts;
-mod followed;
+mod file_matching;
 mod forgotten_variables;
 mod gather;
 mod heuristics;
 mod instructions;
 mod inventory;
-pub(crate) mod kind;
 mod label;
 mod listed;
 mod locate;
 mod marks;
 mod missing_files;
 mod neighbors;
-mod open;
 mod overview;
 mod parts;
 pub(crate) mod path;
 mod pattern;
 mod placeholder;
 pub(crate) mod programs;
+mod project;
 mod purpose;
 mod read;
 mod refused;
@@ -61,6 +60,8 @@ mod route;
 mod scan;
 mod script;
 mod script_facts;
+pub(crate) mod script_format;
+mod script_results;
 mod settings;
 mod shell;
 mod skipped;
@@ -69,7 +70,6 @@ mod steps;
 mod tree;
 mod unknown;
 mod words;
-mod world;
 mod writes;
 
 pub use crate::compat::WithMade;
@@ -78,6 +78,7 @@ pub use deployment::{ExcludedStackFile, Found, Origin, Reason, StackDefinition};
 pub use earlier::name_of;
 pub(crate) use evidence::DeployEvidence;
 pub(crate) use facts::DeployFacts;
+pub(crate) use file_matching::{is_match, is_specific};
 pub use inventory::{Inventories, is_named_inventory};
 pub(crate) use inventory::{SkippedInventory, mark_as_assumed};
 pub(crate) use label::{DeployId, Qualifier, is_in_label, label};
@@ -85,8 +86,8 @@ pub(crate) use marks::{looks_like_mark, template_marks};
 pub(crate) use missing_files::AbsentFile;
 pub use neighbors::{Home, deployed_by, neighbors};
 pub(crate) use neighbors::{NeighborCandidate, ingress_ports, related_stacks};
-pub use open::{Failure, Project, root_of};
 pub(crate) use overview::{DeployGap, RepositoryOverview, ScriptReads};
+pub use project::{Failure, Project, root_of};
 pub(crate) use purpose::is_retired;
 pub(crate) use resolve::is_template;
 pub(crate) use route::{DeployRoute, DeploySite};
@@ -98,7 +99,6 @@ pub(crate) use skipped::{SkippedFile, is_stack_template};
 pub(crate) use stack_file::resembles_stack;
 pub use tree::Tree;
 pub(crate) use words::EnvironmentSet;
-pub(crate) use world::{is_match, is_specific};
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -110,12 +110,12 @@ use crate::deploy_tools::{SourceCode, Tool};
 use crate::repository::discovery::command_names::CommandNames;
 use crate::repository::discovery::declared::StackDeclarations;
 use crate::repository::discovery::facts::DiscoveredStack;
+use crate::repository::discovery::file_matching::{DiscoveryFiles, SearchAmong};
 use crate::repository::discovery::heuristics::RepositoryContext;
-use crate::repository::discovery::kind::ScriptFormat;
 use crate::repository::discovery::read::ClassifiedFiles;
 use crate::repository::discovery::script::ScriptFile;
 use crate::repository::discovery::script_facts::{DeployCommand, ScriptFacts};
-use crate::repository::discovery::world::{DiscoveryFiles, SearchAmong};
+use crate::repository::discovery::script_format::ScriptFormat;
 use crate::repository::disk::walk::link_target;
 
 // The released API also has these names.
@@ -305,7 +305,7 @@ fn interpret_scripts(
             || commands.are_called_in(&script.text)
     };
 
-    followed::follow(world, &relevant.collect::<Vec<_>>(), may_deploy)
+    script_results::follow(world, &relevant.collect::<Vec<_>>(), may_deploy)
 }
 
 /// Maps each file that cannot be checked to the missing or generated file that it is deployed with.

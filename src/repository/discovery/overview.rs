@@ -7,11 +7,11 @@ use std::sync::Arc;
 use indexmap::IndexMap;
 use rustc_hash::FxHashSet;
 
+use crate::repository::discovery::file_matching::{DiscoveryFiles, SearchAmong, is_specific};
 use crate::repository::discovery::purpose::PathPurposes;
 use crate::repository::discovery::script_facts::{
     DeployCommand, GeneratedFile, ScriptFacts, StackFileArgument,
 };
-use crate::repository::discovery::world::{DiscoveryFiles, SearchAmong, is_specific};
 use crate::repository::discovery::{path, placeholder};
 
 /// The files and the unresolved deploys of a repository. Paths are relative to its root.

@@ -7,8 +7,8 @@ use swarm_plan_core::yaml::{self, Node};
 
 use crate::repository::discovery::declared::StackDeclarations;
 use crate::repository::discovery::facts::DiscoveredStack;
+use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::heuristics::is_called_stack;
-use crate::repository::discovery::world::DiscoveryFiles;
 use crate::repository::discovery::{DeployEvidence, ExcludedStackFile, path, script};
 
 /// Records the parts of each stack that Compose renders, so that naming or opening a part checks that stack.

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use crate::repository::discovery::facts::DiscoveredStack;
-use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::script::ScriptFile;
+use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::words::{GENERIC, split_lowercase_words, stem_words};
 use crate::repository::discovery::{DeployEvidence, DeployRoute, deployed_by, path};
 

@@ -6,8 +6,8 @@ use swarm_plan_core::shell::deploy::CommandRefusal;
 
 use crate::deploy_tools::refused_commands::RefusedCommand;
 use crate::repository::discovery::facts::DiscoveredStack;
-use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::script_facts::{DeployCommand, ScriptFacts};
+use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::{DeployEvidence, DeployRoute, Tree};
 
 /// Records for each stack the deploy commands whose arguments Docker refuses, such as one with an unknown option.

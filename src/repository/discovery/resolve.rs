@@ -13,9 +13,11 @@ use crate::deploy_tools::{env_file, shell_file};
 use crate::repository::discovery::deployment::{Origin, StackDefinition};
 use crate::repository::discovery::evidence::DeployEvidence;
 use crate::repository::discovery::facts::{DeployFacts, DiscoveredStack};
+use crate::repository::discovery::file_matching::{
+    DiscoveryFiles, PathMatch, SearchAmong, has_glob, is_specific,
+};
 use crate::repository::discovery::forgotten_variables::CommandVariables;
 use crate::repository::discovery::heuristics;
-use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::locate::{self, TEMPLATES};
 use crate::repository::discovery::path::{self, is_yaml};
 use crate::repository::discovery::placeholder::{self, StringPart};
@@ -24,15 +26,13 @@ use crate::repository::discovery::route::DeployRoute;
 use crate::repository::discovery::script_facts::{
     DeployCommand, GeneratedFile, ScriptFacts, StackFileArgument,
 };
+use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::shell::{
     ExportedEnvironment, OutputProcessing, ProgramOutput, RenderCommand, ScriptPath,
     bind_selection, is_shell_identifier,
 };
 use crate::repository::discovery::stack_file::StackFile;
 use crate::repository::discovery::steps::UnreadSteps;
-use crate::repository::discovery::world::{
-    DiscoveryFiles, PathMatch, SearchAmong, has_glob, is_specific,
-};
 use crate::repository::disk::discover::kind_of;
 
 /// The maximum number of file combinations for one command.

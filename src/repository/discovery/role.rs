@@ -5,15 +5,15 @@ use std::collections::BTreeSet;
 use swarm_plan_core::stack::nodes::NodeSigns;
 
 use crate::deploy_tools::Tool;
+use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::heuristics::{RepositoryContext, is_sample};
-use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::purpose::{PathWordMeaning, is_retired, is_test, means};
 use crate::repository::discovery::script::ScriptFile;
+use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::stack_file::StackFile;
 use crate::repository::discovery::words::{
     EnvironmentSet, GENERIC, split_lowercase_words, stem_words,
 };
-use crate::repository::discovery::world::DiscoveryFiles;
 use crate::repository::discovery::{DeployFacts, DeployRoute, StackDefinition, path};
 
 /// What a file with services is for.

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use crate::repository::discovery::declared::StackDeclarations;
 use crate::repository::discovery::facts::DiscoveredStack;
+use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::heuristics::RepositoryContext;
 use crate::repository::discovery::purpose::{PathWordMeaning, means};
 use crate::repository::discovery::role::{is_for_production, needs_swarm};
-use crate::repository::discovery::world::DiscoveryFiles;
 use crate::repository::discovery::{
     DeployEvidence, DeployGap, ExcludedStackFile, Project, Reason, path, resembles_stack, words,
 };

@@ -11,7 +11,7 @@ use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::yaml::{self, Entry, Map, Node, Value};
 
 use crate::deploy_tools::jinja;
-use crate::models::words::closest_spelling;
+use crate::models::message_format::closest_spelling;
 use crate::repository::discovery::marks::{marks, template_marks};
 use crate::repository::discovery::resolve::is_stack_name;
 use crate::repository::discovery::role::is_named_for_swarm;
@@ -151,8 +151,11 @@ impl StackFile {
         let needs_marks = !placeholders.is_empty();
         if needs_marks {
             placeholders.extend(jinja::unread_parts(text).into_iter().map(str::to_owned));
-            document =
-                swarm_plan_core::stack::marks::parse(SourceId::default(), text, &placeholders);
+            document = swarm_plan_core::stack::substitution_markers::parse(
+                SourceId::default(),
+                text,
+                &placeholders,
+            );
         }
 
         let is_unreadable = !document.errors.is_empty();

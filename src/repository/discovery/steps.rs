@@ -3,10 +3,10 @@
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::repository::discovery::facts::DiscoveredStack;
+use crate::repository::discovery::file_matching::{DiscoveryFiles, is_specific};
 use crate::repository::discovery::programs::ProgramAction;
 use crate::repository::discovery::script_facts::{DeployCommand, RunMoment, ScriptFacts};
 use crate::repository::discovery::shell::{OutputProcessing, ScriptPath, substitutions};
-use crate::repository::discovery::world::{DiscoveryFiles, is_specific};
 use crate::repository::discovery::writes::CommandsByFile;
 use crate::repository::discovery::{path, placeholder};
 

@@ -8,14 +8,14 @@ use std::sync::Arc;
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::stack::unknown::{Candidates, Elsewhere, PartialStack, UnknownDeployInputs};
 
-use crate::models::words::is_misspelling;
+use crate::models::message_format::is_misspelling;
 use crate::repository::discovery::DeployEvidence;
 use crate::repository::discovery::deployment::{
     ExcludedStackFile, Origin, Reason, StackDefinition,
 };
 use crate::repository::discovery::facts::DiscoveredStack;
+use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::gather::{has_sample, missing_files};
-use crate::repository::discovery::kind::ScriptFormat;
 use crate::repository::discovery::locate::{copied_paths, is_download};
 use crate::repository::discovery::marks;
 use crate::repository::discovery::path;
@@ -23,7 +23,7 @@ use crate::repository::discovery::programs::is_own_program;
 use crate::repository::discovery::resolve::is_template;
 use crate::repository::discovery::script::ScriptFile;
 use crate::repository::discovery::script_facts::ScriptFacts;
-use crate::repository::discovery::world::DiscoveryFiles;
+use crate::repository::discovery::script_format::ScriptFormat;
 use crate::repository::discovery::writes;
 use crate::repository::discovery::writes::Rewrites;
 

@@ -7,11 +7,13 @@ use indexmap::IndexMap;
 use rustc_hash::{FxBuildHasher, FxHashMap, FxHashSet};
 
 use crate::repository::discovery::facts::DiscoveredStack;
+use crate::repository::discovery::file_matching::{
+    DiscoveryFiles, has_glob, is_match, is_specific,
+};
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::script_facts::{GeneratedFile, ScriptFacts};
 use crate::repository::discovery::shell::{FileEdit, ScriptPath};
-use crate::repository::discovery::world::{DiscoveryFiles, has_glob, is_match, is_specific};
 
 /// Returns whether a path is absolute, or in a directory that is not known.
 pub(super) fn is_outside(path: &str) -> bool {

@@ -5,7 +5,7 @@ use std::fmt;
 use swarm_plan_core::plural::{format_count, plural};
 use swarm_plan_core::stack::Object;
 
-use crate::models::words::{backticked, backticked_path, backticked_short_list};
+use crate::models::message_format::{backticked, backticked_path, backticked_short_list};
 use crate::rules::advice::dependents;
 
 /// One cost of an action. It is displayed as a clause that follows the advice.

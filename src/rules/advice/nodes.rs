@@ -7,7 +7,7 @@ use swarm_plan_core::value::constraint::Role;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::models::constraints::constraints;
-use crate::models::words::{backticked_path, closest_spelling};
+use crate::models::message_format::{backticked_path, closest_spelling};
 use crate::rules::advice::dependents::{AffectedDependents, Dependents};
 use crate::rules::advice::{ActionCost, Workload};
 

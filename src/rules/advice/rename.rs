@@ -4,8 +4,8 @@ use swarm_plan_core::plan::diff::{Change, Diff};
 use swarm_plan_core::stack::{Object, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
+use crate::models::message_format::backticked_snippet;
 use crate::models::mounts::{bind_source, path_contains};
-use crate::models::words::backticked_snippet;
 use crate::rules::advice::ActionCost;
 
 /// The edit that gives a config or secret a name that the swarm does not have yet.

@@ -50,7 +50,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::release::Version;
 
 use crate::models::constraints::has_unknown_constraint;
-use crate::models::words::{
+use crate::models::message_format::{
     backticked, backticked_sorted_list, closest_spelling, did_you_mean_help, spelling_fix_title,
 };
 use crate::rules::framework::assumption::Assumption;

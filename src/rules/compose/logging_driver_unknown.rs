@@ -41,7 +41,9 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::release::Version;
 
-use crate::models::words::{backticked, closest_spelling, did_you_mean_help, spelling_fix_title};
+use crate::models::message_format::{
+    backticked, closest_spelling, did_you_mean_help, spelling_fix_title,
+};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;

@@ -40,7 +40,7 @@
 use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::problem::Problem;
 
-use crate::models::words::backticked;
+use crate::models::message_format::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Mark, Rule, RuleContext, RuleImpact};

@@ -35,8 +35,10 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::capability::{KNOWN, normalize};
 
+use crate::models::message_format::{
+    backticked, closest_spelling, did_you_mean_help, spelling_fix_title,
+};
 use crate::models::services::backticked_name;
-use crate::models::words::{backticked, closest_spelling, did_you_mean_help, spelling_fix_title};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

@@ -60,10 +60,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::message_format::backticked;
 use crate::models::services::{
     is_official, parsed_image_reference, recognized_image, resolved_image_text,
 };
-use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::built::is_built;

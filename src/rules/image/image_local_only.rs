@@ -40,8 +40,8 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack, VariableUse};
 
+use crate::models::message_format::backticked;
 use crate::models::services::{backticked_name, may_be_job, parsed_image_reference};
-use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 

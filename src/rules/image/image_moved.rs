@@ -42,8 +42,8 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::image::Image;
 
+use crate::models::message_format::backticked;
 use crate::models::services::parsed_image_reference;
-use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::FailureScope;

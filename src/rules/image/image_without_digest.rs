@@ -32,8 +32,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::deploy_tools::command::SuggestedCommand;
+use crate::models::message_format::{backticked, backticked_snippet};
 use crate::models::services::parsed_image_reference;
-use crate::models::words::{backticked, backticked_snippet};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 

@@ -29,7 +29,7 @@
 use swarm_plan_core::cluster::{Kind, Problem, inventory};
 use swarm_plan_core::sentence::Sentence;
 
-use crate::models::words::{backticked, backticked_sorted_list, did_you_mean};
+use crate::models::message_format::{backticked, backticked_sorted_list, did_you_mean};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 

@@ -65,10 +65,10 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::calls::{CallTarget, ServiceCall, ServiceId, TASKS, incoming};
-use crate::models::reach::known_name;
+use crate::models::message_format::{backticked, backticked_short_list};
+use crate::models::proxy_networks::known_name;
 use crate::models::services::attached_network_keys;
 use crate::models::subject::FindingSubject;
-use crate::models::words::{backticked, backticked_short_list};
 use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Severity, Spot};
 use crate::rules::framework::finding::Finding;

@@ -52,9 +52,9 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::execution;
-use crate::models::reach::{PeerService, is_called};
+use crate::models::message_format::backticked_sorted_list;
+use crate::models::proxy_networks::{PeerService, is_called};
 use crate::models::services::{attached_network_keys, backticked_name, known_env_value};
-use crate::models::words::backticked_sorted_list;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

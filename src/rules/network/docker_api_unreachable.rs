@@ -53,9 +53,9 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::{AddressRole, HostResolution, ServiceCall};
+use crate::models::message_format::backticked;
 use crate::models::services::{backticked_name, command_line, image_basename};
 use crate::models::traefik::{TraefikProxy, proxy_of};
-use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 

@@ -50,7 +50,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::networks::attached_network_keys;
 use crate::models::calls::{CallTarget, NameKind, ServiceCall};
-use crate::models::words::{backticked, backticked_sorted_list};
+use crate::models::message_format::{backticked, backticked_sorted_list};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;

@@ -49,10 +49,10 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::networks::{attached_network_keys, is_internal};
 use crate::models::calls::{CallSource, HostResolution, ServiceCall};
+use crate::models::message_format::backticked;
 use crate::models::services::{
     backticked_name, command_line, has_unknown_network, host_port, published_port_location,
 };
-use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 

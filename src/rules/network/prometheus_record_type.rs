@@ -44,7 +44,7 @@ use swarm_plan_core::stack::Stack;
 
 use crate::models::calls::config::record_types;
 use crate::models::calls::{CallSource, ConfiguredProgram, HostResolution, TASKS};
-use crate::models::words::backticked;
+use crate::models::message_format::backticked;
 use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

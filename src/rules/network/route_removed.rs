@@ -58,9 +58,9 @@
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::value::namespace::Namespace;
 
+use crate::models::message_format::backticked_short_list;
 use crate::models::subject::FindingSubject;
 use crate::models::traefik::route_change::{RouteChange, RouteEvent};
-use crate::models::words::backticked_short_list;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::shared::traefik::outage::{subject, unexplained};

@@ -46,7 +46,7 @@ use swarm_plan_core::stack::model::{Labels, Text};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::first_host;
-use crate::models::words::backticked;
+use crate::models::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

@@ -57,10 +57,10 @@
 
 use swarm_plan_core::stack::Stack;
 
-use crate::models::reach::add_network_label;
+use crate::models::message_format::backticked;
+use crate::models::proxy_networks::add_network_label;
 use crate::models::services::attached_network_keys;
 use crate::models::traefik::{TraefikProxy, labels_of, traefik_routing_table};
-use crate::models::words::backticked;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

@@ -65,12 +65,12 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::neighbors::is_certain;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::reach::{PeerService, ProxyKind, add_network_label, is_called};
+use crate::models::message_format::{backticked, backticked_sorted_list};
+use crate::models::proxy_networks::{PeerService, ProxyKind, add_network_label, is_called};
 use crate::models::services::{attached_network_keys, backticked_name, known_replica_count};
 use crate::models::traefik::{
     ProxyView, TraefikLabels, TraefikNode, labels_of, traefik_routing_table,
 };
-use crate::models::words::{backticked, backticked_sorted_list};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;

@@ -66,9 +66,9 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::calls::{
     Balancing, CallSource, CallTarget, ConfiguredProgram, DnsAnswer, ServiceCall, TASKS,
 };
+use crate::models::message_format::backticked;
 use crate::models::services::{backticked_name, known_replica_count, may_skip_virtual_ip};
 use crate::models::traefik::{TraefikNode, labels_of};
-use crate::models::words::backticked;
 use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

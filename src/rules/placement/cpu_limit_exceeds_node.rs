@@ -45,7 +45,7 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::Text;
 
 use crate::models::constraints::has_unknown_constraint;
-use crate::models::words::backticked;
+use crate::models::message_format::backticked;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;

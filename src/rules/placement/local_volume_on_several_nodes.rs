@@ -49,9 +49,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 
 use crate::models::constraints::has_unknown_constraint;
+use crate::models::message_format::backticked;
 use crate::models::mounts::{data_mount, is_writable, local_volume};
 use crate::models::services::{known_replica_count, recognized_image};
-use crate::models::words::backticked;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;

@@ -51,10 +51,10 @@
 use swarm_plan_core::plan::{Breach, Cause, Plan};
 use swarm_plan_core::stack::Service;
 
+use crate::models::message_format::backticked;
 use crate::models::services::{
     host_port, may_be_global, may_have_one_per_node, may_start_first, recognized_image,
 };
-use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, StackOnCluster};
 use crate::rules::framework::rule::{RuleImpact, SimulationView};

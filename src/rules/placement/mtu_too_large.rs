@@ -50,7 +50,7 @@ use swarm_plan_core::source::Spanned;
 use swarm_plan_core::stack::model::Network;
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::models::words::backticked;
+use crate::models::message_format::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;

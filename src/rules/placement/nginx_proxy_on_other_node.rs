@@ -51,9 +51,9 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::value::keyword::ServiceMode;
 
 use crate::models::constraints::parsed_constraints;
-use crate::models::reach::{PeerService, ProxyKind};
+use crate::models::message_format::backticked;
+use crate::models::proxy_networks::{PeerService, ProxyKind};
 use crate::models::services::backticked_name;
-use crate::models::words::backticked;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::StackOnCluster;

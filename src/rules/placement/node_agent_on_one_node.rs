@@ -36,9 +36,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::message_format::backticked;
 use crate::models::mounts::{bind_source, path_contains};
 use crate::models::services::{host_port, may_be_global, resolved_image_text};
-use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;

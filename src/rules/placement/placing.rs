@@ -15,7 +15,7 @@ use swarm_plan_core::swarm::spec::Mode;
 use swarm_plan_core::value::constraint::{Key, Operator};
 
 use crate::models::constraints::{ParsedConstraint, parsed_constraints};
-use crate::models::words::backticked;
+use crate::models::message_format::backticked;
 use crate::rules::framework::rule::StackOnCluster;
 use crate::rules::image::image_platform_unsupported::excludes_all_nodes;
 use crate::rules::placement::constraint_unsatisfiable::has_static_error;

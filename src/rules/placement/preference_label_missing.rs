@@ -47,7 +47,7 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::known_items;
 
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::words::{backticked, did_you_mean};
+use crate::models::message_format::{backticked, did_you_mean};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::placement::placing::label_in_other_case;

@@ -60,7 +60,7 @@ use swarm_plan_core::stack::neighborhood::NeighborKey;
 use swarm_plan_core::stack::neighbors::NeighborStack;
 use swarm_plan_core::stack::neighbors::SameSwarmEvidence;
 
-use crate::models::words::backticked;
+use crate::models::message_format::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};

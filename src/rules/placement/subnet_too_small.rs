@@ -62,8 +62,8 @@ use swarm_plan_core::stack::model::{is_true, text};
 use swarm_plan_core::stack::nodes::SwarmNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::message_format::backticked;
 use crate::models::services::{known_replica_count, may_skip_virtual_ip};
-use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;

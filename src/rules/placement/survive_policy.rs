@@ -57,7 +57,7 @@ use swarm_plan_core::plan::{DisplacedTask, reserves};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 
-use crate::models::words::backticked;
+use crate::models::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, StackOnCluster};
 use crate::rules::framework::rule::{RuleImpact, SimulationView};

@@ -67,9 +67,9 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::swarm::spec::PortConfig;
 
 use crate::models::calls::published::{PortNeed, PublishedPort};
+use crate::models::message_format::{backticked, backticked_short_list};
 use crate::models::services::{attached_network_keys, services_key_span};
 use crate::models::subject::FindingSubject;
-use crate::models::words::{backticked, backticked_short_list};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 

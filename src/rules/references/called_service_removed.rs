@@ -72,8 +72,8 @@ use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
 use crate::models::calls::broken::{LostName, lost_names};
 use crate::models::calls::{AddressRole, ServiceCall, incoming};
+use crate::models::message_format::backticked;
 use crate::models::services::services_key_span;
-use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 

@@ -44,8 +44,8 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::execution::commands;
 use crate::models::files::{config_path, secret_path};
+use crate::models::message_format::backticked_path;
 use crate::models::services::resolved_image_text;
-use crate::models::words::backticked_path;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::built::unmodified_image_assumption;

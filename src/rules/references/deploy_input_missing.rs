@@ -54,9 +54,9 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::Span;
 
 use crate::models::files::mention;
+use crate::models::message_format::{backticked, backticked_path, backticked_short_list};
 use crate::models::services::services_key_span;
 use crate::models::subject::FindingSubject;
-use crate::models::words::{backticked, backticked_path, backticked_short_list};
 use crate::rules::framework::change::LostInput;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::Finding;

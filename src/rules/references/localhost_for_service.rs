@@ -41,10 +41,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::{AddressRole, CallSource, HostResolution, ServiceCall};
+use crate::models::message_format::backticked;
 use crate::models::services::{
     attached_network_keys, backticked_name, image_basename, recognized_image,
 };
-use crate::models::words::backticked;
 use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

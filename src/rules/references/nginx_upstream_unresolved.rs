@@ -72,10 +72,10 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::{CallSource, ConfiguredProgram, HostResolution, ServiceCall};
 use crate::models::files::config_path;
+use crate::models::message_format::backticked;
 use crate::models::services::{
     backticked_name, command_line, known_replica_count, resolved_image_text,
 };
-use crate::models::words::backticked;
 use crate::rules::advice::{SuggestedAction, with_file_edit_caveat};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

@@ -44,9 +44,9 @@ use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::files::{config_path, may_exist};
+use crate::models::message_format::backticked_path;
 use crate::models::mounts::{bind_source, file_extension, path_contains};
 use crate::models::services::{backticked_name, command_line};
-use crate::models::words::backticked_path;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 

@@ -44,8 +44,8 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::execution::{ExecutedFile, programs};
 use crate::models::files::{config_path, secret_path};
+use crate::models::message_format::backticked_path;
 use crate::models::services::resolved_image_text;
-use crate::models::words::backticked_path;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};

@@ -42,7 +42,7 @@
 use swarm_plan_core::stack::Stack;
 
 use crate::models::calls::{AddressRole, HostResolution, TASKS};
-use crate::models::words::{backticked, closest_spelling, did_you_mean_help};
+use crate::models::message_format::{backticked, closest_spelling, did_you_mean_help};
 use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

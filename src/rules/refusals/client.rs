@@ -13,10 +13,10 @@ use swarm_plan_core::value::{cpus, env_file, mount, shlex};
 use swarm_plan_core::yaml::Correction;
 
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::subject::FindingSubject;
-use crate::models::words::{
+use crate::models::message_format::{
     backticked, backticked_snippet, closest_spelling, did_you_mean, spelling_fix_title,
 };
+use crate::models::subject::FindingSubject;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::{Edit, Fix};
 use crate::rules::framework::edit::Patch;

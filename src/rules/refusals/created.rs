@@ -6,7 +6,7 @@ use swarm_plan_core::stack::model::{FileObject, Text, is_true};
 use swarm_plan_core::stack::nodes::SwarmNodes;
 use swarm_plan_core::stack::{Object, Stack};
 
-use crate::models::words::backticked;
+use crate::models::message_format::backticked;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::refusals::table;

@@ -6,7 +6,7 @@ use swarm_plan_core::yaml::{Node, Value};
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::models::files::is_same_secret;
-use crate::models::words::{
+use crate::models::message_format::{
     self as word, backticked, did_you_mean_help, did_you_mean_of_swarm, nearest_object,
     spelling_fix_title, unreadable,
 };

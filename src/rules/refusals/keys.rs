@@ -6,8 +6,8 @@ use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::yaml::Node;
 
 use crate::deploy_tools::convert::{CPU_PERIOD, MOVED_KEYS};
+use crate::models::message_format::{backticked, did_you_mean_help};
 use crate::models::subject::FindingSubject;
-use crate::models::words::{backticked, did_you_mean_help};
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment};
 use crate::rules::framework::rule::RuleContext;

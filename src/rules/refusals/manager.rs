@@ -11,7 +11,7 @@ use swarm_plan_core::value::constraint::{self, Reason};
 use swarm_plan_core::value::image;
 
 use crate::models::constraints::{RESERVE, is_resource};
-use crate::models::words::backticked;
+use crate::models::message_format::backticked;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::client::credentials;

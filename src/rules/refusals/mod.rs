@@ -40,8 +40,8 @@ use swarm_plan_core::stack::check::ViolationKind;
 use swarm_plan_core::stack::fact::{Other, StackProblemDetails};
 use swarm_plan_core::stack::problem::Problem;
 
+use crate::models::message_format::backticked;
 use crate::models::subject::FindingSubject;
-use crate::models::words::backticked;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::finding::Help;

@@ -2,7 +2,7 @@
 
 use swarm_plan_core::plural;
 
-use crate::models::words::backticked;
+use crate::models::message_format::backticked;
 use crate::rules::refusals::{FindingWording, words};
 
 pub(super) fn port(text: &str) -> FindingWording {

@@ -6,7 +6,9 @@ use swarm_plan_core::stack::keys::{Names, Type};
 use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::yaml::Node;
 
-use crate::models::words::{backticked, backticked_sorted_list, did_you_mean, spelling_fix_title};
+use crate::models::message_format::{
+    backticked, backticked_sorted_list, did_you_mean, spelling_fix_title,
+};
 use crate::rules::framework::edit::{Patch, YamlCursor};
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::near;

@@ -87,11 +87,11 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::namespace::Namespace;
 
+use crate::models::message_format::{backticked, backticked_sorted_list};
 use crate::models::services::{
     backticked_name, command_line, has_known_healthcheck, may_be_job, rolls_back,
     start_first_setting, update_config_of,
 };
-use crate::models::words::{backticked, backticked_sorted_list};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::rollout::partial_release::PartialRelease;

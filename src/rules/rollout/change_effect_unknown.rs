@@ -64,9 +64,9 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Stack;
 
 use crate::models::files::mention;
+use crate::models::message_format::{backticked, backticked_path, backticked_short_list};
 use crate::models::services::services_key_span;
 use crate::models::subject::FindingSubject;
-use crate::models::words::{backticked, backticked_path, backticked_short_list};
 use crate::rules::framework::change::{ChangeDoubt, LostInput, ScriptError, UncheckedFile};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::Finding;

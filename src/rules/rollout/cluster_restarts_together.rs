@@ -52,7 +52,7 @@
 use rustc_hash::FxHashSet;
 use swarm_plan_core::plan::diff::Diff;
 
-use crate::models::words::backticked_sorted_list;
+use crate::models::message_format::backticked_sorted_list;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::rollout::restarts::{RestartedService, SEE_STEPS};

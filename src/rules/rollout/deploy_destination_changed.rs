@@ -43,8 +43,8 @@
 
 use swarm_plan_core::plan::diff::Diff;
 
+use crate::models::message_format::{backticked, backticked_path};
 use crate::models::services::services_key_span;
-use crate::models::words::{backticked, backticked_path};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 

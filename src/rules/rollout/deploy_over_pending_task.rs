@@ -75,8 +75,8 @@ use swarm_plan_core::cluster::{Cluster, NodeStatus};
 use swarm_plan_core::plan::diff::Diff;
 
 use crate::deploy_tools::command::SuggestedCommand;
+use crate::models::message_format::backticked;
 use crate::models::services::{backticked_name, known_replica_count, may_be_job};
-use crate::models::words::backticked;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};

@@ -92,8 +92,8 @@ use swarm_plan_core::plan::undo::UndoTarget;
 use swarm_plan_core::swarm::lifetime::Lifetime;
 
 use crate::models::manual_change::without_digest;
+use crate::models::message_format::{backticked, backticked_snippet};
 use crate::models::services::known_replica_count;
-use crate::models::words::{backticked, backticked_snippet};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};

@@ -46,8 +46,8 @@ use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::HostResolution;
+use crate::models::message_format::backticked;
 use crate::models::traefik::{TraefikObject, TraefikSection, labels_of};
-use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::health::{HealthCommand, health_calls};

@@ -62,7 +62,7 @@ use swarm_plan_core::image::facts::Access;
 use swarm_plan_core::plan::diff::{Change, Diff, ServiceNote};
 
 use crate::models::manual_change::{IMAGE_PATH, is_same_image, overwritten, without_digest};
-use crate::models::words::{backticked, backticked_snippet};
+use crate::models::message_format::{backticked, backticked_snippet};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 

@@ -45,8 +45,8 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use crate::models::message_format::backticked;
 use crate::models::services::{services_key_span, unconfirmed_stack_name};
-use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::{Finding, Help};

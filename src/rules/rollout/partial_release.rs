@@ -8,7 +8,7 @@ use swarm_plan_core::stack::Stack;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::deploy_tools::{DeployFlags, ResolveImage};
-use crate::models::words::{backticked, backticked_sorted_list};
+use crate::models::message_format::{backticked, backticked_sorted_list};
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::rollout::prospect::down_callee;

@@ -9,7 +9,7 @@ use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::lifetime::is_migration;
 
-use crate::models::words::backticked;
+use crate::models::message_format::backticked;
 use crate::rules::framework::rule::RuleContext;
 
 /// The end of the help for a warning that the user may know to be outdated.

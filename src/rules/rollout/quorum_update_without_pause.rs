@@ -44,11 +44,11 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::message_format::backticked;
 use crate::models::services::{
     has_known_healthcheck, known_replica_count, recognized_image, service_report_location,
     update_config_of,
 };
-use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 

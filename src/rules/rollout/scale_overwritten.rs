@@ -57,7 +57,7 @@
 use swarm_plan_core::plan::diff::{Diff, FieldNote};
 
 use crate::models::manual_change::{REPLICAS_PATH, overwritten};
-use crate::models::words::backticked;
+use crate::models::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 

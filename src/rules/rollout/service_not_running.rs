@@ -71,7 +71,7 @@ use swarm_plan_core::plan::diff::{Change, Diff, Outcome, Remark, RetryKind, Serv
 use swarm_plan_core::plural::format_count;
 
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::words::backticked;
+use crate::models::message_format::backticked;
 use crate::rules::advice::force_restart_advice;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;

@@ -58,13 +58,13 @@ use swarm_plan_core::value::keyword::UpdateOrder;
 
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::constraints::parsed_constraints;
+use crate::models::message_format::backticked;
 use crate::models::mounts::{
     builtin_sqlite_path, data_mount, has_one_writer, innermost_mount, is_writable,
 };
 use crate::models::services::{
     self, has_unknown_variable, known_replica_count, start_first_setting, unconfirmed_stack_name,
 };
-use crate::models::words::backticked;
 use crate::rules::advice::{SuggestedAction, stack_placeholder_hint};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;

@@ -35,10 +35,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::is_true;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::message_format::backticked;
 use crate::models::services::{
     host_port, known_replica_count, may_start_first, recognized_image, service_report_location,
 };
-use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 

@@ -49,8 +49,8 @@ use swarm_plan_core::stack::model::Variable;
 use swarm_plan_core::stack::placeholder;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::message_format::backticked;
 use crate::models::services::resolved_image_text;
-use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

@@ -7,8 +7,8 @@ use swarm_plan_core::stack::exposure::{Exposure, Section};
 use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack, VariableUse};
 
+use crate::models::message_format::{backticked, backticked_snippet};
 use crate::models::services::command_line;
-use crate::models::words::{backticked, backticked_snippet};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Help};

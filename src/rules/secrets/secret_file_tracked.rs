@@ -54,7 +54,7 @@ use swarm_plan_core::stack::model::is_true;
 use swarm_plan_core::value::shell::argument;
 
 use crate::models::files::as_typed;
-use crate::models::words::{backticked, backticked_snippet};
+use crate::models::message_format::{backticked, backticked_snippet};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

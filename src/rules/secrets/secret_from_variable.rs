@@ -47,7 +47,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::interpolation::{VariableUse, substitute};
 
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::words::{backticked, backticked_snippet};
+use crate::models::message_format::{backticked, backticked_snippet};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::secrets::leak::{GENERAL, other_reader};

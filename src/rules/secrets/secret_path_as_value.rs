@@ -58,8 +58,8 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::files::secret_path;
+use crate::models::message_format::backticked;
 use crate::models::services::{recognized_image, resolved_image_text};
-use crate::models::words::backticked;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;

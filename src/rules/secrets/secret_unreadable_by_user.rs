@@ -40,7 +40,7 @@ use swarm_plan_core::source::{Named, Spanned};
 use swarm_plan_core::stack::model::{FileReference, Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::words::backticked;
+use crate::models::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::finding::Finding;

@@ -54,6 +54,7 @@ use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::message_format::backticked;
 use crate::models::services::{
     backticked_name, has_unknown_option, published_port_location, resolved_image_text,
 };
@@ -61,7 +62,6 @@ use crate::models::traefik::{
     TraefikSection, arguments, effective_startup_options, labels_of, proxy_of,
     traefik_routing_table,
 };
-use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Help};

@@ -67,9 +67,9 @@ use indexmap::IndexSet;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::plural::joined;
 
+use crate::models::message_format::backticked;
 use crate::models::subject::FindingSubject;
 use crate::models::traefik::route_change::{RouteChange, RouteEvent};
-use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::shared::traefik::outage::{subject, unexplained};

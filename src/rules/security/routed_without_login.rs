@@ -59,12 +59,12 @@ use swarm_plan_core::image::is_open_page;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::message_format::{backticked, backticked_snippet};
 use crate::models::mounts::has_unknown_target;
 use crate::models::services::{has_unknown_option, has_unknown_variable, resolved_image_text};
 use crate::models::traefik::{
     ProxyView, TraefikDefinition, TraefikProtocol, TraefikSection, traefik_routing_table,
 };
-use crate::models::words::{backticked, backticked_snippet};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 

@@ -34,9 +34,9 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::message_format::backticked;
 use crate::models::mounts::{host_path, is_read_only, is_writable, path_contains};
 use crate::models::services::backticked_name;
-use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 

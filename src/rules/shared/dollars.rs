@@ -6,7 +6,7 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::model::{Text, Variable};
 use swarm_plan_core::stack::{Stack, VariableUse};
 
-use crate::models::words::backticked;
+use crate::models::message_format::backticked;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
 

@@ -47,11 +47,11 @@ use swarm_plan_core::stack::model::{Mount, is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::MountType;
 
+use crate::models::message_format::{backticked, backticked_snippet};
 use crate::models::mounts::{could_mount, find_volume_declaration, path_contains};
 use crate::models::services::{
     known_env_value, known_replica_count, recognized_image, service_report_location,
 };
-use crate::models::words::{backticked, backticked_snippet};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;

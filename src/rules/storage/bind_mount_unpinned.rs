@@ -47,9 +47,9 @@ use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::MountType;
 
+use crate::models::message_format::backticked_path;
 use crate::models::mounts::{host_path, path_contains};
 use crate::models::services::{backticked_name, may_be_global};
-use crate::models::words::backticked_path;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 

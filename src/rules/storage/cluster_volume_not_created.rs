@@ -44,8 +44,8 @@ use swarm_plan_core::stack::{Object, Service, Stack, Volume};
 use swarm_plan_core::value::keyword::MountType;
 
 use crate::deploy_tools::command::SuggestedCommand;
+use crate::models::message_format::backticked;
 use crate::models::mounts::find_volume_declaration;
-use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 

@@ -52,12 +52,12 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::message_format::backticked;
 use crate::models::mounts::{could_mount, has_one_writer, path_contains};
 use crate::models::services::{
     backticked_name, has_unknown_option, has_unknown_variable, recognized_image,
     service_report_location,
 };
-use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;

@@ -46,9 +46,9 @@ use swarm_plan_core::stack::model::Mount;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::MountType;
 
+use crate::models::message_format::backticked;
 use crate::models::mounts::{find_volume_declaration, path_contains};
 use crate::models::services::recognized_image;
-use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

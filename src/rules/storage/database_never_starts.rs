@@ -40,10 +40,10 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{Text, Variable};
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::message_format::backticked_snippet;
 use crate::models::services::{
     has_unknown_variable, recognized_image, resolved_image_text, service_report_location,
 };
-use crate::models::words::backticked_snippet;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 

@@ -54,8 +54,8 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::MountType;
 
 use crate::models::files::{config_path, secret_path};
+use crate::models::message_format::backticked_path;
 use crate::models::services::may_be_on_windows;
-use crate::models::words::backticked_path;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

@@ -68,9 +68,9 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::swarm::spec::ContainerSpec;
 
+use crate::models::message_format::backticked;
 use crate::models::mounts::data_mount;
 use crate::models::services::backticked_name;
-use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::shared::built::known_or_base;

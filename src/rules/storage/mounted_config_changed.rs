@@ -72,12 +72,12 @@ use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_core::yaml;
 
 use crate::deploy_tools::command::SuggestedCommand;
+use crate::models::message_format::{backticked_path, backticked_short_list};
 use crate::models::mounts::file_extension;
 use crate::models::services::{
     backticked_name, command_line, known_replica_count, unconfirmed_stack_name,
 };
 use crate::models::traefik::proxy_of;
-use crate::models::words::{backticked_path, backticked_short_list};
 use crate::rules::advice::{SuggestedAction, Workload, stack_placeholder_hint};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};

@@ -51,9 +51,9 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::{Mount, is_true};
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 
+use crate::models::message_format::{backticked, backticked_short_list};
 use crate::models::mounts::{is_writable, local_volume};
 use crate::models::services::may_be_global;
-use crate::models::words::{backticked, backticked_short_list};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

@@ -2,7 +2,7 @@
 
 use swarm_plan_core::plan::diff::{Diff, Field, Object, Outcome};
 
-use crate::models::words::backticked;
+use crate::models::message_format::backticked;
 use crate::rules::advice::new_name;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::swarm::rename_fix;

@@ -43,8 +43,8 @@ use swarm_plan_core::plan::{self, Cause};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use crate::models::message_format::backticked;
 use crate::models::services::unconfirmed_stack_name;
-use crate::models::words::backticked;
 use crate::rules::advice::{SuggestedAction, stack_placeholder_hint};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;

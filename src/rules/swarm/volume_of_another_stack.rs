@@ -57,7 +57,7 @@ use swarm_plan_core::stack::neighbors::NeighborStack;
 use swarm_plan_core::value::keyword::MountType;
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::models::words::backticked;
+use crate::models::message_format::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

@@ -39,7 +39,7 @@ use std::collections::BTreeSet;
 use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::{Stack, VariableUse};
 
-use crate::models::words::backticked;
+use crate::models::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 

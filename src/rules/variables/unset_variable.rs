@@ -49,8 +49,10 @@ use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::{Span, ValueLocation};
 use swarm_plan_core::stack::{Stack, StackProblemDetails, VariableUse};
 
+use crate::models::message_format::{
+    backticked, did_you_mean_help, is_misspelling, spelling_fix_title,
+};
 use crate::models::subject::FindingSubject;
-use crate::models::words::{backticked, did_you_mean_help, is_misspelling, spelling_fix_title};
 use crate::rules::framework::diagnostic::{ALSO_HERE, Severity};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

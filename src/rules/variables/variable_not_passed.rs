@@ -56,7 +56,7 @@ use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 use swarm_plan_core::stack::{Stack, VariableUse};
 
-use crate::models::words::{backticked, backticked_sorted_list};
+use crate::models::message_format::{backticked, backticked_sorted_list};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::framework::shared_cause::SharedCause;

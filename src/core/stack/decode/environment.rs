@@ -9,9 +9,9 @@ use crate::source::{SourceId, SourceMapping, Span, Spanned, Unreadable, ValueLoc
 use crate::stack::decode::fields::scalar_text;
 use crate::stack::decode::{FieldsToDecode, StackDecoder, key_text};
 use crate::stack::fact::StackProblemDetails;
-use crate::stack::marks;
 use crate::stack::model::{Text, Texts, Variable};
 use crate::stack::placeholder::is_filled_by_tool;
+use crate::stack::substitution_markers;
 use crate::value::env_file;
 use crate::yaml::Value;
 
@@ -156,7 +156,7 @@ impl StackDecoder<'_> {
 
         for Variable { name, value, .. } in variables {
             let Some(value) = value.as_mut().filter(|it| is_filled_by_tool(it)) else { continue };
-            let name = marks::name(name);
+            let name = substitution_markers::name(name);
             value.value = format!("${{{name}}}");
             value.place.written = SourceMapping::Interpolated { unset: true };
             self.unknown.names.extend([&name]);

@@ -6,7 +6,7 @@ use rustc_hash::FxHashMap;
 
 use super::{Exposure, Section, has_shape};
 use crate::source::{SourceId, Sources};
-use crate::stack::{Stack, marks};
+use crate::stack::{Stack, substitution_markers};
 
 /// Removes the exposures that the deploy fills in, such as `{{ password }}`, and those in configs that a
 /// task replaces when it starts. `scripts` are the contents of the configs that run `sed`.
@@ -29,9 +29,9 @@ pub(super) fn remove(
         let source = exposure.span.source;
         let range = exposure.span.range();
         let text = &sources.get(source).text;
-        let marks = marks_by_source
-            .entry(source)
-            .or_insert_with(|| marks::find(text, &stack.unknown.substitution_markers));
+        let marks = marks_by_source.entry(source).or_insert_with(|| {
+            substitution_markers::find(text, &stack.unknown.substitution_markers)
+        });
         let is_marked = is_filled_in(text, &range, marks);
 
         let value = text.get(range).unwrap_or_default();

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
 use swarm_plan_core::source::{self, Files, SourceId, Sources, Span, go_error, normalize_path};
-use swarm_plan_core::stack::marks;
+use swarm_plan_core::stack::substitution_markers;
 use swarm_plan_core::stack::unknown::PartialStack;
 use swarm_plan_core::yaml::{Entry, Map, Node, Value};
 
@@ -94,7 +94,8 @@ struct Reader<'a> {
 impl Reader<'_> {
     fn parse(&mut self, source: SourceId) {
         let marks = &self.request.environment.unknown().substitution_markers;
-        let mut document = marks::parse(source, &self.sources.get(source).text, marks);
+        let mut document =
+            substitution_markers::parse(source, &self.sources.get(source).text, marks);
         // Compose accepts an empty override.
         if document.root.is_null() && !self.project.documents.is_empty() {
             document.root.value = Value::Map(Map::default());

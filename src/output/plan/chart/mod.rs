@@ -14,7 +14,7 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 use crate::analysis::requests::InboundRoutes;
 use crate::output::forecast::Downtime;
 use crate::output::plan::chart::bar::Handover;
-use crate::output::plan::words;
+use crate::output::plan::wording;
 use crate::output::text::comma_list_abbreviated;
 
 /// The maximum number of services in a chart.
@@ -60,13 +60,13 @@ impl UpdateChart {
             end: shown.iter().map(|it| end_of(it)).max()?,
             services: shown.iter().map(|it| ChartService::new(plan, entrances, it)).collect(),
             omitted_services: updates.len() - shown.len(),
-            crashes: by_result(plan, shown, words::crash_result),
+            crashes: by_result(plan, shown, wording::crash_result),
             unhealthy: by_result(plan, shown, |spec, update| {
-                words::unhealthy_result(spec, update, entrances)
+                wording::unhealthy_result(spec, update, entrances)
             }),
             assumptions: vec![
                 "Swarm replaces the tasks of a service in a random order.".to_owned(),
-                words::assumed(plan.assumptions),
+                wording::assumed(plan.assumptions),
                 "Use --assume to adjust them.".to_owned(),
             ],
         })
@@ -89,8 +89,8 @@ impl ChartService {
                 .downtime(plan, update)
                 .filter(|it| matches!(it, Downtime::StaleRoutes { .. }))
                 .map(|it| format!("Effect on clients: {it}.")),
-            words::delay(spec),
-            words::health(spec, update, plan.assumptions),
+            wording::delay(spec),
+            wording::health(spec, update, plan.assumptions),
         ];
         Self {
             title: plan.services[update.service].name.to_owned(),
@@ -134,7 +134,7 @@ pub(super) fn update_title(plan: &Plan, update: &Update) -> String {
         Some(done) if !update.never_ends() => format!("takes about {}", format_duration(done)),
         _ => "cannot finish".to_owned(),
     };
-    format!("{}: {}, {duration}", plan.services[update.service].name, words::pace(update))
+    format!("{}: {}, {duration}", plan.services[update.service].name, wording::pace(update))
 }
 
 fn end_of(update: &Update) -> u64 {

@@ -19,7 +19,7 @@ use crate::output::finding::FindingBlock;
 use crate::output::finding::group_by_remedy;
 use crate::output::plan::html::map::ServiceMap;
 use crate::output::plan::report::{PlanSummary, SwarmSummary, swarm_result, table_after};
-use crate::output::plan::{ShownSections, SwarmPlan, human, json, words};
+use crate::output::plan::{ShownSections, SwarmPlan, human, json, wording};
 use crate::output::reported_finding::{DisprovedPart, verdict_word};
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::TableCell;
@@ -160,7 +160,7 @@ fn answer(swarm: &SwarmSummary, map: Option<&ServiceMap>) -> Value {
     json!({
         "fault": verdict_word(planned.fault()),
         "hides_nodes": planned.hides_nodes(),
-        "assumed_nodes": words::assumed_nodes(planned),
+        "assumed_nodes": wording::assumed_nodes(planned),
         "result": { "verdict": verdict_word(planned.status.into()), "text": swarm_result(planned) },
         "findings": findings(planned),
         "map": map,
@@ -169,8 +169,8 @@ fn answer(swarm: &SwarmSummary, map: Option<&ServiceMap>) -> Value {
         "notes": swarm.service_notes,
         "nodes": swarm.nodes.as_ref().map(|it| json!({ "heads": it.heads, "rows": rows_json(&it.rows) })),
         "advice": swarm.advice(),
-        "after_deploy": words::after_deploy(planned.plan),
-        "about_nodes": planned.assumed_nodes.map(|it| format!("Not checked: {}.", words::unknown_nodes(it))),
+        "after_deploy": wording::after_deploy(planned.plan),
+        "about_nodes": planned.assumed_nodes.map(|it| format!("Not checked: {}.", wording::unknown_nodes(it))),
     })
 }
 

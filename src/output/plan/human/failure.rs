@@ -11,7 +11,7 @@ use swarm_plan_core::plural::format_count;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::plan::page::TerminalPage;
-use crate::output::plan::words::{self, FailureRow};
+use crate::output::plan::wording::{self, FailureRow};
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::{ColumnTable, TableCell};
 use crate::output::text::{join_abbreviated, join_abbreviated_with_or};
@@ -37,16 +37,16 @@ pub(super) fn write_asked(
     let Some(failure) = plan.what_if.as_ref().filter(is_affected) else { return Ok(()) };
 
     page.blank()?;
-    let lost = words::lost(plan, &failure.lost);
+    let lost = wording::lost(plan, &failure.lost);
     page.title(&format!("If {lost}:"))?;
 
     let mut rows = Vec::new();
     for hit in failure.hits.iter().take(MOST) {
-        rows.push((plan.services[hit.service].name.to_owned(), words::hit(plan, failure, hit)));
+        rows.push((plan.services[hit.service].name.to_owned(), wording::hit(plan, failure, hit)));
         let details = [
-            words::dead_address(plan, failure.moves_of(hit.service)),
-            words::affected(plan, hit, dependents),
-            words::new_nodes(plan, failure.moves_of(hit.service)),
+            wording::dead_address(plan, failure.moves_of(hit.service)),
+            wording::affected(plan, hit, dependents),
+            wording::new_nodes(plan, failure.moves_of(hit.service)),
         ];
         rows.extend(details.into_iter().flatten().map(|it| (String::new(), it)));
     }
@@ -56,9 +56,9 @@ pub(super) fn write_asked(
         page.line(2, &format!("and {}", format_count(failure.hits.len() - MOST, "more service")))?;
     }
     if plan.first_moved_port().is_some() {
-        page.line(0, words::KEEP_ADDRESS)?;
+        page.line(0, wording::KEEP_ADDRESS)?;
     }
-    if let Some(text) = words::chance(plan) {
+    if let Some(text) = wording::chance(plan) {
         page.line(0, &text)?;
     }
     write_rebalance_advice(plan, swarm, &[failure], page)
@@ -108,7 +108,7 @@ pub(super) fn write(
         return Ok(());
     }
 
-    let matrix = words::matrix(plan, &listed_failures, fault);
+    let matrix = wording::matrix(plan, &listed_failures, fault);
     let rows = rows(plan, &listed_failures, &matrix.lines);
     write_parts(plan, &rows, &matrix.services[..matrix.services.len().min(MOST)], page)?;
 
@@ -140,11 +140,11 @@ fn write_reasons(plan: &Plan, failures: &[&Failure], page: &mut TerminalPage) ->
         for task in &failure.moves {
             if explained.len() < MOST
                 && !explained.contains(&task.service)
-                && let Some(reason) = words::reason(plan, task)
+                && let Some(reason) = wording::reason(plan, task)
             {
                 explained.insert(task.service);
                 let (name, event) =
-                    (plan.services[task.service].name, words::lost(plan, &failure.lost));
+                    (plan.services[task.service].name, wording::lost(plan, &failure.lost));
                 page.line(0, &format!("{name} will not recover if {event}: {reason}."))?;
             }
         }
@@ -201,13 +201,13 @@ fn zone_hint(plan: &Plan) -> Option<String> {
 
 /// Returns the failures that deserve a row in the table.
 fn listed_failures<'p>(plan: &'p Plan) -> Vec<&'p Failure> {
-    plan.failures.iter().filter(|it| words::is_worth_listing(plan, it)).collect()
+    plan.failures.iter().filter(|it| wording::is_worth_listing(plan, it)).collect()
 }
 
 /// Returns the failures as one table of unlimited width, or `None` if it would have no rows.
 pub(in crate::output::plan) fn failures(plan: &Plan, fault: StatusSymbol) -> Option<ColumnTable> {
     let listed_failures = listed_failures(plan);
-    let matrix = words::matrix(plan, &listed_failures, fault);
+    let matrix = wording::matrix(plan, &listed_failures, fault);
     let rows = rows(plan, &listed_failures, &matrix.lines);
     let services = &matrix.services[..matrix.services.len().min(MOST)];
     let has_managers = !plan.quorum.managers.is_empty();
@@ -244,7 +244,7 @@ fn rows<'l>(
     let mut rows: Vec<(&Lost, Vec<String>, &FailureRow)> = Vec::new();
     for (Failure { lost, .. }, line) in failures.iter().zip(lines) {
         let is_same_kind = |other: &Lost| discriminant(other) == discriminant(lost);
-        let name = words::lost_short(plan, lost);
+        let name = wording::lost_short(plan, lost);
         match rows.iter_mut().find(|(other, _, cells)| is_same_kind(other) && *cells == line) {
             Some((_, names, _)) => names.push(name),
             None => rows.push((lost, vec![name], line)),
@@ -272,7 +272,7 @@ fn part(
     let mut table = ColumnTable::new(&heads, &[]);
 
     for (name, line) in rows.iter().take(MOST) {
-        let cell = |it: &words::FailureCell| {
+        let cell = |it: &wording::FailureCell| {
             it.status.map_or_else(
                 || it.text.as_str().into(),
                 |status| TableCell::with_status(&it.text, status),

@@ -5,7 +5,7 @@ use std::io;
 use swarm_plan_core::plan::Plan;
 
 use crate::output::plan::page::TerminalPage;
-use crate::output::plan::words;
+use crate::output::plan::wording;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::{ColumnTable, TableCell};
 
@@ -64,7 +64,7 @@ pub(in crate::output::plan) fn capacities(plan: &Plan) -> ColumnTable {
     let mut table = ColumnTable::new(&["SERVICE", "MORE TASKS", "LIMIT"], &[]);
     for capacity in &plan.capacities {
         let more = capacity.more.map_or_else(|| "no limit".to_owned(), |it| it.to_string());
-        let limits: Vec<String> = capacity.limits.iter().map(words::limit).collect();
+        let limits: Vec<String> = capacity.limits.iter().map(wording::limit).collect();
         let limits = if limits.is_empty() { "-".to_owned() } else { limits.join(", ") };
         let name = plan.services[capacity.service].name;
         table.rows.push(vec![

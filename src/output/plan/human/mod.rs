@@ -15,7 +15,7 @@ use termcolor::WriteColor;
 
 use crate::output::plan::page::TerminalPage;
 use crate::output::plan::report::{PlanSummary, SwarmSummary, table_after};
-use crate::output::plan::{PlanSection, ShownSections, SwarmPlan, words};
+use crate::output::plan::{PlanSection, ShownSections, SwarmPlan, wording};
 
 pub(super) fn write(
     summary: &PlanSummary,
@@ -35,7 +35,7 @@ pub(super) fn write(
 fn write_tables(swarm: &SwarmSummary, is_whole: bool, page: &mut TerminalPage) -> io::Result<()> {
     let planned = &swarm.planned;
     page.blank()?;
-    if let Some(assumption) = words::assumed_nodes(planned).filter(|_| !planned.hides_nodes()) {
+    if let Some(assumption) = wording::assumed_nodes(planned).filter(|_| !planned.hides_nodes()) {
         page.title(&assumption)?;
         page.blank()?;
     }

@@ -10,7 +10,7 @@ use swarm_plan_core::plural::format_count;
 use swarm_plan_core::value::constraint::Role;
 
 use crate::output::plan::page::TerminalPage;
-use crate::output::plan::words;
+use crate::output::plan::wording;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::{ColumnTable, TableCell};
 use crate::output::text::join_abbreviated;
@@ -40,7 +40,7 @@ pub(super) fn write(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
 pub(in crate::output::plan) fn nodes(plan: &Plan) -> (ColumnTable, usize) {
     let mut tasks: BTreeMap<u32, BTreeMap<&str, usize>> = BTreeMap::new();
     for service in &plan.services {
-        for node in words::nodes_of(service).filter(|it| (*it as usize) < SHOWN) {
+        for node in wording::nodes_of(service).filter(|it| (*it as usize) < SHOWN) {
             *tasks.entry(node).or_default().entry(service.name).or_default() += 1;
         }
     }
@@ -48,8 +48,11 @@ pub(in crate::output::plan) fn nodes(plan: &Plan) -> (ColumnTable, usize) {
     let mut table = ColumnTable::new(&["NODE", "ROLE", "RESERVED", "TASKS"], &[]);
     for ((index, node), load) in (0..).zip(&plan.cluster.nodes).zip(&plan.loads).take(SHOWN) {
         let role = if node.role.value == Role::Manager { "manager" } else { "worker" };
-        let names =
-            tasks.get(&index).into_iter().flatten().map(|(name, tasks)| words::times(name, *tasks));
+        let names = tasks
+            .get(&index)
+            .into_iter()
+            .flatten()
+            .map(|(name, tasks)| wording::times(name, *tasks));
         let names =
             names.reduce(|all, next| all + ", " + &next).unwrap_or_else(|| "none".to_owned());
         table.rows.push(
@@ -129,7 +132,7 @@ fn write_busy_managers(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
 fn write_reasons(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
     let mut rows = Vec::new();
     for service in &plan.services {
-        let Some(why) = words::why(plan, service) else { continue };
+        let Some(why) = wording::why(plan, service) else { continue };
         rows.push((service.name.to_owned(), why));
     }
     if rows.is_empty() {
@@ -139,7 +142,7 @@ fn write_reasons(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
     page.blank()?;
     page.title("Reasons for the placement:")?;
     page.items(0, &rows, 30)?;
-    if plan.cluster.nodes.len() > 1 { page.line(0, words::RULE) } else { Ok(()) }
+    if plan.cluster.nodes.len() > 1 { page.line(0, wording::RULE) } else { Ok(()) }
 }
 
 /// Writes the error that `docker service ps` shows for pending tasks, and the services that hold
@@ -152,8 +155,8 @@ fn write_messages(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
             page.hanging_line(0, &format!("Docker reports for {who}: {message}"))?;
         }
         for reason in &pending.reasons {
-            for line in words::holders(plan, reason) {
-                page.hanging_line(2, &format!("{}: {line}", words::nodes(plan, &reason.nodes)))?;
+            for line in wording::holders(plan, reason) {
+                page.hanging_line(2, &format!("{}: {line}", wording::nodes(plan, &reason.nodes)))?;
             }
         }
     }

@@ -6,7 +6,7 @@ use swarm_plan_core::plan::Update;
 
 use crate::output::plan::chart::update_title;
 use crate::output::plan::page::TerminalPage;
-use crate::output::plan::{SwarmPlan, UpdateChart, words};
+use crate::output::plan::{SwarmPlan, UpdateChart, wording};
 
 /// Draws the updates of this deploy. If it makes none, draws an update of every service.
 pub(super) fn write(planned: &SwarmPlan, page: &mut TerminalPage) -> io::Result<()> {
@@ -15,7 +15,7 @@ pub(super) fn write(planned: &SwarmPlan, page: &mut TerminalPage) -> io::Result<
     // The simulation assumes that new tasks work, so its timeline is wrong for a broken service.
     let (broken, working): (Vec<_>, Vec<_>) =
         plan.updates.iter().partition(|it| planned.broken.contains_key(name(it)));
-    let is_deploy = words::replaces(plan);
+    let is_deploy = wording::replaces(plan);
     let (drawn, later): (Vec<_>, Vec<_>) =
         working.into_iter().partition(|it| it.is_deploy == is_deploy);
 
@@ -24,7 +24,7 @@ pub(super) fn write(planned: &SwarmPlan, page: &mut TerminalPage) -> io::Result<
     }
 
     let changes = drawn.iter().filter(|it| it.is_deploy).filter_map(|update| {
-        Some(format!("{}: {}", name(update), words::change(&plan.services[update.service])?))
+        Some(format!("{}: {}", name(update), wording::change(&plan.services[update.service])?))
     });
     write_list("This deploy changes:", changes, page)?;
     write_list(
@@ -36,12 +36,13 @@ pub(super) fn write(planned: &SwarmPlan, page: &mut TerminalPage) -> io::Result<
     let jobs = plan
         .jobs
         .iter()
-        .map(|it| format!("{}: {}", plan.services[it.service].name, words::job(it)));
+        .map(|it| format!("{}: {}", plan.services[it.service].name, wording::job(it)));
     write_list("Jobs:", jobs, page)?;
 
     // Only the dead ends that are a risk are listed here, not those that block the update.
     for update in &plan.updates {
-        for (_, risk) in words::dead_ends(plan, update).into_iter().filter(|(blocks, _)| !blocks) {
+        for (_, risk) in wording::dead_ends(plan, update).into_iter().filter(|(blocks, _)| !blocks)
+        {
             page.blank()?;
             page.hanging_line(0, &format!("{}: {risk}", name(update)))?;
         }

@@ -3,7 +3,7 @@
 use serde::Serialize;
 use swarm_plan_core::plan::{self, Lost, Outcome, Plan};
 
-use crate::output::plan::words;
+use crate::output::plan::wording;
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
@@ -110,8 +110,8 @@ impl<'a> FailureJson<'a> {
 
         Self {
             kind,
-            lost: words::lost_short(plan, &failure.lost),
-            text: words::summary(plan, failure),
+            lost: wording::lost_short(plan, &failure.lost),
+            text: wording::summary(plan, failure),
             nodes: failure.nodes.iter().map(|it| plan.node(*it)).collect(),
             survived: failure.is_survived(),
             managers: failure.managers,

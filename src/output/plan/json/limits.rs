@@ -3,7 +3,7 @@
 use serde::Serialize;
 use swarm_plan_core::plan::{self, Plan};
 
-use crate::output::plan::words;
+use crate::output::plan::wording;
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
@@ -82,7 +82,7 @@ pub(super) fn quorum<'p>(plan: &'p Plan) -> QuorumJson<'p> {
         kept: quorum.is_kept(),
         deciding_zones: quorum.deciding_zones().collect(),
         shared_hosts: shared_hosts.collect(),
-        warnings: words::shared(plan).into_iter().map(|(_, text)| text).collect(),
+        warnings: wording::shared(plan).into_iter().map(|(_, text)| text).collect(),
     }
 }
 
@@ -100,7 +100,7 @@ pub(super) fn addresses(it: &plan::Addresses) -> AddressesJson<'_> {
 }
 
 pub(super) fn capacity<'p>(plan: &'p Plan, it: &plan::Capacity) -> CapacityJson<'p> {
-    let limit = |limit @ &(_, nodes)| Limit { what: words::limit(limit), nodes };
+    let limit = |limit @ &(_, nodes)| Limit { what: wording::limit(limit), nodes };
     CapacityJson {
         service: plan.services[it.service].name,
         more: it.more,

@@ -25,7 +25,7 @@ use crate::output::plan::json::node::NodeJson;
 use crate::output::plan::json::pending::PendingJson;
 use crate::output::plan::json::placement::{LeavingTaskJson, ServiceJson, TaskJson};
 use crate::output::plan::json::update::UpdateJson;
-use crate::output::plan::{SwarmPlan, words};
+use crate::output::plan::{SwarmPlan, wording};
 use crate::output::reported_finding::verdict_word;
 #[cfg(test)]
 use crate::output::schema;
@@ -194,12 +194,12 @@ struct Order<'a> {
 
 /// Writes the document of one swarm. It has the result on the assumed nodes, and says that they are assumed.
 pub(super) fn write(planned: &SwarmPlan, out: &mut dyn WriteColor) -> io::Result<()> {
-    let verdict = words::verdict(&planned.showing_nodes());
+    let verdict = wording::verdict(&planned.showing_nodes());
     let document = Document {
         connections: planned.connections,
         plan: plan_fields(planned.plan, planned.selection, planned.entrances, &verdict),
         assumed_nodes: planned.assumed_nodes.is_some(),
-        safe_order: words::safe_order(planned),
+        safe_order: wording::safe_order(planned),
         other_swarms: &[],
         stacks: planned.stacks,
         labels: planned.telling_labels(),
@@ -220,7 +220,7 @@ pub(in crate::output) struct PlanJson<'a> {
 
 impl Serialize for PlanJson<'_> {
     fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let verdict = words::verdict(&SwarmPlan::of_simulation(self.plan, self.swarm));
+        let verdict = wording::verdict(&SwarmPlan::of_simulation(self.plan, self.swarm));
         plan_fields(self.plan, self.swarm, self.entrances, &verdict).serialize(serializer)
     }
 }
@@ -239,7 +239,7 @@ fn order<'a>(plan: &'a Plan, swarm: &SwarmSelection) -> Option<Order<'a>> {
         tried: order.tried,
         failing: order.failing,
         luck: order.is_luck,
-        text: words::order(plan, order),
+        text: wording::order(plan, order),
         remedies: plan
             .order_remedies
             .iter()
@@ -248,7 +248,7 @@ fn order<'a>(plan: &'a Plan, swarm: &SwarmSelection) -> Option<Order<'a>> {
     })
 }
 
-fn summary<'a>(plan: &Plan, verdict: &'a words::PlanConclusion) -> Summary<'a> {
+fn summary<'a>(plan: &Plan, verdict: &'a wording::PlanConclusion) -> Summary<'a> {
     let causes = verdict.causes.iter().map(|(cause, text)| Cause {
         verdict: if cause.is_fatal() { "bad" } else { "doubtful" },
         text,
@@ -259,10 +259,10 @@ fn summary<'a>(plan: &Plan, verdict: &'a words::PlanConclusion) -> Summary<'a> {
         text: &verdict.text,
         causes: causes.collect(),
         succeeds: verdict.status != StatusSymbol::Fails,
-        tasks: words::tasks(plan),
+        tasks: wording::tasks(plan),
         pending: plan.waiting(),
         abridged: plan.is_abridged,
-        left_out: words::left_out(plan),
+        left_out: wording::left_out(plan),
     }
 }
 
@@ -281,7 +281,7 @@ fn plan_fields<'a>(
     plan: &'a Plan,
     swarm: &SwarmSelection,
     entrances: &InboundRoutes,
-    verdict: &'a words::PlanConclusion,
+    verdict: &'a wording::PlanConclusion,
 ) -> PlanFields<'a> {
     PlanFields {
         schema: SCHEMA,
@@ -309,7 +309,7 @@ fn plan_fields<'a>(
         quorum: limits::quorum(plan),
         addresses: plan.addresses.iter().map(limits::addresses).collect(),
         capacity: plan.capacities.iter().map(|it| limits::capacity(plan, it)).collect(),
-        breaches: plan.breaches.iter().map(|it| words::breach(plan, it)).collect(),
+        breaches: plan.breaches.iter().map(|it| wording::breach(plan, it)).collect(),
     }
 }
 

@@ -5,7 +5,7 @@ use swarm_plan_core::plan::{self, Plan};
 use swarm_plan_core::sentence::Sentence;
 
 use crate::deploy_tools::command::SwarmSelection;
-use crate::output::plan::words;
+use crate::output::plan::wording;
 use crate::rules::advice::RemedyWriter;
 
 #[derive(Serialize)]
@@ -65,7 +65,7 @@ impl<'a> PendingJson<'a> {
             refusals: (given.refusals.iter())
                 .map(|it| FailedFilter {
                     filter: it.name(),
-                    lacks: it.lacks.iter().map(words::lack).collect(),
+                    lacks: it.lacks.iter().map(wording::lack).collect(),
                 })
                 .collect(),
         };

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use crate::output::plan::words;
+use crate::output::plan::wording;
 #[cfg(test)]
 use crate::output::schema;
 use swarm_plan_core::plan::{self, Plan, is_pending, is_running};
@@ -232,20 +232,20 @@ pub(super) fn services<'p>(plan: &'p Plan) -> Vec<ServiceJson<'p>> {
 fn why<'p>(plan: &'p Plan, service: &plan::Service, why: &'p plan::Why) -> Why<'p> {
     let names = |them: &[u32]| them.iter().map(|it| plan.node(*it)).collect();
     Why {
-        text: words::why(plan, service),
+        text: wording::why(plan, service),
         candidates: why.candidates.len(),
         closed: why.closed,
         constraints: (why.constraints.iter())
             .map(|(constraint, nodes)| UnmetConstraint { constraint, nodes: *nodes })
             .collect(),
         lacks: (why.lacks.iter())
-            .map(|(lack, nodes)| UnmetRequirement { text: words::lack(lack), nodes: *nodes })
+            .map(|(lack, nodes)| UnmetRequirement { text: wording::lack(lack), nodes: *nodes })
             .collect(),
         spread: (why.spread.iter())
             .map(|it| Spread { label: &it.label, tasks: &it.values, idle: &it.idle })
             .collect(),
         full: (why.full.iter())
-            .map(|it| FullNodes { nodes: names(&it.nodes), lacks: words::lacks(plan, it) })
+            .map(|it| FullNodes { nodes: names(&it.nodes), lacks: wording::lacks(plan, it) })
             .collect(),
         stays: why.stays,
     }

@@ -7,7 +7,7 @@ use swarm_plan_core::sentence::Sentence;
 
 use crate::analysis::requests::{InboundRoutes, RequestPath};
 use crate::deploy_tools::command::SwarmSelection;
-use crate::output::plan::words;
+use crate::output::plan::wording;
 use crate::rules::advice::RemedyWriter;
 
 #[derive(Serialize)]
@@ -153,7 +153,7 @@ pub(super) fn update<'p>(
 ) -> UpdateJson<'p> {
     let step = |step: &plan::Step| Step {
         at_ms: step.at,
-        task: words::place(plan, update, step.place),
+        task: wording::place(plan, update, step.place),
         what: step.what,
         running: step.running,
     };
@@ -175,12 +175,12 @@ pub(super) fn update<'p>(
             .map(|dead_end| DeadEnd {
                 kind: dead_end.kind,
                 message: dead_end.sentence(),
-                text: words::dead_end(plan, update, dead_end),
+                text: wording::dead_end(plan, update, dead_end),
             })
             .collect(),
         steps: update.steps.iter().map(step).collect(),
         crash: Crash {
-            text: words::crash(plan, update, entrances),
+            text: wording::crash(plan, update, entrances),
             state: UpdateState::to_string(&update.crash.state),
             message: update.crash.message(),
             min_running: update.crash.min_running,

@@ -22,7 +22,7 @@ use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::DeployStatus;
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::plan::maintenance::step::{ShownMaintenanceStep, set_availability};
-use crate::output::plan::{PlanFormat, SwarmPlan, words};
+use crate::output::plan::{PlanFormat, SwarmPlan, wording};
 use crate::output::swarm_report::{Conclusion, SwarmResult, Swarms};
 use crate::output::table::ColumnTable;
 use crate::output::text::{comma_list_abbreviated, join_abbreviated, join_abbreviated_with_or};
@@ -270,7 +270,7 @@ fn summary(swarm: &SwarmSelection, steps: &[ShownMaintenanceStep], deploy_fails:
 fn notes(planned: &SwarmPlan, maintenance: &Maintenance, managers: ManagerFacts) -> Vec<String> {
     let SwarmPlan { plan, selection: swarm, .. } = *planned;
     let mut notes = Vec::new();
-    if let Some(names) = words::changed(plan) {
+    if let Some(names) = wording::changed(plan) {
         notes.push(format!("The steps start after a deploy, which changes {names}."));
     }
 
@@ -279,7 +279,7 @@ fn notes(planned: &SwarmPlan, maintenance: &Maintenance, managers: ManagerFacts)
 
     let mut moves = maintenance.steps.iter().flat_map(|it| &it.drain.moves);
     if moves.any(|it| !plan.moved_ports(it).is_empty()) {
-        notes.push(words::KEEP_ADDRESS.to_owned());
+        notes.push(wording::KEEP_ADDRESS.to_owned());
     }
 
     notes.extend(manager_notes(plan, swarm, managers));
@@ -297,7 +297,7 @@ fn unready_nodes(plan: &Plan, maintenance: &Maintenance) -> Vec<String> {
     if !absent.is_empty() {
         notes.push(format!(
             "Nodes that are not ready are skipped: {}.",
-            words::nodes(plan, &absent)
+            wording::nodes(plan, &absent)
         ));
     }
     if plan.cluster.nodes.iter().any(|it| it.state.value == NodeStatus::Unknown) {
@@ -348,7 +348,7 @@ fn uncertainties(planned: &SwarmPlan, maintenance: &Maintenance) -> Vec<String> 
     }
     if maintenance.before != maintenance.after {
         notes.push("Swarm might move tasks to other nodes than those shown.".to_owned());
-        notes.push(words::assumed(plan.assumptions));
+        notes.push(wording::assumed(plan.assumptions));
     }
     notes
 }

@@ -14,7 +14,7 @@ use swarm_plan_core::plural::format_count;
 use crate::analysis::outcome::DeployStatus;
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::plan::maintenance::ManagerFacts;
-use crate::output::plan::words;
+use crate::output::plan::wording;
 use crate::output::text::{join_abbreviated, join_with_and};
 use crate::rules::advice::dependents::Dependents;
 use crate::rules::advice::known_as;
@@ -313,7 +313,7 @@ impl<'a> Effect<'a> {
         for loss in losses {
             sentences.extend(match loss {
                 ActionCost::TasksForGood(_) => Some(format!("{loss}; `{restart}` tries again.")),
-                ActionCost::Address(_) => words::dead_address(plan, moves),
+                ActionCost::Address(_) => wording::dead_address(plan, moves),
                 _ => Some(loss.sentence()),
             });
             effect.record(loss);

@@ -24,7 +24,7 @@ use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::outcome::DeployStatus;
 use crate::output::finding::FindingBlock;
 use crate::output::plan::{
-    PlanFormat, ShownSections, SwarmPlan, html, human, json, markdown, words,
+    PlanFormat, ShownSections, SwarmPlan, html, human, json, markdown, wording,
 };
 use crate::output::swarm_report::{Conclusion, Swarms};
 use crate::output::table::ColumnTable;
@@ -100,7 +100,7 @@ impl<'a> PlanReport<'a> {
                 .chain(first_step)
                 .chain(swarms.check_advice())
                 .collect(),
-            main_limit: assumed.map(words::unknown_nodes),
+            main_limit: assumed.map(wording::unknown_nodes),
             gaps: self.swarms.contents().map(gaps).collect::<Vec<_>>().iter().collect(),
             status: self.status,
             verdict: swarms.verdict(verdict::result(&swarms, self.sections)),

@@ -8,7 +8,7 @@ use swarm_plan_core::plan::{Failure, Hit, Load, Lost, Outcome, Share};
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::swarm::unknown::ServiceUnknowns;
 
-use crate::output::plan::{SwarmPlan, words};
+use crate::output::plan::{SwarmPlan, wording};
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::{ColumnTable, TableCell};
 use crate::output::text::{join_abbreviated, join_with_and};
@@ -139,7 +139,7 @@ fn grouped(mut rows: Vec<NodeRow>) -> Vec<Vec<NodeRow>> {
 
 fn names(rows: &[NodeRow], planned: &SwarmPlan) -> TableCell {
     let plan = planned.plan;
-    let cell = TableCell::from(words::placement(plan, rows.iter().map(|it| it.node)));
+    let cell = TableCell::from(wording::placement(plan, rows.iter().map(|it| it.node)));
     let [only] = rows else { return cell };
     match plan.cluster.nodes[only.node as usize].availability.value {
         Availability::Active => cell,
@@ -174,8 +174,8 @@ fn outage(failure: &Failure, hit: &Hit, planned: &SwarmPlan) -> Option<Outage> {
     let moves = failure.moves_of(hit.service);
     let has_outcome = |outcome: Outcome| moves.iter().any(|it| it.outcome == outcome);
     Some(match hit.after {
-        _ if moves.iter().any(words::starts_with_empty_volume) => Outage::WithoutData,
-        _ if words::loses_data(failure, hit.service) => Outage::WithoutHostPath,
+        _ if moves.iter().any(wording::starts_with_empty_volume) => Outage::WithoutData,
+        _ if wording::loses_data(failure, hit.service) => Outage::WithoutHostPath,
         0 if has_outcome(Outcome::NotRestarted) => Outage::NotRestarted,
         0 => Outage::UntilNodeReturns,
         _ if moves.iter().any(|it| !plan.moved_ports(it).is_empty()) => Outage::PortMoves,

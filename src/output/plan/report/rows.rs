@@ -10,7 +10,7 @@ use crate::models::constraints::with_spaces;
 use crate::output::ReportedFinding;
 use crate::output::forecast::{Downtime, UpdateEffect, UpdateForecast, UpdatedTasks};
 use crate::output::plan::report::needs::node_needs;
-use crate::output::plan::{SwarmPlan, words};
+use crate::output::plan::{SwarmPlan, wording};
 use crate::output::reported_finding::DisprovedPart;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::TableCell;
@@ -60,7 +60,7 @@ pub(super) fn rows<'a>(planned: &SwarmPlan<'a>) -> Vec<ServiceRow<'a>> {
         }
     }
 
-    let replaces_tasks = words::replaces(planned.plan);
+    let replaces_tasks = wording::replaces(planned.plan);
     let services = planned.plan.services.iter().enumerate().filter(|(_, it)| it.key.is_some());
     let rows = services.map(|(index, service)| {
         let findings = findings.get(service.name).map_or(&[][..], Vec::as_slice);
@@ -129,14 +129,14 @@ impl<'a> RowBuilder<'_, 'a> {
     fn placement(&self) -> (TableCell, TableCell) {
         let Self { planned, service, .. } = *self;
         let plan = planned.plan;
-        let count = format!("{}/{}", words::running(service), service.wanted());
+        let count = format!("{}/{}", wording::running(service), service.wanted());
 
         let nodes = TableCell::from(match planned.unknown_placement.get(service.name) {
             // The simulation has ignored the constraint, so the node that it has chosen means nothing.
             Some(unknown) if unknown.names_one_node() => {
                 unknown.constraints().map(with_spaces).collect::<Vec<_>>().join(", ")
             }
-            _ => words::placement(plan, words::nodes_of(service)),
+            _ => wording::placement(plan, wording::nodes_of(service)),
         });
 
         if self.missing_tasks().is_some() {
@@ -181,7 +181,7 @@ impl<'a> RowBuilder<'_, 'a> {
         let is_queued = plan.job_of(self.index).is_some_and(|it| it.done_at.is_some());
         let missing = self.service.missing();
         let pending = plan.pending_of(self.index).filter(|_| missing > 0 && !is_queued)?;
-        Some(words::nowhere(plan, pending))
+        Some(wording::nowhere(plan, pending))
     }
 
     /// Like [`Self::placement`], for nodes that are not known.
@@ -278,7 +278,7 @@ impl<'a> RowBuilder<'_, 'a> {
             && let Some(cause) = self.missing_tasks()
         {
             let cell = TableCell::with_status(&format!("cannot start: {cause}"), fault);
-            let has_tasks = words::running(service) > 0;
+            let has_tasks = wording::running(service) > 0;
             return Some(if has_tasks {
                 cell.with_detail(&self.configured().method())
             } else {

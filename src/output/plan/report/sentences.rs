@@ -9,7 +9,7 @@ use crate::analysis::requests::{RequestPath, can_overlap, stops_all_tasks};
 use crate::output::doubts::sentence;
 use crate::output::forecast::Downtime;
 use crate::output::plan::report::{ServiceRow, ServiceTable, SwarmSummary};
-use crate::output::plan::{SwarmPlan, words};
+use crate::output::plan::{SwarmPlan, wording};
 use crate::output::text::join_abbreviated;
 
 /// The most stacks of which a report says that they come before others.
@@ -115,29 +115,29 @@ pub(super) fn about_swarm(planned: &SwarmPlan) -> Vec<String> {
     let mut sentences = Vec::new();
     if planned.assumed_nodes.is_none() && plan.quorum.is_kept() {
         if let Some(failure) = &plan.what_if {
-            sentences.extend(words::quorum_after(&plan.quorum, failure));
+            sentences.extend(wording::quorum_after(&plan.quorum, failure));
         } else {
             let weak_spots =
-                words::shared(plan).into_iter().filter(|(breaks_quorum, _)| *breaks_quorum);
+                wording::shared(plan).into_iter().filter(|(breaks_quorum, _)| *breaks_quorum);
             sentences.extend(weak_spots.map(|(_, text)| sentence(&text)));
         }
     }
 
-    sentences.extend(words::after_deploy(plan));
-    sentences.extend(words::resumed(plan));
+    sentences.extend(wording::after_deploy(plan));
+    sentences.extend(wording::resumed(plan));
     if planned.can_run() {
-        sentences.extend(words::partly_known(plan));
+        sentences.extend(wording::partly_known(plan));
     }
     if !planned.hides_nodes() {
         let others: usize =
-            plan.services.iter().filter(|it| it.key.is_none()).map(words::running).sum();
+            plan.services.iter().filter(|it| it.key.is_none()).map(wording::running).sum();
         if others > 0 && plan.what_if.is_none() {
             sentences.push(format!(
                 "The nodes also run {} of other services.",
                 format_count(others, "task")
             ));
         }
-        sentences.extend(words::left_out(plan).map(|it| it + "."));
+        sentences.extend(wording::left_out(plan).map(|it| it + "."));
     }
     sentences
 }
@@ -148,7 +148,7 @@ impl SwarmSummary<'_> {
         let planned = &self.planned;
         let leaves = |row: &&ServiceRow| {
             planned.assumed_nodes.is_none()
-                && planned.plan.failures.iter().any(|it| words::loses_data(it, row.index))
+                && planned.plan.failures.iter().any(|it| wording::loses_data(it, row.index))
         };
         self.services.rows().filter(leaves).map(|it| planned.name_of(it.service)).collect()
     }

@@ -7,8 +7,8 @@ use swarm_plan_core::plan::{Failure, Hit, Outcome, Service};
 use swarm_plan_core::plural::format_count;
 
 use crate::output::plan::report::rows::{ServiceRow, rows};
-use crate::output::plan::words::{loses_data, running};
-use crate::output::plan::{SwarmPlan, words};
+use crate::output::plan::wording::{loses_data, running};
+use crate::output::plan::{SwarmPlan, wording};
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::{ColumnTable, TableCell};
 
@@ -38,7 +38,7 @@ impl<'a> ServiceTable<'a> {
         }
         stacks.retain(|_, rows| !rows.is_empty());
 
-        let updated = words::updated_services(planned);
+        let updated = wording::updated_services(planned);
         for rows in stacks.values_mut().filter(|it| it.len() > 1) {
             sort_by_order(rows, &updated, planned);
         }
@@ -145,7 +145,7 @@ impl<'a> ServiceTable<'a> {
                 services().map(running).sum::<usize>(),
                 services().map(Service::wanted).sum::<u64>()
             );
-            (tasks, words::placement(self.planned.plan, services().flat_map(words::nodes_of)))
+            (tasks, wording::placement(self.planned.plan, services().flat_map(wording::nodes_of)))
         };
 
         let interrupted: Vec<_> = rows
@@ -198,8 +198,9 @@ pub(in crate::output::plan) fn table_after(
         );
 
         let moves = if service.is_rejected() { &[] } else { failure.moves_of(*index) };
-        let kept = words::nodes_of(service).filter(|node| !moves.iter().any(|it| it.from == *node));
-        let nodes = words::placement(planned.plan, kept.chain(words::targets(moves)));
+        let kept =
+            wording::nodes_of(service).filter(|node| !moves.iter().any(|it| it.from == *node));
+        let nodes = wording::placement(planned.plan, kept.chain(wording::targets(moves)));
         table.rows.push(vec![service.name.into(), tasks.clone(), after, nodes.into()]);
     }
     table

@@ -6,7 +6,7 @@ use swarm_plan_core::plural::format_count;
 use crate::analysis::outcome::DeployStatus;
 use crate::output::ReportedFinding;
 use crate::output::plan::report::SwarmSummary;
-use crate::output::plan::words::{
+use crate::output::plan::wording::{
     LONGEST_VERDICT, might_stop_tasks, simulated_causes, success, tasks, verdict, with_down_nodes,
 };
 use crate::output::plan::{PlanSection, ShownSections, SwarmPlan};

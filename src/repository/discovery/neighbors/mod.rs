@@ -25,9 +25,9 @@ use swarm_plan_core::stack::neighbors::{NeighborStack, Neighbors, SameSwarmEvide
 
 use crate::repository::discovery::DeployEvidence;
 use crate::repository::discovery::deployment::Origin;
-use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::neighbors::variants::{Numbering, StackTraits, common_folder};
 use crate::repository::discovery::route::{DeployRoute, DeploySite, DeployTarget};
+use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
 
 /// The facts that determine which swarm a stack runs in.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

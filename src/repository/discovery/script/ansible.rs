@@ -6,6 +6,7 @@ use swarm_plan_core::yaml::{Map, Node, Value};
 use crate::deploy_tools::{
     DeployFlags, DeployMethod, InlineMapping, InlineMappings, ResolveImage, Tool,
 };
+use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::marks::without_template_ending;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
@@ -15,7 +16,6 @@ use crate::repository::discovery::script::{calls, read_script};
 use crate::repository::discovery::script::{flag, scalar};
 use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, StackFileArgument};
 use crate::repository::discovery::shell::{FileEdit, ProgramOutput, ScriptPath, ShellState};
-use crate::repository::discovery::world::DiscoveryFiles;
 
 /// The stack that one task deploys.
 pub(super) struct Task {

@@ -1,11 +1,11 @@
 //! Finds deploy commands in the code blocks of documentation.
 
+use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::script::text::Dialect;
 use crate::repository::discovery::script::{ScriptFile, may_write, mentions_deploy, start, starts};
 use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource};
 use crate::repository::discovery::shell::{ShellInterpreter, ShellState};
-use crate::repository::discovery::world::DiscoveryFiles;
 
 /// Interprets the code blocks of a document in order. Each starts in the same directory.
 pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::deploy_tools::loaded_env_files::EnvFileSyntax;
+use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::script::budget::ScriptBudget;
@@ -10,7 +11,6 @@ use crate::repository::discovery::script::make::MakeRule;
 use crate::repository::discovery::script::{ScriptFile, start};
 use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource};
 use crate::repository::discovery::shell::{ShellInterpreter, ShellState};
-use crate::repository::discovery::world::DiscoveryFiles;
 
 /// The maximum depth of variables that refer to each other.
 const MAX_DEPTH: usize = 12;

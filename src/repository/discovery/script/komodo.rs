@@ -6,12 +6,12 @@ use toml::Spanned;
 
 use crate::deploy_tools::loaded_env_files::EnvFileSyntax;
 use crate::deploy_tools::{DeployFlags, DeployMethod, StackRemoval, Tool};
+use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::path;
 use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::script::{ScriptFile, ToolReader};
 use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, StackFileArgument};
 use crate::repository::discovery::shell::{ScriptPath, ShellState, deploy_flags};
-use crate::repository::discovery::world::DiscoveryFiles;
 
 pub(super) const READER: ToolReader = ToolReader {
     recognizes: |path, text| {

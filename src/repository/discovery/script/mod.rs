@@ -36,11 +36,11 @@ pub(super) use text::read_script;
 use swarm_plan_core::yaml::{Entry, Node, Value};
 
 use crate::analysis::not_checked::UnreadFilePart;
-use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
+use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::path;
 use crate::repository::discovery::script_facts::{DeployCommand, ScriptFacts, ScriptSource};
+use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::shell::{ShellInterpreter, ShellState};
-use crate::repository::discovery::world::DiscoveryFiles;
 
 /// A file that can contain deploys.
 #[derive(Clone, Debug, PartialEq)]

@@ -5,6 +5,8 @@ use std::rc::Rc;
 use swarm_plan_core::yaml::{Entry, Map, Node, Value};
 
 use crate::deploy_tools::loaded_env_files::EnvFileSyntax;
+use crate::repository::discovery::file_matching::DiscoveryFiles;
+use crate::repository::discovery::file_matching::SearchAmong;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::programs::only_reads;
@@ -16,8 +18,6 @@ use crate::repository::discovery::script::written::OverwrittenVariables;
 use crate::repository::discovery::script::{entries, scalar};
 use crate::repository::discovery::shell::ProgramOutput;
 use crate::repository::discovery::shell::ShellState;
-use crate::repository::discovery::world::DiscoveryFiles;
-use crate::repository::discovery::world::SearchAmong;
 
 /// The maximum number of combinations of the values of matrices and loops.
 pub(super) const TURNS: usize = 300;

@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::yaml::Node;
 
+use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::path;
 use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::script::read_script;
 use crate::repository::discovery::script::reusable::own_path;
 use crate::repository::discovery::shell::{ShellState, is_shell_identifier};
-use crate::repository::discovery::world::DiscoveryFiles;
 
 /// The most files of one step that are searched.
 const MAX_FILES: usize = 16;

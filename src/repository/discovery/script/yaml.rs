@@ -8,6 +8,7 @@ use swarm_plan_core::yaml::{self, Map, Node, Value};
 
 use crate::deploy_tools::{DeployFlags, DeployMethod, DockerLogin, ResolveImage, Tool};
 use crate::repository::discovery::builds::mentions_build;
+use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::programs::{mentions_renderer, only_reads};
@@ -26,7 +27,6 @@ use crate::repository::discovery::shell::{
     FileEdit, ProgramOutput, RunState, ShellInterpreter, ShellState,
 };
 use crate::repository::discovery::words::split_lowercase_words;
-use crate::repository::discovery::world::DiscoveryFiles;
 
 /// Parts of the names of actions that deploy a stack or build an image.
 pub(super) const ACTIONS: [&str; 9] = [

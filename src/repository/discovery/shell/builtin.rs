@@ -1,5 +1,6 @@
 //! Commands of the shell itself, and small programs whose output is known.
 
+use crate::repository::discovery::file_matching::has_glob;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::programs::only_reads;
@@ -7,7 +8,6 @@ use crate::repository::discovery::shell::environment::MAX_PATH;
 use crate::repository::discovery::shell::output::ProgramOutput;
 use crate::repository::discovery::shell::run::{NESTING, ShellInterpreter};
 use crate::repository::discovery::shell::state::{ShellFlow, ShellState};
-use crate::repository::discovery::world::has_glob;
 
 const NAMES: [&str; 24] = [
     "xargs", "cd", "pushd", "set", "source", ".", "exit", "return", "continue", "break", "shift",

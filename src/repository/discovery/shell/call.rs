@@ -5,12 +5,12 @@ use swarm_plan_core::shell::{
 };
 
 use crate::repository::discovery::debug_log;
-use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::programs::{ProgramAction, mentions_renderer};
 use crate::repository::discovery::script::{make, mentions_deploy};
 use crate::repository::discovery::script_facts::ScriptSource;
+use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::shell::docker::{options, positionals};
 use crate::repository::discovery::shell::output::StandardStream;
 use crate::repository::discovery::shell::run::ShellInterpreter;

@@ -3,8 +3,8 @@
 use crate::deploy_tools::DockerLogin;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::repository::discovery::shell::docker::{options, ssh_destination};
+use crate::repository::discovery::shell::run_state::host_name;
 use crate::repository::discovery::shell::state::ShellState;
-use crate::repository::discovery::shell::trail::host_name;
 use crate::repository::discovery::{path, placeholder};
 
 /// One call of the Docker client. Its strings can have unknown parts.

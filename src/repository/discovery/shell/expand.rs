@@ -4,13 +4,13 @@ use std::borrow::Cow;
 
 use swarm_plan_core::shell::quote;
 
+use crate::repository::discovery::file_matching::is_specific;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder::{self, StringPart};
 use crate::repository::discovery::script::budget::MAX_VALUE;
 use crate::repository::discovery::shell::output::{ProgramOutput, StandardStream};
 use crate::repository::discovery::shell::run::{NESTING, ShellInterpreter};
 use crate::repository::discovery::shell::state::ShellState;
-use crate::repository::discovery::world::is_specific;
 
 /// The longest word in which braces are expanded, in bytes.
 const MAX_BRACES: usize = 2048;

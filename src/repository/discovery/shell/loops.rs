@@ -2,6 +2,7 @@
 
 use swarm_plan_core::shell::command::{ShellCommand, SimpleCommand};
 
+use crate::repository::discovery::file_matching::{PathMatch, SearchAmong, has_glob};
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::script::budget::SEARCH;
@@ -9,7 +10,6 @@ use crate::repository::discovery::script::read_script;
 use crate::repository::discovery::shell::environment::MAX_PATH;
 use crate::repository::discovery::shell::run::{ShellInterpreter, distinct};
 use crate::repository::discovery::shell::state::{ShellFlow, ShellState};
-use crate::repository::discovery::world::{PathMatch, SearchAmong, has_glob};
 
 impl ShellInterpreter<'_, '_> {
     pub(super) fn each(

@@ -8,6 +8,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 
 use swarm_plan_core::shell::command::{Redirect, ShellCommand};
 
+use crate::repository::discovery::file_matching::{DiscoveryFiles, has_glob};
 use crate::repository::discovery::script::budget::{COMMAND, FOR_ALL_PATHS, FOR_ONE_PATH};
 use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource};
 use crate::repository::discovery::shell::RunState;
@@ -16,7 +17,6 @@ use crate::repository::discovery::shell::output::{ProgramOutput, StandardStream}
 use crate::repository::discovery::shell::state::{CopyOnWrite, ShellFlow, ShellState};
 use crate::repository::discovery::shell::table::VariableTable;
 use crate::repository::discovery::steps::is_understood;
-use crate::repository::discovery::world::{DiscoveryFiles, has_glob};
 use crate::repository::discovery::{path, placeholder};
 
 /// The maximum number of paths through a script that are followed.

@@ -10,8 +10,8 @@ use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::shell::output::{ScriptPath, StandardStream, list_size};
+use crate::repository::discovery::shell::run_state::RunState;
 use crate::repository::discovery::shell::table::{VariableNameSet, VariableTable};
-use crate::repository::discovery::shell::trail::RunState;
 
 /// The longest value that is recorded as known, in bytes.
 const MAX_LITERAL: usize = 4096;

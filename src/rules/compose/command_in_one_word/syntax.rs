@@ -5,7 +5,7 @@ use swarm_plan_core::stack::field::known_start;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::words::backticked;
+use crate::models::message_format::backticked;
 use crate::rules::framework::rule::{FailureScope, RuleContext};
 
 const OPERATORS: &[&str] = &["&&", "||", "|", ">", ">>", "2>&1"];

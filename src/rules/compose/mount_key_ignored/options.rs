@@ -3,7 +3,9 @@
 use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::problem::Problem;
 
-use crate::models::words::{backticked, closest_spelling, did_you_mean, spelling_fix_title};
+use crate::models::message_format::{
+    backticked, closest_spelling, did_you_mean, spelling_fix_title,
+};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;

@@ -13,7 +13,7 @@ use swarm_plan_core::value::namespace::Namespace;
 
 use crate::deploy_tools::command::SwarmSelection;
 use crate::models::calls::{ServiceCall, ServiceCalls};
-use crate::models::reach::known_name;
+use crate::models::proxy_networks::known_name;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::collected::CollectedFindings;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity, Spot};

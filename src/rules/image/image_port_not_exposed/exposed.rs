@@ -3,8 +3,8 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::message_format::backticked_short_list;
 use crate::models::services::{command_line, recognized_image};
-use crate::models::words::backticked_short_list;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::image::image_port_not_exposed::routed_ports;
 use crate::rules::shared::listening::has_number;

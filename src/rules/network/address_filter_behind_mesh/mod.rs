@@ -59,7 +59,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::reach::{PeerService, ProxyKind};
+use crate::models::proxy_networks::{PeerService, ProxyKind};
 use crate::models::services::backticked_name;
 use crate::models::traefik::traefik_routing_table;
 use crate::rules::advice::SuggestedAction;

@@ -4,9 +4,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::message_format::backticked;
 use crate::models::services::known_replica_count;
 use crate::models::traefik::{effective_startup_options, is_traefik};
-use crate::models::words::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::texts;

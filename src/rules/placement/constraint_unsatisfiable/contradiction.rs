@@ -4,7 +4,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::constraints::{ParsedConstraint, parsed_constraints};
-use crate::models::words::backticked;
+use crate::models::message_format::backticked;
 use crate::rules::framework::rule::RuleContext;
 
 /// The maximum number of earlier constraints that each one is compared with, to bound the time on

@@ -11,11 +11,11 @@ use swarm_plan_core::value::constraint::{Key, Operator, Role};
 
 use crate::models::constraints::with_spaces;
 use crate::models::constraints::{ParsedConstraint, parsed_constraints};
-use crate::models::services::may_be_global;
-use crate::models::words::backticked_short_list;
-use crate::models::words::{
+use crate::models::message_format::backticked_short_list;
+use crate::models::message_format::{
     backticked, backticked_sorted_list, closest_spelling, did_you_mean_help, spelling_fix_title,
 };
+use crate::models::services::may_be_global;
 use crate::rules::advice::RemedyWriter;
 use crate::rules::advice::{Workload, label_command, misspelled_label};
 use crate::rules::framework::diagnostic::Severity;

@@ -82,11 +82,11 @@ use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_core::value::release::Version;
 
 use crate::models::calls::{AddressRole, ServiceCall};
+use crate::models::message_format::backticked_short_list;
 use crate::models::services::{
     attached_network_keys, known_replica_count, network, published_port_location,
     resolved_image_text, service_report_location, start_first_setting,
 };
-use crate::models::words::backticked_short_list;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{

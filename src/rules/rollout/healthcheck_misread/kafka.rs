@@ -12,8 +12,8 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::calls::TASKS;
+use crate::models::message_format::backticked;
 use crate::models::services::{backticked_name, known_env_value};
-use crate::models::words::backticked;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::rollout::healthcheck_misread::names::NAMES_NOTE;

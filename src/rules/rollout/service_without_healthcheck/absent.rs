@@ -5,11 +5,11 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::message_format::backticked;
 use crate::models::services::{
     is_official, known_replica_count, may_be_job, recognized_image, resolved_image_text,
     rolls_back, start_first_setting, update_config_of,
 };
-use crate::models::words::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::lifetime::restarts_on_failure;

@@ -1,9 +1,9 @@
 //! What the rules about Traefik make of its routing table.
 
 mod faults;
-mod further;
+mod newly_affected_routers;
 pub(crate) mod outage;
 pub(crate) mod unconfirmed;
 
 pub(crate) use faults::report;
-pub(crate) use further::report_further_routers;
+pub(crate) use newly_affected_routers::report_further_routers;

@@ -6,11 +6,11 @@ use swarm_plan_core::stack::Stack;
 
 use crate::models::calls::ServiceId;
 use crate::models::calls::route::RouteFault;
+use crate::models::message_format::backticked_short_list;
 use crate::models::services::services_key_span;
 use crate::models::traefik::labels::{is_label, written};
 use crate::models::traefik::route_change::{RouteChange, RouteEvent, public_name};
-use crate::models::traefik::side::RoutingState;
-use crate::models::words::backticked_short_list;
+use crate::models::traefik::swarm_state::RoutingState;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::JudgedFinding;
 use crate::rules::network::{

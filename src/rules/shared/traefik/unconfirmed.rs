@@ -12,12 +12,12 @@ use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::calls::config::traefik::tree::{TraefikNode, has_unknown_part};
+use crate::models::message_format::{backticked, closest_spelling, is_misspelling};
 use crate::models::traefik::ReleaseRange;
 use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
 use crate::models::traefik::labels::{TraefikLabels, TraefikProtocol, TraefikSection};
 use crate::models::traefik::tables::{faults, traefik_routing_table};
 use crate::models::traefik::view::{ProviderEntry, ProxyView, VisibleProxy};
-use crate::models::words::{backticked, closest_spelling, is_misspelling};
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::traefik::faults::report_among;
 

@@ -13,8 +13,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
+use crate::models::message_format::{backticked, backticked_sorted_list};
 use crate::models::services::backticked_name;
-use crate::models::words::{backticked, backticked_sorted_list};
 use crate::rules::framework::acceptance;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};

@@ -9,9 +9,9 @@ use swarm_plan_core::swarm::spec::{Mode, Mount, ServiceSpec};
 use swarm_plan_core::value::constraint::{Constraint, Operator};
 
 use crate::models::constraints::{constraints, pins};
+use crate::models::message_format::backticked;
 use crate::models::mounts::{data_mount, host_path, local_volume};
 use crate::models::services;
-use crate::models::words::backticked;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::shared::data::is_scratch;

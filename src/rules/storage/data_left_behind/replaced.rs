@@ -10,8 +10,8 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
 
+use crate::models::message_format::{backticked, backticked_path};
 use crate::models::mounts::path_contains;
-use crate::models::words::{backticked, backticked_path};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::data::{

@@ -7,8 +7,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
+use crate::models::message_format::backticked;
 use crate::models::services::backticked_name;
-use crate::models::words::backticked;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 
 /// Reports that both nodes have a volume if the only node that a service may use is one that it has left.

@@ -8,7 +8,7 @@ use swarm_plan_core::swarm::spec::PortConfig;
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::words::backticked;
+use crate::models::message_format::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::shared::inventory_facts::published_places;

@@ -9,9 +9,9 @@ use swarm_plan_core::stack::neighbors::{NeighborStack, SameSwarmEvidence};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
+use crate::models::message_format::backticked;
 use crate::models::services::known_replica_count;
 use crate::models::subject::FindingSubject;
-use crate::models::words::backticked;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::placement::placing::nodes_matching_constraints;
 use crate::rules::shared::claims::second_is_refused;

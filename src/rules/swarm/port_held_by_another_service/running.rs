@@ -2,7 +2,7 @@
 
 use swarm_plan_core::plan::diff::{Diff, Remark};
 
-use crate::models::words::backticked;
+use crate::models::message_format::backticked;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::{FailureScope, RuleContext, StackOnCluster};
 

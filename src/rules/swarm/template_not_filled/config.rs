@@ -22,7 +22,7 @@ pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
             site.and_then(|it| it.insert(&["template_driver"], YamlFragment::text("golang")));
         let message = format!(
             "Swarm does not replace the template placeholders in {}",
-            crate::models::words::backticked_path(written)
+            crate::models::message_format::backticked_path(written)
         );
         context
             .report(file, message)

@@ -6,11 +6,11 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::yaml::{Map, Node, Value};
 
+use crate::repository::discovery::file_matching::{DiscoveryFiles, SearchAmong};
 use crate::repository::discovery::path;
 use crate::repository::discovery::script::budget::{SEARCH, ScriptBudget};
 use crate::repository::discovery::script::gitlab::{inputs, one_or_more, size};
 use crate::repository::discovery::script::read_script;
-use crate::repository::discovery::world::{DiscoveryFiles, SearchAmong};
 
 /// GitLab's limit for the included files of a pipeline.
 const MAX_FILES: usize = 150;

@@ -11,12 +11,12 @@ mod variables;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::yaml::{Map, Node, Value};
 
+use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::path;
 use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::script::gitlab::files::{PipelineFiles, merge};
 use crate::repository::discovery::script::gitlab::variables::{JobVariables, VariableOverrides};
 use crate::repository::discovery::script::{ScriptFile, read_script};
-use crate::repository::discovery::world::DiscoveryFiles;
 
 /// The path of a project's pipeline.
 pub(in crate::repository::discovery) const PIPELINE: &str = ".gitlab-ci.yml";

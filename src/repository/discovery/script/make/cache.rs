@@ -6,8 +6,8 @@ use std::rc::Rc;
 use rustc_hash::FxHashMap;
 
 use super::parse::{Makefile, read};
+use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::script::budget::ScriptBudget;
-use crate::repository::discovery::world::DiscoveryFiles;
 
 /// The Makefiles that one script has called, by their paths. Scripts do not share them, because each must record
 /// which files a Makefile includes.

@@ -1,10 +1,10 @@
 //! Expands the variables and functions of Make.
 
+use crate::repository::discovery::file_matching::SearchAmong;
 use crate::repository::discovery::script::budget::{MAX_VALUE, SEARCH, ScriptBudget};
 use crate::repository::discovery::script::make::{DEPTH, IncludedAssignment, MakeScope, TARGETS};
 use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource};
 use crate::repository::discovery::shell::{ShellInterpreter, is_shell_identifier};
-use crate::repository::discovery::world::SearchAmong;
 use crate::repository::discovery::{path, placeholder};
 
 impl MakeScope<'_, '_> {

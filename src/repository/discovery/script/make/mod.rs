@@ -16,6 +16,7 @@ use std::rc::Rc;
 
 use crate::deploy_tools::loaded_env_files::{EnvFileSyntax, LoadedFile};
 use crate::deploy_tools::shell_file::UnexpandedValue;
+use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::programs::mentions_renderer;
@@ -24,7 +25,6 @@ use crate::repository::discovery::script::make::parse::{MakeVariables, Makefile,
 use crate::repository::discovery::script::{ScriptFile, read_script, start, starts};
 use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource};
 use crate::repository::discovery::shell::{ShellInterpreter, ShellState, is_shell_identifier};
-use crate::repository::discovery::world::DiscoveryFiles;
 
 /// The maximum depth of variables that refer to each other.
 const DEPTH: usize = 12;

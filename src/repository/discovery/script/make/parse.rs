@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::path;
 use crate::repository::discovery::script::budget::{COMMAND, SEARCH, ScriptBudget};
 use crate::repository::discovery::script::read_script;
-use crate::repository::discovery::world::DiscoveryFiles;
 
 /// The maximum depth of Makefiles that include each other.
 const MAX_INCLUDE_DEPTH: usize = 4;

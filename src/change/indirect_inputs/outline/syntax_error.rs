@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 /// The first shell syntax error in one script.
 #[derive(Debug)]
-pub(in crate::change::reach) struct SyntaxError {
+pub(in crate::change::indirect_inputs) struct SyntaxError {
     /// The name of its job or target.
     pub job: Option<Arc<str>>,
     pub(super) position: SyntaxErrorPosition,
@@ -21,7 +21,7 @@ pub(super) enum SyntaxErrorPosition {
 
 impl SyntaxError {
     /// Returns the line, counted from 1, given the text of the file.
-    pub(in crate::change::reach) fn line(&self, text: &str) -> usize {
+    pub(in crate::change::indirect_inputs) fn line(&self, text: &str) -> usize {
         match self.position {
             SyntaxErrorPosition::Line(line) => line,
             SyntaxErrorPosition::InString { start, line } => {
@@ -34,7 +34,7 @@ impl SyntaxError {
 }
 
 /// Returns the zero-based line of a byte offset. The end of the text counts as its last line with content.
-pub(in crate::change::reach) fn line_index(text: &str, offset: usize) -> usize {
+pub(in crate::change::indirect_inputs) fn line_index(text: &str, offset: usize) -> usize {
     let before = &text.as_bytes()[..offset.min(text.trim_end().len())];
     memchr::memchr_iter(b'\n', before).count()
 }

@@ -18,10 +18,10 @@ use std::sync::{Arc, OnceLock};
 
 use rustc_hash::{FxBuildHasher, FxHashMap};
 
-use crate::change::reach::names::{paths, words};
-use crate::change::reach::outline::command::ParsedCommand;
-use crate::change::reach::outline::syntax_error::{SyntaxError, SyntaxErrorPosition};
-use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
+use crate::change::indirect_inputs::names::{paths, words};
+use crate::change::indirect_inputs::outline::command::ParsedCommand;
+use crate::change::indirect_inputs::outline::syntax_error::{SyntaxError, SyntaxErrorPosition};
+use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::{MakeRule, path, recipes};
 
 /// The maximum size in bytes of a script's statements. A script that exceeds it is only searched for assignments.

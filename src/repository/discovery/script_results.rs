@@ -10,15 +10,15 @@ use std::sync::{Arc, Mutex};
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::repository::discovery::Tree;
-use crate::repository::discovery::open::relative_to;
+use crate::repository::discovery::file_matching::{DiscoveryFiles, FileLookup};
 use crate::repository::discovery::overview::ScriptReads;
+use crate::repository::discovery::project::relative_to;
 use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::script::make::ParsedMakefiles;
 use crate::repository::discovery::script::{self, ScriptFile};
 use crate::repository::discovery::script_facts::ScriptFacts;
 use crate::repository::discovery::shell::ParsedScripts;
 use crate::repository::discovery::stack_file::StackFile;
-use crate::repository::discovery::world::{DiscoveryFiles, FileLookup};
 use crate::repository::disk::{AccessRecord, FileAccess, RecordingFiles};
 
 /// The scripts of the last search, and the world that they were followed in.

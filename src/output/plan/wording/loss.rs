@@ -7,8 +7,8 @@ use swarm_plan_core::plan::{DisplacedTask, Failure, Lost, Outcome, Plan};
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::constraints::with_spaces;
-use crate::output::plan::words::address::moved_ports;
-use crate::output::plan::words::needs;
+use crate::output::plan::wording::address::moved_ports;
+use crate::output::plan::wording::needs;
 use crate::output::text::join_with_and;
 
 /// Returns whether a failure is worth listing. A worker without tasks is not.

@@ -6,7 +6,7 @@ use swarm_plan_core::plan::Service;
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::output::plan::SwarmPlan;
-use crate::output::plan::words::replaces;
+use crate::output::plan::wording::replaces;
 use crate::output::text::join_at_most;
 use crate::rules::shared::order::Dependencies;
 

@@ -6,9 +6,9 @@
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::yaml::{self, Map, Node, Value};
 
-use crate::change::reach::outline::command::{ParsedCommand, is_read_only_program};
-use crate::change::reach::outline::syntax_error::SyntaxErrorPosition;
-use crate::change::reach::outline::{FileUse, ScriptOutline, StatementScope};
+use crate::change::indirect_inputs::outline::command::{ParsedCommand, is_read_only_program};
+use crate::change::indirect_inputs::outline::syntax_error::SyntaxErrorPosition;
+use crate::change::indirect_inputs::outline::{FileUse, ScriptOutline, StatementScope};
 
 /// The most levels of a file that are read.
 const MAX_DEPTH: usize = 32;

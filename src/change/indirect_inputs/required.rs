@@ -6,8 +6,8 @@ use std::path::Path;
 use swarm_plan_core::image::build::may_equal;
 use swarm_plan_core::source::Files;
 
-use crate::change::reach::names::referenced_variables;
-use crate::change::reach::outline::{FileUse, ScriptOutline, Statement};
+use crate::change::indirect_inputs::names::referenced_variables;
+use crate::change::indirect_inputs::outline::{FileUse, ScriptOutline, Statement};
 use crate::change::read;
 use crate::repository::discovery::path;
 use crate::repository::discovery::programs::ProgramAction;

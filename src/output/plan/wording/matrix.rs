@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::plan::{Failure, Plan};
 
-use crate::output::plan::words::is_harmless;
-use crate::output::plan::words::loses_data;
+use crate::output::plan::wording::is_harmless;
+use crate::output::plan::wording::loses_data;
 use crate::output::status_symbols::StatusSymbol;
 
 /// A table of failures and services.

@@ -9,11 +9,11 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::calls::networks::{SwarmName, has_key, swarm_name};
+use crate::models::message_format::{backticked, backticked_snippet};
 use crate::models::services::{
     attached_network_keys, has_unknown_network, image_basename, resolved_image_text,
 };
 use crate::models::traefik::{TraefikLabels, is_traefik, traefik_routing_table};
-use crate::models::words::{backticked, backticked_snippet};
 
 /// Returns the name of the stack, unless it is a guess.
 pub(crate) fn known_name(stack: &Stack) -> Option<&str> {

@@ -6,11 +6,11 @@ use swarm_plan_core::shell::{parse, without_comment};
 use swarm_plan_core::source::{Files, conflict};
 use swarm_plan_core::value::shell::is_shell;
 
-use crate::change::reach::ChangeReach;
-use crate::change::reach::outline::ScriptOutline;
-use crate::change::reach::outline::syntax_error::{SyntaxError, line_index};
+use crate::change::indirect_inputs::ChangeReach;
+use crate::change::indirect_inputs::outline::ScriptOutline;
+use crate::change::indirect_inputs::outline::syntax_error::{SyntaxError, line_index};
 use crate::change::read;
-use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
+use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::{mentions_deploy, path};
 use crate::repository::disk::is_stored_with_cr;
 use crate::rules::framework::change::ScriptError;

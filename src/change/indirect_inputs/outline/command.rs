@@ -3,7 +3,7 @@
 use swarm_plan_core::shell::command::{Redirect, ShellCommand, SimpleCommand};
 use swarm_plan_core::shell::{parse, quote, without_wrappers};
 
-use crate::change::reach::names::paths;
+use crate::change::indirect_inputs::names::paths;
 use crate::repository::discovery::path;
 use crate::repository::discovery::programs::{ProgramAction, only_reads};
 

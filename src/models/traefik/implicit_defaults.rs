@@ -4,7 +4,8 @@ use swarm_plan_core::image::facts::ImageConfig;
 use swarm_plan_core::stack::Stack;
 
 use crate::models::calls::config::traefik::tree::{TraefikNode, has_unknown_part};
-use crate::models::reach::known_name;
+use crate::models::message_format::{backticked, backticked_sorted_list};
+use crate::models::proxy_networks::known_name;
 use crate::models::services::{known_replica_count, may_have_one_per_node};
 use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
 use crate::models::traefik::labels::{
@@ -13,7 +14,6 @@ use crate::models::traefik::labels::{
 use crate::models::traefik::select::ProviderSelection;
 use crate::models::traefik::version::ReleaseRange;
 use crate::models::traefik::view::{ProviderEntry, ProxyView, TraefikDefinition};
-use crate::models::words::{backticked, backticked_sorted_list};
 
 /// Returns the fault of a service that Traefik drops for lack of a port.
 pub(super) fn check_ports(

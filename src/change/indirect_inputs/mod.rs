@@ -43,13 +43,13 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use rustc_hash::{FxBuildHasher, FxHashMap};
 use swarm_plan_core::source::{Files, decode};
 
-use crate::change::reach::call_chain::{CallChain, FileCall};
-use crate::change::reach::names::referenced_variables;
-use crate::change::reach::purpose::is_application_file;
-use crate::change::reach::versions::FileVersions;
+use crate::change::indirect_inputs::call_chain::{CallChain, FileCall};
+use crate::change::indirect_inputs::names::referenced_variables;
+use crate::change::indirect_inputs::purpose::is_application_file;
+use crate::change::indirect_inputs::versions::FileVersions;
 use crate::change::read;
 use crate::deploy::StackDeploy;
-use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
+use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::{
     DeployGap, Project, Reason, RepositoryOverview, deployed_by, is_stack_template, path,
 };

@@ -7,7 +7,7 @@ use swarm_plan_core::scheduler::{HostPort, UnmetNodeRequirement};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::models::constraints::with_spaces;
-use crate::output::plan::words::holder::port_users;
+use crate::output::plan::wording::holder::port_users;
 use crate::output::text::{join_at_most, join_with_and};
 
 /// Describes one reason for a single node, such as `has only 1 CPU free (2 CPUs needed)`.

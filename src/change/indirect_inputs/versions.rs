@@ -6,9 +6,9 @@ use std::sync::{Mutex, OnceLock};
 use rustc_hash::FxHashMap;
 use swarm_plan_core::shell::without_comment;
 
-use crate::change::reach::cached;
-use crate::change::reach::outline::ScriptOutline;
-use crate::change::reach::purpose::is_script;
+use crate::change::indirect_inputs::cached;
+use crate::change::indirect_inputs::outline::ScriptOutline;
+use crate::change::indirect_inputs::purpose::is_script;
 
 /// The size in bytes of the largest file of settings whose values are all kept to find the changed ones.
 const MAX_OUTLINED: usize = 64 << 10;

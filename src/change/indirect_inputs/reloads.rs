@@ -6,10 +6,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::change::reach::names::{referenced_variables, words};
-use crate::change::reach::outline::command::ParsedCommand;
-use crate::change::reach::outline::{ScriptOutline, Statement};
-use crate::change::reach::{ChangeReach, DeployUnknowns};
+use crate::change::indirect_inputs::names::{referenced_variables, words};
+use crate::change::indirect_inputs::outline::command::ParsedCommand;
+use crate::change::indirect_inputs::outline::{ScriptOutline, Statement};
+use crate::change::indirect_inputs::{ChangeReach, DeployUnknowns};
 
 /// A way to make a service read its mounted files again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

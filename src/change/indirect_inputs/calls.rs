@@ -6,12 +6,12 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use crate::change::reach::ChangeReach;
-use crate::change::reach::names::referenced_variables;
-use crate::change::reach::outline::command::ParsedCommand;
-use crate::change::reach::outline::{FileUse, ScriptOutline, Statement};
-use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
+use crate::change::indirect_inputs::ChangeReach;
+use crate::change::indirect_inputs::names::referenced_variables;
+use crate::change::indirect_inputs::outline::command::ParsedCommand;
+use crate::change::indirect_inputs::outline::{FileUse, ScriptOutline, Statement};
 use crate::repository::discovery::path;
+use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
 
 /// What decides the effect of one call.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]

@@ -5,8 +5,8 @@
 
 use swarm_plan_core::shell::{quote, without_comment};
 
-use crate::change::reach::names::words;
-use crate::change::reach::outline::{ScriptOutline, StatementScope};
+use crate::change::indirect_inputs::names::words;
+use crate::change::indirect_inputs::outline::{ScriptOutline, StatementScope};
 
 /// The most lines of one value.
 const MAX_LINES: usize = 200;

@@ -8,13 +8,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::{Arc, OnceLock};
 
-use crate::change::reach::names::{is_distinctive_name, referenced_variables};
-use crate::change::reach::outline::{FileUse, ReferencedPaths, ScriptOutline, Statement};
-use crate::change::reach::purpose::is_application_file;
-use crate::change::reach::versions::FileVersions;
-use crate::change::reach::{ChangeReach, DeployUnknowns, cached};
-use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
+use crate::change::indirect_inputs::names::{is_distinctive_name, referenced_variables};
+use crate::change::indirect_inputs::outline::{FileUse, ReferencedPaths, ScriptOutline, Statement};
+use crate::change::indirect_inputs::purpose::is_application_file;
+use crate::change::indirect_inputs::versions::FileVersions;
+use crate::change::indirect_inputs::{ChangeReach, DeployUnknowns, cached};
 use crate::repository::discovery::programs::ProgramAction;
+use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::{is_match, is_specific, path};
 
 /// The maximum number of files that one path can match. Changed files are kept beyond this limit.

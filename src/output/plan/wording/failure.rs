@@ -6,8 +6,8 @@ use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::plan::{Breach, Failure, Hit, Limit, Lost, Plan};
 use swarm_plan_core::plural::format_count;
 
-use crate::output::plan::words::changed;
-use crate::output::plan::words::loss::{reason, starts_with_empty_volume};
+use crate::output::plan::wording::changed;
+use crate::output::plan::wording::loss::{reason, starts_with_empty_volume};
 use crate::output::text::{join_abbreviated, join_abbreviated_with_or, join_with_and};
 use crate::rules::advice::dependents::Dependents;
 

@@ -11,11 +11,13 @@ use rustc_hash::FxBuildHasher;
 use swarm_plan_core::shell::command::{Redirect, ShellCommand, SimpleCommand};
 use swarm_plan_core::shell::{WrapperTarget, parse, without_wrappers};
 
-use crate::change::reach::outline::command::{
+use crate::change::indirect_inputs::outline::command::{
     ParsedCommand, deploy_start, has_docker_command, is_read_only_program, simple, unquoted,
 };
-use crate::change::reach::outline::syntax_error::{SyntaxError, SyntaxErrorPosition, line_index};
-use crate::change::reach::outline::{FileUse, OnFailure, ScriptOutline, StatementScope};
+use crate::change::indirect_inputs::outline::syntax_error::{
+    SyntaxError, SyntaxErrorPosition, line_index,
+};
+use crate::change::indirect_inputs::outline::{FileUse, OnFailure, ScriptOutline, StatementScope};
 use crate::repository::discovery::path;
 use crate::repository::discovery::programs::{ProgramAction, only_reads};
 

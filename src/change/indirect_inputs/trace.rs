@@ -15,14 +15,16 @@ use std::sync::Arc;
 use indexmap::IndexSet;
 use rustc_hash::FxBuildHasher;
 
-use crate::change::reach::call_chain::{CallChain, ChainFile, FileCall};
-use crate::change::reach::names::{is_distinctive_name, paths, referenced_variables, words};
-use crate::change::reach::outline::command::{ParsedCommand, deploy_start};
-use crate::change::reach::outline::{FileUse, ScriptOutline, Statement};
-use crate::change::reach::purpose::is_application_file;
-use crate::change::reach::versions::FileVersions;
-use crate::change::reach::{ChangeReach, DeployUnknowns};
-use crate::repository::discovery::kind::{ScriptFormat, detect_script_format};
+use crate::change::indirect_inputs::call_chain::{CallChain, ChainFile, FileCall};
+use crate::change::indirect_inputs::names::{
+    is_distinctive_name, paths, referenced_variables, words,
+};
+use crate::change::indirect_inputs::outline::command::{ParsedCommand, deploy_start};
+use crate::change::indirect_inputs::outline::{FileUse, ScriptOutline, Statement};
+use crate::change::indirect_inputs::purpose::is_application_file;
+use crate::change::indirect_inputs::versions::FileVersions;
+use crate::change::indirect_inputs::{ChangeReach, DeployUnknowns};
+use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::{EnvironmentSet, path};
 
 /// Something that a deploy depends on, and that statements in its call chain might define.

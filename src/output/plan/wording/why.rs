@@ -5,7 +5,7 @@ use swarm_plan_core::plural::format_count;
 use swarm_plan_core::scheduler::UnmetNodeRequirement;
 
 use crate::models::constraints::with_spaces;
-use crate::output::plan::words;
+use crate::output::plan::wording;
 use crate::output::text::join_with_and;
 
 /// Swarm's rule for choosing among suitable nodes, which is printed once per plan.
@@ -40,7 +40,11 @@ pub(in crate::output::plan) fn why(plan: &Plan, service: &Service) -> Option<Str
         return Some(parts.join("; "));
     }
     for reason in &why.full {
-        parts.push(format!("{} {}", words::nodes(plan, &reason.nodes), words::lacks(plan, reason)));
+        parts.push(format!(
+            "{} {}",
+            wording::nodes(plan, &reason.nodes),
+            wording::lacks(plan, reason)
+        ));
     }
     Some(parts.join("; "))
 }
