@@ -65,7 +65,7 @@ pub use crate::repository::disk::Disk;
 pub use error::Error;
 pub use outcome::Outcome;
 #[doc(hidden)]
-pub use version::set_commit;
+pub use version::{last_commit, set_commit};
 
 /// The exit code if a command cannot run.
 const FAILED: u8 = 2;

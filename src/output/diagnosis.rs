@@ -13,9 +13,9 @@ use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::explain::matches;
 use crate::output::plan::{NodeRefusal, TerminalPage};
 use crate::output::text::{comma_list_abbreviated, join_with_and};
+use crate::output::watch::release::WatchedRelease;
+use crate::output::watch::undo::SwarmState;
 use crate::output::watch::without_secrets;
-use crate::output::watch_release::WatchedRelease;
-use crate::output::watch_undo::SwarmState;
 use crate::rules::advice::{SuggestedAction, Workload};
 
 /// An error with more characters than this is printed in full only once.

@@ -4,16 +4,15 @@
 //! formats print. `views` converts the results of the analysis for them. They share the layout of a finding
 //! (`finding`), the list of unchecked inputs (`not_checked`), and `table` and `text`.
 
-mod changes;
 mod check;
 mod checkstyle;
+mod diff;
 mod finding_json;
 mod reported_finding;
 
 mod connections;
 mod convert;
 mod diagnosis;
-mod diff;
 mod doubts;
 mod excerpt;
 pub mod explain;
@@ -46,14 +45,11 @@ mod summary;
 mod swarm_report;
 mod table;
 mod text;
+mod unified_diff;
 mod unused;
 mod uri;
 pub(crate) mod views;
 mod watch;
-mod watch_note;
-mod watch_release;
-mod watch_undo;
-mod watch_verdict;
 mod xml;
 
 use std::borrow::Cow;
@@ -74,13 +70,6 @@ pub use crate::compat::plan::{PlanView, PortsView};
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::{Format, Report};
 pub use crate::masking::escape::escape_control_chars;
-pub(crate) use changes::GateReport;
-pub(crate) use changes::{
-    CommitVerdict, ComparedChange, ComparedStack, DiffReview, JsonShape, LastCommits, Problem,
-    RejectedComparison, ReportOptions, ReviewedComparison, StackState, UndeclaredObjects,
-    WrittenVersions,
-};
-pub use changes::{Comparison, View, service_lines};
 pub(crate) use check::{
     CheckOptions, CheckReport, CheckScope, ReportFormat, ReportedDeploy, ReportedStack, Secrets,
 };
@@ -88,8 +77,13 @@ pub use check::{RerunArgs, StackDescription};
 pub(crate) use connections::{CallingStack, Connections};
 pub(crate) use convert::ConversionReport;
 pub(crate) use diagnosis::{TaskLog, WatchEvidence, abbreviated, has_log};
-pub(crate) use diff::write_starred_diff;
-pub use diff::{starred, write_diff};
+pub(crate) use diff::GateReport;
+pub(crate) use diff::{
+    CommitVerdict, ComparedChange, ComparedStack, DiffReview, JsonShape, LastCommits, Problem,
+    RejectedComparison, ReportOptions, ReviewedComparison, StackState, UndeclaredObjects,
+    WrittenVersions,
+};
+pub use diff::{Comparison, View, service_lines};
 pub(crate) use finding_metadata::FindingMetadata;
 pub use fingerprint::Prints;
 pub use mask::masked;
@@ -107,13 +101,15 @@ pub use status_symbols::{Signs, StatusSymbol};
 pub(crate) use summary::{ChangeOmissions, Corrections, OldFailure};
 pub(crate) use swarm_report::{Rejection, SwarmSection, Swarms};
 pub(crate) use text::{join_abbreviated, join_at_most, wrap_to};
+pub(crate) use unified_diff::write_starred_diff;
+pub use unified_diff::{starred, write_diff};
 pub use unused::UnusedReport;
 pub(crate) use watch::NO_NETWORKS;
+pub(crate) use watch::note::WatchNote;
+pub(crate) use watch::release::WatchedRelease;
+pub(crate) use watch::undo::SwarmState;
 pub(crate) use watch::without_secrets as masked_task_error;
 pub use watch::{WatchEnd, WatchView};
-pub(crate) use watch_note::WatchNote;
-pub(crate) use watch_release::WatchedRelease;
-pub(crate) use watch_undo::SwarmState;
 
 // The released API also has these names.
 #[doc(hidden)]

@@ -1,0 +1,183 @@
+//! The JSON of `diff` for several stacks. These types and their comments generate `schemas/diffs.schema.json`.
+
+use std::io;
+
+use serde::Serialize;
+use serde_json::Value;
+use termcolor::WriteColor;
+
+use crate::analysis::not_checked::NotChecked;
+use crate::analysis::verdict::{Policy, Verdict};
+use crate::masking::escape::write_json;
+use crate::output::StackDescription;
+use crate::output::diff::document::UndeclaredStackJson;
+use crate::output::diff::report::{ComparedChange, ComparedStack, StackState};
+use crate::output::finding_json::StatusFindingJson;
+use crate::output::reported_finding::verdict_word;
+#[cfg(test)]
+use crate::output::schema;
+
+const SCHEMA: &str = "swarm-plan/diffs/1";
+
+/// The document that a comparison is written as.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum JsonShape {
+    /// The schema `diff`, for a stack that the user has named.
+    OneStack,
+    /// The schema `diffs`.
+    #[default]
+    Several,
+}
+
+/// The parts of a swarm that no stack file declares.
+#[derive(Default)]
+pub(crate) struct UndeclaredObjects {
+    /// The name and the services of each stack without a file.
+    pub stacks: Vec<(String, Vec<String>)>,
+    /// The services that belong to no stack.
+    pub services: Vec<String>,
+}
+
+/// The changes that deploys would make to all stacks of a repository. New versions only add fields.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+struct Document<'a> {
+    #[cfg_attr(test, schemars(extend("const" = SCHEMA)))]
+    schema: &'static str,
+    /// The version of swarm-plan.
+    version: &'static str,
+    stacks: Vec<Entry<'a>>,
+    #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
+    not_checked: NotChecked,
+    /// The findings that belong to none of today's stacks: about a script, a template or a removed stack.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    findings: Vec<StatusFindingJson>,
+    /// Stacks that run and that no file of the repository has. Only if `diff --live` compares the
+    /// whole swarm.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    undeclared: Vec<UndeclaredStackJson<'a>>,
+    /// Services that belong to no stack, such as those from `docker service create`. Only if
+    /// `diff --live` compares the whole swarm.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    standalone_services: Vec<&'a str>,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+struct Entry<'a> {
+    #[serde(flatten)]
+    about: &'a StackDescription,
+    /// The name, and what tells it from other stacks of that name, such as `shop (production)`.
+    #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
+    label: &'a str,
+    /// `gone`: no file deploys it any more, but it still runs; `fails`: the deploy does not finish,
+    /// or some tasks cannot run; `refused`: Docker refuses the file.
+    state: StackState,
+    /// The services that still run, of a stack that is not in the repository any more.
+    left: Vec<OrphanedService<'a>>,
+    /// The changes, with the schema `diff`; null if there is nothing to compare.
+    #[cfg_attr(test, schemars(extend("type" = ["object", "null"])))]
+    diff: Value,
+    /// If Docker refuses the file: the findings that the change adds, or else the first mistake.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    findings: Vec<StatusFindingJson>,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+struct OrphanedService<'a> {
+    #[cfg_attr(test, schemars(extend("const" = "service")))]
+    object: &'static str,
+    name: &'a str,
+    #[cfg_attr(test, schemars(extend("const" = "left")))]
+    outcome: &'static str,
+}
+
+impl ComparedChange {
+    /// Writes the JSON output.
+    pub(crate) fn write_json(&self, out: &mut dyn WriteColor) -> io::Result<()> {
+        let undeclared = UndeclaredStackJson::all(&self.undeclared.stacks);
+        let standalone_services: Vec<_> =
+            self.undeclared.services.iter().map(String::as_str).collect();
+
+        if let (JsonShape::OneStack, [only]) = (self.shape, &self.stacks[..]) {
+            let mut document: Value = serde_json::from_slice(&only.document)?;
+            self.add_loose_findings(&mut document)?;
+            if !undeclared.is_empty() {
+                document["undeclared"] = serde_json::to_value(undeclared)?;
+            }
+            if !standalone_services.is_empty() {
+                document["standalone_services"] = standalone_services.into();
+            }
+            write_json(out, &document)?;
+        } else {
+            write_json(
+                out,
+                &Document {
+                    schema: SCHEMA,
+                    version: env!("CARGO_PKG_VERSION"),
+                    stacks: self.stacks.iter().map(Entry::of).collect(),
+                    not_checked: self.all_gaps(),
+                    findings: self.loose_findings(),
+                    undeclared,
+                    standalone_services,
+                },
+            )?;
+        }
+        writeln!(out)
+    }
+
+    fn loose_findings(&self) -> Vec<StatusFindingJson> {
+        StatusFindingJson::all(self.loose.iter().flat_map(|(_, it)| &it.finding))
+    }
+
+    /// Adds the findings about the command that deploys the only stack to its `document`.
+    fn add_loose_findings(&self, document: &mut Value) -> io::Result<()> {
+        let loose = self.loose_findings();
+        if loose.is_empty() {
+            return Ok(());
+        }
+
+        let verdict = Verdict::of(&self.entries(), Policy::DEPLOY);
+        document["summary"]["verdict"] = verdict_word(verdict.status().into()).into();
+        if verdict.fails() {
+            document["summary"]["succeeds"] = false.into();
+        }
+        for finding in loose {
+            let finding = serde_json::to_value(finding)?;
+            document["findings"].as_array_mut().into_iter().for_each(|it| it.push(finding.clone()));
+        }
+        Ok(())
+    }
+}
+
+impl<'a> Entry<'a> {
+    fn of(stack: &'a ComparedStack) -> Self {
+        let left = stack.left.iter().map(|name| OrphanedService {
+            object: "service",
+            name,
+            outcome: "left",
+        });
+        let (diff, findings) = if stack.state == StackState::Refused {
+            (Value::Null, StatusFindingJson::all(stack.problems.iter().flat_map(|it| &it.finding)))
+        } else {
+            (serde_json::from_slice(&stack.document).unwrap_or_default(), Vec::new())
+        };
+        Self {
+            about: &stack.about,
+            label: &stack.label,
+            state: stack.state,
+            left: left.collect(),
+            diff,
+            findings,
+        }
+    }
+}
+
+#[test]
+fn the_published_schema_is_current() {
+    schema::assert_output::<Document>(
+        "diffs",
+        "swarm-plan diff --format json, over several stacks",
+    );
+}

@@ -1,0 +1,282 @@
+//! The output of `diff --last`: the verdict for each of the last commits. These types and their comments generate
+//! `schemas/commits.schema.json`.
+
+use std::io;
+
+use indexmap::IndexMap;
+use serde::Serialize;
+use swarm_plan_core::plural::format_count;
+use termcolor::WriteColor;
+
+use crate::analysis::outcome::DeployStatus;
+use crate::analysis::verdict::Verdict;
+use crate::masking::escape::write_json;
+use crate::output::diff::report::{ComparedChange, DiffReport, Problem, ReportOptions};
+use crate::output::doubts::sentence;
+use crate::output::escape_control_chars;
+use crate::output::finding_json::StatusFindingJson;
+use crate::output::reported_finding::verdict_word;
+#[cfg(test)]
+use crate::output::schema;
+use crate::output::status_symbols::StatusSymbol;
+use crate::output::style::Style;
+use crate::output::text::{prose_width, wrap_to};
+use crate::rules;
+
+const SCHEMA: &str = "swarm-plan/commits/1";
+
+/// The number of digits that are shown of a commit's hash.
+const SHORT_HASH: usize = 8;
+
+/// The most older errors that the text names.
+const MAX_OLDER_ERRORS: usize = 3;
+
+/// The verdicts for the last commits that changed a stack. New versions only add fields.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct LastCommits {
+    #[cfg_attr(test, schemars(extend("const" = SCHEMA)))]
+    schema: &'static str,
+    /// The version of swarm-plan.
+    version: &'static str,
+    /// The newest first.
+    commits: Vec<CommitVerdict>,
+    /// Why there are fewer commits than were asked for; null if there are as many.
+    shortfall: Option<String>,
+    /// The errors that make deploys of these commits fail, and that none of them introduces.
+    older_errors: Vec<String>,
+    /// The number of other commits in the same period whose effect on a deploy is not known.
+    unchecked: usize,
+}
+
+/// The result of comparing a commit with its first parent.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct CommitVerdict {
+    /// The full hash.
+    commit: String,
+    /// The first line of its message.
+    subject: String,
+    /// `bad`: `diff` fails for this commit.
+    #[cfg_attr(test, schemars(extend("enum" = schema::VERDICTS)))]
+    verdict: &'static str,
+    /// The last line of the report of `diff`.
+    text: String,
+    /// The errors and warnings that the commit introduces.
+    findings: Vec<StatusFindingJson>,
+    /// Like `verdict`, but without the problems that its parent already had.
+    #[cfg_attr(test, schemars(extend("enum" = schema::VERDICTS)))]
+    own_verdict: &'static str,
+    /// The worst effect of the commit itself, or the reason why it could not be compared.
+    summary: String,
+    /// The status behind `own_verdict`, or `None` if the commit could not be compared.
+    #[serde(skip)]
+    status: Option<DeployStatus>,
+    #[serde(skip)]
+    own_failures: Vec<Problem>,
+    #[serde(skip)]
+    inherited_failures: Vec<Problem>,
+}
+
+impl CommitVerdict {
+    /// Describes one commit of `diff --last`, with two verdicts.
+    ///
+    /// `verdict` covers everything that its deploy runs into. `own_verdict` leaves out inherited problems, so that
+    /// one broken commit is not blamed on all the commits after it.
+    pub(crate) fn new(
+        commit: String,
+        subject: String,
+        mut change: ComparedChange,
+        options: ReportOptions,
+    ) -> Self {
+        let verdict_of = |change: &ComparedChange| {
+            let verdict = Verdict::of(&change.entries(), options.policy);
+            (verdict.status(), DiffReport::new(change, &verdict, options).verdict_text)
+        };
+        let (whole_status, text) = verdict_of(&change);
+        let mut inherited_failures = change.take_inherited_problems();
+        inherited_failures
+            .retain(|it| it.weight.is_of_change() && it.weight.effect().is_certain_failure());
+        change.defer_update_failures();
+        let (status, effects) = verdict_of(&change);
+
+        let own = || change.problems().map(|(_, it)| it);
+        Self {
+            commit,
+            subject,
+            verdict: verdict_word(whole_status.into()),
+            text,
+            findings: StatusFindingJson::all(
+                own().filter_map(|it| it.finding.as_ref()).filter(|it| it.is_new()),
+            ),
+            own_verdict: verdict_word(status.into()),
+            summary: sentence(&change.worst_own_problem().map_or(effects, describe)),
+            status: Some(status),
+            own_failures: own().filter(|it| it.weight.effect().is_failure()).cloned().collect(),
+            inherited_failures,
+        }
+    }
+
+    /// Returns the row of a commit that could not be compared for this `reason`.
+    pub(crate) fn unread(commit: String, subject: String, reason: &str) -> Self {
+        let text = format!("not checked: {}", reason.lines().next().unwrap_or_default());
+        let doubtful = verdict_word(StatusSymbol::Unknown);
+        Self {
+            commit,
+            subject,
+            verdict: doubtful,
+            summary: sentence(&text),
+            text,
+            findings: Vec::new(),
+            own_verdict: doubtful,
+            status: None,
+            own_failures: Vec::new(),
+            inherited_failures: Vec::new(),
+        }
+    }
+
+    fn short_hash(&self) -> &str {
+        self.commit.get(..SHORT_HASH).unwrap_or(&self.commit)
+    }
+}
+
+impl LastCommits {
+    pub(crate) fn new(
+        commits: Vec<CommitVerdict>,
+        unchecked: usize,
+        shortfall: Option<String>,
+    ) -> Self {
+        let older_errors = older_errors(&commits);
+        Self {
+            schema: SCHEMA,
+            version: env!("CARGO_PKG_VERSION"),
+            commits,
+            shortfall,
+            older_errors,
+            unchecked,
+        }
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.commits.is_empty() && self.unchecked == 0
+    }
+
+    pub(crate) fn write_json(&self, out: &mut dyn WriteColor) -> io::Result<()> {
+        write_json(out, self)?;
+        writeln!(out)
+    }
+
+    /// Writes two lines for each commit, and then how many would have failed.
+    pub(crate) fn write_text(&self, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
+        let wrap = |text: &str, column, indent| {
+            wrap_to(&escape_control_chars(text), column, indent, prose_width(width))
+        };
+        for commit in &self.commits {
+            commit.status.map_or(StatusSymbol::Unknown, StatusSymbol::from).write(out)?;
+            Style::Dim.write(&format!(" {} ", commit.short_hash()), out)?;
+            Style::Strong
+                .write_line(&wrap(&commit.subject, SHORT_HASH + 3, SHORT_HASH + 3), out)?;
+            Style::Prose.write_line(&format!("    {}", wrap(&commit.summary, 4, 4)), out)?;
+        }
+
+        if !self.commits.is_empty() {
+            writeln!(out)?;
+        }
+        let sentences = self.remarks().into_iter().chain(self.conclusion());
+        sentences.into_iter().try_for_each(|it| Style::Prose.write_line(&wrap(&it, 0, 0), out))
+    }
+
+    /// Returns the sentences about what the rows leave out.
+    fn remarks(&self) -> Vec<String> {
+        let named = self.older_errors.iter().take(MAX_OLDER_ERRORS);
+        let mut remarks: Vec<_> = named.map(|it| format!("An older error: {it}.")).collect();
+        if self.older_errors.len() > MAX_OLDER_ERRORS {
+            let rest = format_count(self.older_errors.len() - MAX_OLDER_ERRORS, "more older error");
+            remarks.push(format!("Add `--format json` to see {rest}."));
+        }
+        if self.unchecked > 0 {
+            let commits = format_count(
+                self.unchecked,
+                if self.commits.is_empty() { "commit" } else { "other commit" },
+            );
+            remarks.push(format!("Not checked: {commits} with an unknown effect on a deploy."));
+        }
+        remarks.extend(self.shortfall.clone());
+        remarks
+    }
+
+    /// Counts the failed and the risky deploys among the commits that could be compared.
+    fn conclusion(&self) -> Option<String> {
+        let compared: Vec<_> = self.commits.iter().filter(|it| it.status.is_some()).collect();
+        let worst = compared.iter().rev().max_by_key(|it| it.status)?;
+        let statuses = || compared.iter().filter_map(|it| it.status);
+        let failed = statuses().filter(|it| *it == DeployStatus::Fails).count();
+        let risky = statuses().filter(|it| *it == DeployStatus::Risk).count();
+
+        let are_all_compared = compared.len() == self.commits.len();
+        let deploys = match (compared.len(), are_all_compared) {
+            (1, true) => "this deploy".to_owned(),
+            (1, false) => "the checked deploy".to_owned(),
+            (all, true) => format!("these {all} deploys"),
+            (all, false) => format!("the {all} checked deploys"),
+        };
+        let failures = match (failed, compared.len()) {
+            (0, 1) => format!("{deploys} would not have failed"),
+            (_, 1) => format!("{deploys} would have failed"),
+            (0, _) => format!("none of {deploys} would have failed"),
+            _ => format!("{failed} of {deploys} would have failed"),
+        };
+        let verb = if risky == 1 { "was" } else { "were" };
+        let risk_clause = match (risky, failed) {
+            (0, _) => String::new(),
+            _ if compared.len() == 1 => ", but it was risky".to_owned(),
+            (_, 0) => format!(", but {risky} {verb} risky"),
+            _ => format!(", and {risky} more {verb} risky"),
+        };
+
+        let inherits_error = compared.iter().any(|it| !it.inherited_failures.is_empty());
+        let limit = if inherits_error { "apart from errors of earlier commits, " } else { "" };
+        let result = sentence(&format!("{limit}{failures}{risk_clause}"));
+        let hash = worst.short_hash();
+        Some(format!("{result} For details, run `swarm-plan diff {hash}~ {hash}`."))
+    }
+}
+
+/// Returns the message of a problem. A row has no notes, so it also names the clients that reject a repeated key.
+fn describe(problem: &Problem) -> String {
+    let is_repeated_key =
+        problem.block.rule.is_some_and(|it| rules::id::REPEATED_KEYS.contains(&it));
+    let clients = if is_repeated_key { ", which Docker 28 and later reject" } else { "" };
+    format!("{}{clients}", problem.block.message)
+}
+
+/// Describes each failure that the `commits` inherit from before the list, with the last commit that has it.
+fn older_errors(commits: &[CommitVerdict]) -> Vec<String> {
+    let mut errors = IndexMap::new();
+    for (at, commit) in commits.iter().enumerate() {
+        for problem in &commit.inherited_failures {
+            let message = &problem.block.message;
+            let mut introduced = commits[at..].iter().flat_map(|it| &it.own_failures);
+            if introduced.any(|it| it.block.message.ends_with(message)) {
+                continue;
+            }
+
+            let location =
+                problem.block.locations.first().map(|it| format!("{}:{} ", it.path, it.line));
+            errors.entry(message).or_insert_with(|| {
+                format!(
+                    "{} ({}in {})",
+                    describe(problem),
+                    location.unwrap_or_default(),
+                    commit.short_hash()
+                )
+            });
+        }
+    }
+    errors.into_values().collect()
+}
+
+#[test]
+fn the_published_schema_is_current() {
+    schema::assert_output::<LastCommits>("commits", "swarm-plan diff --last N --format json");
+}

@@ -1,0 +1,266 @@
+//! One-line summaries of a deploy for each service, such as
+//! `will restart 3 tasks, takes about 51s: image changed`.
+
+use std::cell::OnceCell;
+use std::collections::BTreeMap;
+
+use swarm_plan_core::plan::Plan;
+use swarm_plan_core::plan::diff::{
+    Change, Diff, Field, Object, Outcome, Reach, Remark, ServiceNote, Stage,
+};
+use swarm_plan_core::plural::format_count;
+
+use crate::masking::mask::Mask;
+use crate::output::diff::report::Problem;
+use crate::output::diff::restart::RestartImpact;
+use crate::output::diff::words::top_key;
+use crate::output::diff::{Comparison, ReviewedComparison, words};
+use crate::output::forecast::rounded_duration;
+use crate::output::plan::nowhere;
+use crate::output::text::join_abbreviated;
+
+/// Returns the summary of each service, keyed by its name in the stack file.
+pub fn service_lines(comparison: &Comparison) -> BTreeMap<String, String> {
+    // Finding the secrets is slow, so do it only when a message could contain one.
+    let mask = OnceCell::new();
+    let shown = |text: &str| mask.get_or_init(|| Mask::of(comparison.hidden)).redact(text);
+    let docker = |message: &str| {
+        format!("Docker will reject the deploy: {}", first_line(&shown(&words::docker(message))))
+    };
+    let stop = stop(comparison.diff).map(&docker);
+
+    let entry = |change: &Change| {
+        let refused = if change.outcome == Outcome::Fails { change.message() } else { None };
+        let refused = stop.clone().or_else(|| refused.map(|it| docker(it)));
+        Some((
+            change.key.clone()?,
+            refused.unwrap_or_else(|| line(change, comparison.plan, None, &shown)),
+        ))
+    };
+    comparison.diff.changes().filter(|it| it.object == Object::Service).filter_map(entry).collect()
+}
+
+impl ReviewedComparison<'_> {
+    /// Returns the words of a service's row that replace the duration of its update, such as `down for 13s`.
+    fn noticed(&self, change: &Change) -> Option<String> {
+        match self.restart(change) {
+            RestartImpact::Proceeds(_) if self.simulation(change).is_none() => None,
+            RestartImpact::Stuck => None,
+            restart => restart.words(),
+        }
+    }
+
+    /// Returns a few words for each service that the deploy changes or fails at, keyed by its name in the stack file.
+    /// A service's own failure is left out if the reader already knows it, which `is_told` says for such a name.
+    pub(crate) fn service_verdicts(
+        &self,
+        is_told: &dyn Fn(&str) -> bool,
+    ) -> BTreeMap<String, String> {
+        let mask = OnceCell::new();
+        let shown = |text: &str| mask.get_or_init(|| Mask::of(self.hidden)).redact(text);
+
+        let entry = |change: &Change| {
+            let key = change.key.as_ref()?;
+            Some((key.clone(), self.service_verdict(key, change, is_told, &shown)?))
+        };
+        self.diff.changes().filter(|it| it.object == Object::Service).filter_map(entry).collect()
+    }
+
+    /// Returns the words for one service. `shown` masks the secrets in a text.
+    fn service_verdict(
+        &self,
+        key: &str,
+        change: &Change,
+        is_told: &dyn Fn(&str) -> bool,
+        shown: &dyn Fn(&str) -> String,
+    ) -> Option<String> {
+        let impact = self.problem_for(change).map(|it| shown(&it.block.message).replace('`', ""));
+
+        let text = if self.diff.reach(Stage::Services) == Reach::Not {
+            shown(&failure(failing_object(self.diff, key)?))
+        } else if change.outcome == Outcome::None {
+            return impact;
+        } else if self.service_fails(change) && is_told(key) {
+            return None;
+        } else if change.outcome == Outcome::Fails {
+            shown(&failure(change))
+        } else {
+            line(change, self.plan, self.noticed(change), shown)
+        };
+
+        // The impact comes first, because the end of a long lens is cut off.
+        Some(impact.map(|it| it + "; ").unwrap_or_default() + &text)
+    }
+
+    fn service_fails(&self, change: &Change) -> bool {
+        change.outcome == Outcome::Fails
+            || self.restart(change) == RestartImpact::Fails
+            || self.plan.and_then(|it| pending(it, change)).is_some()
+    }
+
+    /// Returns the first problem that a successful deploy causes for a service. Its secrets are not masked yet.
+    fn problem_for(&self, change: &Change) -> Option<Problem> {
+        let status_findings = self.review.status_findings.iter();
+        let mut impacts =
+            status_findings.filter(|it| it.accepted_by.is_some() || !it.outages.is_empty());
+        let impact = impacts
+            .find(|it| it.service == change.key && !it.is_doubt() && self.diff.succeeds())?;
+        Some(Problem::of(impact.clone()))
+    }
+}
+
+/// Returns a network, secret or config of the service `key` at which the deploy fails.
+fn failing_object<'a>(diff: &'a Diff, key: &str) -> Option<&'a Change> {
+    let task = &diff.specs.services.get(key)?.task_template;
+    diff.changes().filter(|it| it.outcome == Outcome::Fails).find(|change| match change.object {
+        Object::Config => task.container_spec.configs.iter().any(|it| it.name == change.name),
+        Object::Secret => task.container_spec.secrets.iter().any(|it| it.name == change.name),
+        _ => task.networks.iter().any(|it| it.target == change.name),
+    })
+}
+
+/// Says why the deploy fails at an object, without Docker's error.
+fn failure(change: &Change) -> String {
+    let object =
+        format!("{} {}", change.object.word(), change.key.as_ref().unwrap_or(&change.name));
+    match change.fields.iter().find(|it| it.outcome == Outcome::Fails) {
+        _ if change.is_port_taken => "deploy will fail: a port is already in use".to_owned(),
+        Some(field) if change.object == Object::Service => {
+            format!("deploy will fail: {} cannot change", field.name)
+        }
+        Some(_) => format!("deploy will fail: {object} cannot change"),
+        None => format!("deploy will fail at {object}"),
+    }
+}
+
+/// Returns Docker's error if the deploy stops before it reaches the services.
+fn stop<'a>(diff: &'a Diff) -> Option<&'a str> {
+    let halt = diff.halt?;
+    if diff.reach(Stage::Services) != Reach::Not {
+        return None;
+    }
+
+    let step = diff.steps.iter().filter(|it| it.stage == halt.stage).flat_map(|it| &it.changes);
+    let mut refused = step.filter(|it| it.outcome == Outcome::Fails);
+    Some(refused.find_map(|it| it.message().map(AsRef::as_ref)).unwrap_or_default())
+}
+
+fn first_line(text: &str) -> &str {
+    text.trim().lines().next().unwrap_or_default()
+}
+
+/// Describes a change that Docker accepts. A `downtime` takes the place of the duration.
+fn line(
+    change: &Change,
+    plan: Option<&Plan>,
+    downtime: Option<String>,
+    shown: &dyn Fn(&str) -> String,
+) -> String {
+    if change.outcome == Outcome::Unknown
+        && let Some(summary) = words::dependency(change)
+    {
+        return summary;
+    }
+    if let Some(summary) = plan.and_then(|it| pending(it, change)) {
+        return summary;
+    }
+
+    let what = what(change);
+    let time = downtime.or_else(|| duration(plan?, change));
+    let why = why(change);
+    let time = time.map(|it| format!(", {it}")).unwrap_or_default();
+    format!("{what}{time}{}", why.map(|it| format!(": {}", shown(&it))).unwrap_or_default())
+}
+
+/// Returns a summary such as `will stay pending: no node has disk=ssd`, if tasks cannot be placed.
+fn pending(plan: &Plan, change: &Change) -> Option<String> {
+    let at = place(plan, change)?;
+    let service = &plan.services[at];
+    let waiting = service.missing();
+    if waiting == 0 {
+        return None;
+    }
+
+    let why = nowhere(plan, plan.pending_of(at)?);
+    let all = service.wanted();
+    if waiting as u64 == all {
+        return Some(format!("will stay pending: {why}"));
+    }
+    Some(format!("{waiting} of {} will stay pending: {why}", format_count(all, "task")))
+}
+
+/// Returns the service's index in the plan.
+fn place(plan: &Plan, change: &Change) -> Option<usize> {
+    plan.place_of(&change.name)
+}
+
+fn what(change: &Change) -> String {
+    let tasks = change.tasks.map(|it| format_count(it, "task"));
+    match change.outcome {
+        Outcome::None => "no changes".to_owned(),
+        Outcome::Scale => scaled(change).unwrap_or_else(|| "no restart".to_owned()),
+        Outcome::Unknown if words::may_restart(change) => "might restart tasks".to_owned(),
+        Outcome::Ignored | Outcome::InPlace | Outcome::Unknown => "no restart".to_owned(),
+        Outcome::Create => match tasks {
+            Some(it) => format!("new, will start {it}"),
+            None => "new, will start 1 task on each node".to_owned(),
+        },
+        Outcome::Restart if change.remarks.contains(&Remark::RunsAgain) => {
+            "will run again".to_owned()
+        }
+        Outcome::Restart => match change.replaced() {
+            Some(some) => format!("will restart {}", format_count(some, "task")),
+            None => "will restart all tasks".to_owned(),
+        },
+        Outcome::Delete => "will be removed".to_owned(),
+        Outcome::Fails => "Docker will reject the service".to_owned(),
+    }
+}
+
+/// Describes a change of `replicas`, such as `will start 2 more tasks, no restart`.
+fn scaled(change: &Change) -> Option<String> {
+    let field = change.fields.iter().find(|it| it.outcome == Outcome::Scale)?;
+    let number = |it: &Option<serde_json::Value>| it.as_ref()?.as_u64();
+    let old = number(&field.old)?;
+    let new = number(&field.new)?;
+    Some(if new > old {
+        format!("will start {}, no restart", format_count(new - old, "more task"))
+    } else {
+        format!("will stop {}, no restart", format_count(old - new, "task"))
+    })
+}
+
+/// Returns how long the update takes, such as `takes about 51s`, if this deploy causes one.
+fn duration(plan: &Plan, change: &Change) -> Option<String> {
+    let at = place(plan, change)?;
+    let update = plan.update_of(at).filter(|it| it.is_deploy)?;
+    if update.never_ends() {
+        return Some("cannot finish".to_owned());
+    }
+    update
+        .course
+        .done_at
+        .filter(|it| *it > 0)
+        .map(|it| format!("takes about {}", rounded_duration(it)))
+}
+
+/// Names the keys that restart tasks or might restart them, such as `image changed`.
+fn why(change: &Change) -> Option<String> {
+    if change.service_notes.contains(&ServiceNote::RemovedFirst) {
+        return Some("the deploy removes it first".to_owned());
+    }
+    let is_cause = |it: &&Field| it.outcome == change.outcome;
+    if !matches!(change.outcome, Outcome::Restart | Outcome::Unknown) {
+        return None;
+    }
+
+    let names: Vec<&str> =
+        change.fields.iter().filter(is_cause).map(|it| it.name.as_str()).collect();
+    if let [one] = names.as_slice() {
+        return Some(format!("{one} changed"));
+    }
+
+    let mut short: Vec<&str> = names.iter().map(|it| top_key(it)).collect();
+    short.dedup();
+    (!short.is_empty()).then(|| format!("{} changed", join_abbreviated(&short)))
+}

@@ -1,0 +1,61 @@
+//! The sentences between the findings and the verdict: what the deploy now needs, and what was not checked.
+
+use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
+use crate::output::diff::report::effect::EffectKind;
+use crate::output::diff::report::problems::Problem;
+use crate::output::diff::report::stack::{ComparedStack, StackState};
+use crate::output::doubts::Doubts;
+use crate::output::needs;
+use crate::rules::framework::change::ChangeDoubt;
+
+/// Returns the sentence about the external objects and variables that the deploys did not need before.
+pub(super) fn needs(stacks: &[ComparedStack]) -> Option<String> {
+    let all: NotChecked = stacks.iter().map(|it| &it.needs).collect();
+    // Stacks share their networks, so one that another stack has already used exists.
+    let is_in_use = |kind, gap: &Gap| {
+        let has =
+            |gaps: &NotChecked| gaps.each().any(|(own, it)| own == kind && it.name == gap.name);
+        kind == GapKind::ExternalNetworks
+            && stacks
+                .iter()
+                .any(|it| has(&it.all_gaps) && !has(&it.needs) && it.state != StackState::New)
+    };
+    let is_in_object_name = |variable: &str| {
+        let used = format!("${{{variable}}}");
+        all.each().any(|(kind, it)| kind != GapKind::Variables && it.name.contains(&used))
+    };
+
+    let mut needs = NotChecked::default();
+    for (kind, gap) in all.each() {
+        if !is_in_use(kind, gap) && !is_in_object_name(&gap.name) {
+            needs.add(kind, [gap.clone()]);
+        }
+    }
+    needs::sentence(&needs)
+}
+
+/// Collects the `problems` whose effect is not known, except those whose reason a row of the `stacks` already gives.
+/// `gaps` are those of the whole change.
+pub(super) fn doubts<'a>(
+    problems: impl Iterator<Item = &'a Problem>,
+    stacks: &[ComparedStack],
+    gaps: &NotChecked,
+) -> Doubts {
+    let mut effects = stacks.iter().flat_map(ComparedStack::service_effects);
+    let has_doubtful_row = effects.any(|it| it == EffectKind::MightRestart);
+
+    let mut doubts = Doubts::default();
+    for Problem { finding, block, .. } in problems {
+        let cause = finding.as_ref().map_or(&ChangeDoubt::Other, |it| &it.cause.doubt);
+        if !(has_doubtful_row && matches!(cause, ChangeDoubt::ShownInRows)) {
+            let help = block.help.first().map(|it| it.text.as_str());
+            doubts.add(cause, block.rule, &block.message, help);
+        }
+    }
+
+    doubts.add_skipped_files(gaps);
+    doubts.remove_files(|path| {
+        stacks.iter().any(|it| it.about.files.contains(path) && !it.rows.is_empty())
+    });
+    doubts
+}

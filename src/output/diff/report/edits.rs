@@ -1,0 +1,326 @@
+//! Chooses the edits below the row of an object. The files say what was edited, and the specs add what they don't show.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::plan::diff::{self, Change, FieldNote, Object, Outcome};
+use swarm_plan_core::plan::effect::Unit;
+use swarm_plan_core::plural::format_count;
+use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
+use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
+
+use crate::change::settings::{self, Setting, SettingEdit, WrittenStack};
+use crate::masking::mask::Mask;
+use crate::output::diff::document::{FieldChangeJson, JsonChange};
+use crate::output::diff::report::line::EditLine;
+use crate::output::diff::report::{resolved, written};
+use crate::output::diff::words::top_key;
+use crate::output::place;
+use crate::output::text::join_with_and;
+
+/// The keys whose items refer to a top-level declaration.
+const DECLARED: [&str; 4] = ["volumes", "secrets", "configs", "networks"];
+
+/// The remark for an edit that changes no spec.
+pub(super) const NO_EFFECT: &str = "no effect";
+
+/// The most variables that are listed for an env file that a service gets or loses.
+const MAX_FROM_ENV_FILE: usize = 5;
+
+/// The stack as it is written on both sides. A swarm has no files, so it has no old version.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct WrittenVersions {
+    pub old: Option<WrittenStack>,
+    pub new: Option<WrittenStack>,
+}
+
+/// Formats the edits of one stack.
+#[derive(Clone, Copy)]
+pub(super) struct EditWriter<'a> {
+    pub versions: &'a WrittenVersions,
+    /// The files of the new version.
+    pub sources: &'a Sources,
+    pub mask: &'a Mask,
+    /// Whether each edit names its line.
+    pub shows_locations: bool,
+}
+
+impl<'a> EditWriter<'a> {
+    /// Returns the edits of an object in the files, whatever their effect is.
+    pub(super) fn as_written(self, section: &'static str, key: &str) -> Vec<EditLine> {
+        match self.pair(section, key) {
+            (None, Some(new)) if section == "services" => written::of_new_service(new, self.mask),
+            (_, None) => Vec::new(),
+            (old, new) => {
+                let mut edits = settings::edits("", old, new);
+                let moved = written::take_moved_labels(&mut edits);
+                moved
+                    .into_iter()
+                    .chain(edits.iter().flat_map(|it| self.written_lines(it)))
+                    .collect()
+            }
+        }
+    }
+
+    /// Returns the edits that lead to a change of the specs.
+    ///
+    /// Edits are shown as the user wrote them where possible. A changed field that no edit explains is shown from the
+    /// specs instead, with its origin. For example, `image: app:${TAG}` stays the same in the file if only `TAG`
+    /// changes. `shown` has the same fields as `change`, but masked.
+    pub(super) fn of_change(self, change: &Change, shown: &JsonChange) -> Vec<EditLine> {
+        let (old, new) = match &change.key {
+            Some(key) if change.object == Object::Service => self.pair("services", key),
+            _ => (None, None),
+        };
+        if change.fields.is_empty() && change.outcome != Outcome::Restart {
+            return match &change.key {
+                // The specs lack an edit that Docker rejects, such as an undeclared network.
+                Some(key) if old.is_some() && change.outcome == Outcome::Fails => {
+                    self.as_written("services", key)
+                }
+                _ => new.iter().flat_map(|it| written::of_new_service(it, self.mask)).collect(),
+            };
+        }
+
+        let mut edits = if old.is_some() { settings::edits("", old, new) } else { Vec::new() };
+        let mut fields: Vec<_> = change.fields.iter().zip(&shown.fields).collect();
+        // Values that Docker sets anyway are only worth showing if nothing else has changed.
+        if !fields.iter().all(|(_, it)| is_implied(it)) {
+            fields.retain(|(_, it)| !is_implied(it));
+        }
+        let mut unexplained_fields: Vec<_> = fields
+            .iter()
+            .filter(|(field, shown)| {
+                follows_variable(shown, old, new)
+                    || !edits.iter().any(|it| explains(it, field, shown))
+            })
+            .collect();
+        if old.is_some() && change.outcome == Outcome::Fails {
+            unexplained_fields.retain(|(field, _)| !is_lost_reference(field));
+        }
+
+        let mut lines = written::take_moved_labels(&mut edits);
+        for edit in &edits {
+            let has_effect =
+                edit.key == "env_file" || shown.fields.iter().any(|it| is_same_setting(edit, it));
+            if has_effect || uses_variable(edit) {
+                lines.extend(self.written_lines(edit));
+            } else if (edit.old.is_none() || edit.new.is_none()) && self.is_fully_read() {
+                // Another spelling of the same value is left out, but a key that Swarm ignores is worth knowing about.
+                lines.extend(with_remark(self.written_lines(edit), Some(NO_EFFECT.to_owned())));
+            }
+        }
+
+        // The edit of `env_file` already stands for the variables in that file.
+        let is_variable = |it: &FieldChangeJson| resolved::key_and_item(it).0 == "environment";
+        let variable_count = unexplained_fields.iter().filter(|(_, it)| is_variable(it)).count();
+        if let Some(line) = lines.iter_mut().rfind(|it| it.key == "env_file")
+            && variable_count > MAX_FROM_ENV_FILE
+            && !self.shows_locations
+        {
+            line.remarks.push(format!(
+                "changes {}; -v lists them",
+                format_count(variable_count, "variable")
+            ));
+            unexplained_fields.retain(|(_, it)| !is_variable(it));
+        }
+
+        for (field, shown) in unexplained_fields {
+            let source = self.source_of(field, shown, new.filter(|_| old.is_some()));
+            let location = shown.place.as_ref().filter(|_| self.shows_locations);
+            let edit = with_remark(resolved::lines(shown), source);
+            lines.extend(with_remark(edit, location.map(|it| format!("{}:{}", it.file, it.line))));
+        }
+        lines
+    }
+
+    /// Whether a service is written as before, and only differs because an object that it uses is no longer declared.
+    pub(super) fn only_lacks_declaration(self, change: &Change) -> bool {
+        change.object == Object::Service
+            && change.outcome == Outcome::Fails
+            && !change.fields.is_empty()
+            && change.fields.iter().all(is_lost_reference)
+            && change.key.as_ref().is_some_and(|it| !self.is_edited(it))
+    }
+
+    /// Whether the files have an edit of a service.
+    pub(super) fn is_edited(self, key: &str) -> bool {
+        let (old, new) = self.pair("services", key);
+        old != new
+    }
+
+    fn pair(self, section: &'static str, key: &str) -> (Option<&'a Setting>, Option<&'a Setting>) {
+        let object = |version: &'a Option<WrittenStack>| version.as_ref()?.get(section, key);
+        (object(&self.versions.old), object(&self.versions.new))
+    }
+
+    /// Whether neither version has a syntax error.
+    pub(super) fn is_fully_read(self) -> bool {
+        [&self.versions.old, &self.versions.new].into_iter().flatten().all(|it| !it.is_partial)
+    }
+
+    fn written_lines(self, edit: &SettingEdit) -> Vec<EditLine> {
+        let location = edit.new.filter(|_| self.shows_locations).map(|it| self.location(it.span));
+        with_remark(written::lines(edit, self.mask), location)
+    }
+
+    fn location(self, span: Span) -> String {
+        let (line, _) = place(self.sources, span, span.start());
+        format!("{}:{line}", self.sources.get(span.source).name)
+    }
+
+    /// Says where the new value of a field comes from. `service` is its entry, if both sides have files.
+    ///
+    /// The result is a remark such as `from prod.env`. It names another file, an `env_file`, the variables in the
+    /// value, or a top-level declaration.
+    fn source_of(
+        self,
+        field: &diff::Field,
+        shown: &FieldChangeJson,
+        service: Option<&Setting>,
+    ) -> Option<String> {
+        let service = service?;
+        let own_file = &self.sources.get(field.span.unwrap_or(service.span).source).name;
+        if let Some(place) = shown.place.as_ref().filter(|it| it.file != own_file) {
+            return Some(format!("from {}", place.file));
+        }
+
+        let (key, item) = resolved::key_and_item(shown);
+        let mut setting = service.at(key).or_else(|| service.at(top_key(key)));
+        if settings::has_named_entries(key) && key != "networks" {
+            setting = setting.and_then(|it| it.entries()?.get(item?));
+        }
+        // A variable that `environment` lacks comes from an `env_file`. Among several, its span tells which one. A
+        // removed variable could have been in any.
+        if key == "environment" && setting.is_none() {
+            let files = service.at("env_file").map(Setting::texts).unwrap_or_default();
+            let files: Vec<_> = files.iter().map(|it| it.trim_start_matches("./")).collect();
+            let is_in_one_of_several = field.new.is_some() && !files.is_empty() && files.len() > 1;
+            let names = if is_in_one_of_several { own_file.clone() } else { join_with_and(&files) };
+            return (!files.is_empty()).then(|| format!("from {}", self.mask.redact(&names)));
+        }
+
+        let variables = variables_in(setting?);
+        if DECLARED.contains(&key) && variables.is_empty() {
+            Some(format!("from the top-level `{key}`"))
+        } else {
+            (!variables.is_empty())
+                .then(|| format!("from {}", join_with_and(&Vec::from_iter(variables))))
+        }
+    }
+}
+
+/// Returns the sentences about the fields whose effect would surprise the reader.
+pub(super) fn notes(change: &Change, shown: &JsonChange) -> Vec<String> {
+    let is_in_effect = |note: FieldNote| {
+        matches!(
+            note,
+            FieldNote::ContainerLabel
+                | FieldNote::MovesUnknown
+                | FieldNote::NetworkKept
+                | FieldNote::ObjectKept
+                | FieldNote::ContentUnknown
+        )
+    };
+    let fields = change.fields.iter().zip(&shown.fields);
+    let explained = fields.filter(|(field, _)| field.note.is_some_and(|it| !is_in_effect(it)));
+    let notes: indexmap::IndexSet<_> = explained.filter_map(|(_, it)| it.note.clone()).collect();
+    notes.into_iter().collect()
+}
+
+/// Replaces the `lines` of a new service that have variables with the values of its `spec`. A comparison with a swarm
+/// is about one deploy, whose variables are set, so `web:${TAG}` would hide what it releases.
+pub(super) fn fill_in_variables(lines: &mut [EditLine], spec: &ServiceSpec, mask: &Mask) {
+    for line in lines.iter_mut().filter(|it| it.value.as_ref().is_some_and(|it| it.contains('$'))) {
+        let value = match (line.key.as_str(), &spec.mode) {
+            ("image", _) => {
+                Some(resolved::without_digest(&spec.task_template.container_spec.image).to_owned())
+            }
+            ("deploy.replicas", Mode::Replicated(mode)) => mode.replicas.map(|it| it.to_string()),
+            _ => None,
+        };
+        if let Some(value) = value {
+            line.value = Some(mask.values(&value));
+        }
+    }
+}
+
+/// Whether the new spec lacks a volume, secret, config or network. A spec omits those that are not declared.
+fn is_lost_reference(field: &diff::Field) -> bool {
+    field.new.is_none() && DECLARED.iter().any(|it| field.name.starts_with(it))
+}
+
+fn with_remark(mut lines: Vec<EditLine>, remark: Option<String>) -> Vec<EditLine> {
+    if let Some(last) = lines.last_mut() {
+        last.remarks.extend(remark);
+    }
+    lines
+}
+
+/// Whether a field is under the key of an edit.
+fn is_same_setting(edit: &SettingEdit, field: &FieldChangeJson) -> bool {
+    let (key, item) = resolved::key_and_item(field);
+    // These keys share a field of the spec.
+    let family = |key: &str| match top_key(key) {
+        "deploy.replicas" => "deploy.mode".to_owned(),
+        "dns_search" => "dns".to_owned(),
+        other => other.to_owned(),
+    };
+    let is_same_name = match edit.name.zip(item).filter(|_| key != "networks") {
+        Some((name, item)) => name == item || name.contains('$'),
+        None => true,
+    };
+    family(key) == family(&edit.key) && is_same_name
+}
+
+/// Whether an edit in the files is why a field changes. An item can also change through its top-level declaration.
+fn explains(edit: &SettingEdit, field: &diff::Field, shown: &FieldChangeJson) -> bool {
+    let is_modified_item = field.old.is_some()
+        && field.new.is_some()
+        && matches!(edit.key.as_str(), "volumes" | "secrets" | "configs")
+        && !field.is_order;
+    let is_elsewhere = is_modified_item
+        && field.span.is_some_and(|span| {
+            edit.new.is_none_or(|it| !it.span.contains(span) && !span.contains(it.span))
+        });
+    is_same_setting(edit, shown) && !is_elsewhere
+}
+
+/// Whether a field is written the same on both sides, with a variable. An edit of a neighboring key does not explain it.
+fn follows_variable(field: &FieldChangeJson, old: Option<&Setting>, new: Option<&Setting>) -> bool {
+    let (key, _) = resolved::key_and_item(field);
+    let [old, new] = [old, new].map(|it| it?.at(key));
+    old == new && new.is_some_and(|it| !variables_in(it).is_empty())
+}
+
+fn uses_variable(edit: &SettingEdit) -> bool {
+    [edit.old, edit.new].into_iter().flatten().any(|it| !variables_in(it).is_empty())
+}
+
+/// Returns the names of the variables that a setting uses.
+fn variables_in(setting: &Setting) -> BTreeSet<&str> {
+    let uses = setting.texts().into_iter().flat_map(|it| it.split("$$"));
+    let uses = uses.flat_map(|it| it.split('$').skip(1));
+    let names = uses.filter_map(|rest| {
+        let is_of_name = |it: char| it.is_ascii_alphanumeric() || it == '_';
+        let name = rest.trim_start_matches('{').split(|it| !is_of_name(it)).next()?;
+        // In `pa$word`, the name can be a part of a password.
+        (rest.starts_with('{') || !name.contains(|it: char| it.is_ascii_lowercase()))
+            .then_some(name)
+    });
+    names.filter(|it| !it.is_empty()).collect()
+}
+
+/// Whether a field has a value that Docker sets anyway: the namespace label of a volume, or a default of
+/// `update_config` or `rollback_config`.
+fn is_implied(field: &FieldChangeJson) -> bool {
+    let ((Some(value), None) | (None, Some(value))) = (&field.old, &field.new) else {
+        return false;
+    };
+    match field.path.split_once("Config.") {
+        _ if field.unit == Unit::Content => false,
+        Some(("Update" | "Rollback", "FailureAction")) => value == "pause",
+        Some(("Update" | "Rollback", "MaxFailureRatio")) => value.as_f64() == Some(0.0),
+        _ => field.path.contains(".Mounts[") && field.name.ends_with(NAMESPACE_LABEL),
+    }
+}

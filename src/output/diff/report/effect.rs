@@ -1,0 +1,382 @@
+//! What a deploy does to one object. Each row has one such effect, and the verdict counts them.
+
+use swarm_plan_core::amount::format_duration;
+use swarm_plan_core::plan::diff::{Change, FieldNote, Object, Outcome, Remark, ServiceNote};
+use swarm_plan_core::plan::{OneShot, Service};
+use swarm_plan_core::plural::format_count;
+use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
+
+use crate::analysis::requests::RequestPath;
+use crate::output::diff::restart::{RestartImpact, parallelism};
+use crate::output::diff::{ReviewedComparison, words};
+use crate::output::forecast::{Downtime, UpdateEffect, UpdateForecast};
+use crate::output::status_symbols::StatusSymbol;
+use crate::output::text::join_abbreviated_with_or;
+use crate::rules::framework::rule::FailureScope;
+
+/// The kinds of effects, in the order of the rows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) enum EffectKind {
+    /// The new tasks will not work.
+    Fails,
+    /// The update will wait forever.
+    Stalls,
+    MightStall,
+    Downtime,
+    FailedRequests,
+    Restarts,
+    Removed,
+    Stops,
+    MightRestart,
+    RunsAgain,
+    /// It has no running task, and gets some.
+    Starts,
+    Scales,
+    Updated,
+    Created,
+    /// Docker rejected the previous version, so it is not known whether an older one runs.
+    Deployed,
+    /// Docker rejects the stack or ignores the edit, so we claim no effect.
+    Changed,
+    New,
+    /// It is no longer in the stack file, and we claim no effect.
+    Dropped,
+    /// The deploy leaves it alone, but the reader should know about its state.
+    Noted,
+}
+
+/// The effect in a row.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Effect {
+    pub kind: EffectKind,
+    /// The words after the names. `{will}`, `{has}`, `{is}` and `{it}` stand for the words that depend on the subject.
+    template: String,
+}
+
+impl EffectKind {
+    pub(crate) fn symbol(self) -> StatusSymbol {
+        match self {
+            Self::Fails
+            | Self::Stalls
+            | Self::MightStall
+            | Self::Downtime
+            | Self::FailedRequests
+            | Self::Restarts
+            | Self::RunsAgain => StatusSymbol::Restart,
+            Self::Removed | Self::Dropped => StatusSymbol::Remove,
+            Self::MightRestart => StatusSymbol::Unknown,
+            Self::Stops
+            | Self::Starts
+            | Self::Scales
+            | Self::Updated
+            | Self::Deployed
+            | Self::Changed => StatusSymbol::Update,
+            Self::Created | Self::New => StatusSymbol::Create,
+            Self::Noted => StatusSymbol::Risk,
+        }
+    }
+
+    pub(super) fn is_failure(self) -> bool {
+        matches!(self, Self::Fails | Self::Stalls)
+    }
+
+    /// Whether the clients of a service notice it.
+    pub(super) fn is_noticed(self) -> bool {
+        matches!(self, Self::Fails | Self::Downtime | Self::FailedRequests | Self::Stops)
+    }
+}
+
+impl Effect {
+    pub(super) fn new(kind: EffectKind, template: impl Into<String>) -> Self {
+        Self { kind, template: template.into() }
+    }
+
+    /// Returns the effect for an object whose deploy we cannot predict.
+    pub(super) fn without_claim(is_in_old: bool, is_in_new: bool) -> Self {
+        match (is_in_old, is_in_new) {
+            (false, _) => Self::new(EffectKind::New, "{is} new"),
+            (true, false) => Self::new(EffectKind::Dropped, "{is} no longer in the stack file"),
+            (true, true) => Self::new(EffectKind::Changed, "{has} changed"),
+        }
+    }
+
+    /// Returns the effect of edits that only matter for some values of these variables.
+    pub(super) fn if_variables(names: &[impl AsRef<str>], condition: &str) -> Self {
+        Self::new(
+            EffectKind::MightRestart,
+            format!("might restart if {} {condition}", join_abbreviated_with_or(names)),
+        )
+    }
+
+    /// Returns the words that follow the names of this number of objects.
+    pub(super) fn words(&self, objects: usize, is_hypothetical: bool) -> String {
+        let [has, is, it] =
+            if objects == 1 { ["has", "is", "it"] } else { ["have", "are", "they"] };
+        let will = if is_hypothetical { "would" } else { "will" };
+        let text = self.template.replace("{will}", will).replace("{has}", has);
+        text.replace("{is}", is).replace("{it}", it)
+    }
+
+    /// Joins two effects on one service. The verdict counts the `main` one.
+    pub(super) fn both(first: &Self, main: &Self) -> Self {
+        Self::new(main.kind, format!("{}, and {}", first.template, main.template))
+    }
+
+    pub(super) fn followed_by(self, text: &str) -> Self {
+        Self { template: self.template + text, ..self }
+    }
+}
+
+impl ReviewedComparison<'_> {
+    /// Returns what the deploy does to an object.
+    ///
+    /// The texts are templates: `{will}`, `{has}` and `{it}` are filled in later, since a row can stand for several
+    /// services, or for a deploy that is only hypothetical.
+    pub(super) fn effect(&self, change: &Change) -> Effect {
+        let exists = change.outcome != Outcome::Create
+            && (change.outcome != Outcome::Fails || self.exists(change));
+        // The deploy may not happen, so only say that the object is new, changed or gone from the file.
+        if self.might_be_rejected() && change.outcome != Outcome::None {
+            return Effect::without_claim(exists, change.outcome != Outcome::Delete);
+        }
+
+        let is_service = change.object == Object::Service;
+        match change.outcome {
+            Outcome::None => Effect::new(EffectKind::Noted, "{will} not change"),
+            Outcome::Ignored | Outcome::Fails => {
+                Effect::new(EffectKind::Changed, "{has} changed, but Docker {will} ignore that")
+            }
+            Outcome::Delete => Effect::new(EffectKind::Removed, "{will} be removed"),
+            Outcome::Create => {
+                self.with_failure(change, Effect::new(EffectKind::Created, "{will} be created"))
+            }
+            Outcome::Unknown if !is_service => Effect::new(EffectKind::Changed, "might change"),
+            _ if !is_service => Effect::new(EffectKind::Updated, "{will} be updated"),
+            // `words::scaling` returns the old and the new number of replicas.
+            _ if matches!(words::scaling(change), Some((1.., 0))) => {
+                Effect::new(EffectKind::Stops, "{will} stop")
+            }
+            Outcome::Restart | Outcome::InPlace if self.changes_absent_tasks(change) => {
+                let text = "{will} be updated without a restart, because {it} {has} 0 replicas";
+                Effect::new(EffectKind::Updated, text)
+            }
+            _ if matches!(words::scaling(change), Some((0, 1..))) => {
+                self.with_failure(change, Effect::new(EffectKind::Starts, "{will} start"))
+            }
+            Outcome::Restart if self.starts_from_nothing(change) => with_scaling(
+                change,
+                self.with_failure(change, Effect::new(EffectKind::Starts, "{will} start")),
+            ),
+            Outcome::Restart => with_scaling(change, self.restart_effect(change)),
+            Outcome::Unknown if words::may_restart(change) => {
+                with_scaling(change, possible_restart(change))
+            }
+            Outcome::InPlace | Outcome::Scale | Outcome::Unknown => match scaling(change) {
+                Some(effect) => self.with_failure(change, effect),
+                None => Effect::new(EffectKind::Updated, "{will} be updated without a restart"),
+            },
+        }
+    }
+
+    /// Returns the effect of new tasks for the service with this key, without a forecast of its downtime.
+    pub(super) fn plain_restart(&self, key: &str) -> Effect {
+        if self
+            .diff
+            .specs
+            .services
+            .get(key)
+            .is_some_and(|it| OneShot::of(it, self.diff.specs.services.values()).is_some())
+        {
+            Effect::new(EffectKind::RunsAgain, "{will} run again")
+        } else {
+            Effect::new(EffectKind::Restarts, "{will} restart")
+        }
+    }
+
+    /// Whether Docker rejects the deploy, or would if it got the files as they are written.
+    pub(super) fn might_be_rejected(&self) -> bool {
+        !self.diff.succeeds()
+            || self.review.status_findings.iter().any(|it| it.is_new() && it.is_rejection())
+    }
+
+    fn exists(&self, change: &Change) -> bool {
+        let running = self.diff.running;
+        match change.object {
+            Object::Service => running.services.contains_key(&change.name),
+            Object::Network => running.networks.contains_key(&change.name),
+            Object::Secret => running.secrets.contains_key(&change.name),
+            Object::Config => running.configs.contains_key(&change.name),
+        }
+    }
+
+    /// Whether a change would replace the tasks of a service, if that had any.
+    fn changes_absent_tasks(&self, change: &Change) -> bool {
+        let has_no_replicas = |spec: &ServiceSpec| matches!(&spec.mode, Mode::Replicated(it) if it.replicas == Some(0));
+        change.tasks.unwrap_or_default() == 0
+            && self.spec(change).is_some_and(has_no_replicas)
+            && change.fields.iter().any(|it| it.path.starts_with("TaskTemplate"))
+    }
+
+    /// Adds that the tasks which a change starts will not run.
+    fn with_failure(&self, change: &Change, effect: Effect) -> Effect {
+        match self.planned(change).map(Service::missing) {
+            Some(pending @ 1..) => {
+                effect.followed_by(&format!(", but {} cannot run", format_count(pending, "task")))
+            }
+            _ if self.fails(change) => effect.followed_by(", but {will} fail"),
+            _ => effect,
+        }
+    }
+
+    /// Returns the effect on a service whose tasks are replaced, such as "will restart with downtime".
+    fn restart_effect(&self, change: &Change) -> Effect {
+        let restart_with =
+            |text: &str| Effect::new(EffectKind::Restarts, format!("{{will}} restart{text}"));
+        let Some(spec) = self.spec(change) else { return restart_with("") };
+        if change.remarks.contains(&Remark::RunsAgain) {
+            return Effect::new(
+                EffectKind::RunsAgain,
+                "{will} run again, because each deploy repeats a job",
+            );
+        }
+
+        let impact = self.restart(change);
+        // Doubt about the update replaces the forecast, but must not hide a known failure, stall or removal.
+        if !matches!(
+            impact,
+            RestartImpact::Fails | RestartImpact::Stuck | RestartImpact::RemovedFirst
+        ) && let Some(effect) = self.doubtful_update(change)
+        {
+            return effect;
+        }
+        let effect = match impact {
+            RestartImpact::Fails => {
+                return Effect::new(EffectKind::Fails, "{will} restart and fail");
+            }
+            RestartImpact::Stuck => return stalled_update(true),
+            RestartImpact::RemovedFirst => {
+                let text =
+                    "{will} restart with downtime, because the deploy removes the stack first";
+                return Effect::new(EffectKind::Downtime, text);
+            }
+            RestartImpact::AlreadyDown => restart_with(", and {is} not running now"),
+            RestartImpact::Unknown => restart_with(&pace(spec, change)),
+            RestartImpact::Proceeds(forecast) => match &forecast.effect {
+                UpdateEffect::Reruns(_) => Effect::new(EffectKind::RunsAgain, "{will} run again"),
+                UpdateEffect::Loses(downtime) => effect_of_downtime(downtime),
+                UpdateEffect::Seamless => restart_with(" without downtime"),
+                UpdateEffect::Rolling if forecast.starts_first => {
+                    restart_with(self.readiness(spec))
+                }
+                UpdateEffect::Rolling => restart_with(&pace(spec, change)),
+            },
+        };
+        self.with_failure(change, effect)
+    }
+
+    /// Returns the effect if a finding says that the new tasks will not get a node, or might not work. The simulation
+    /// assumes that they work, and does not run without nodes.
+    fn doubtful_update(&self, change: &Change) -> Option<Effect> {
+        let findings = self.review.status_findings.iter().filter(|it| it.weight.is_notable());
+        let mut findings =
+            findings.filter(|it| it.stops == FailureScope::Tasks && it.service == change.key);
+        let finding = findings.next()?;
+
+        if !finding.is_of_placement() {
+            // Its callers notice the restart even if the new tasks work.
+            let forecast = self.forecast(change);
+            let downtime = forecast.as_ref().and_then(UpdateForecast::downtime);
+            let kind = downtime.map_or(EffectKind::Restarts, |it| effect_of_downtime(it).kind);
+            return Some(Effect::new(kind, "{will} restart, and might fail"));
+        }
+        self.plan.is_none().then(|| stalled_update(finding.fails_deploy))
+    }
+
+    /// Returns the words for an update that starts each new task before it stops the old one.
+    fn readiness(&self, spec: &ServiceSpec) -> &'static str {
+        let entrance = self.review.connections.entrances.of(spec);
+        match entrance.has_health_check {
+            _ if entrance.way == RequestPath::None => " without downtime",
+            Some(false) => ", and requests might fail because {it} {has} no health check",
+            _ => " without downtime if the image has a health check",
+        }
+    }
+}
+
+/// Returns the effect of a restart that loses requests: either the whole service is down, or only some requests fail.
+fn effect_of_downtime(downtime: &Downtime) -> Effect {
+    let cause = match *downtime {
+        Downtime::Whole(None) => {
+            return Effect::new(EffectKind::Downtime, "{will} restart with downtime");
+        }
+        Downtime::Whole(_) | Downtime::UntilRefresh(_) | Downtime::UntilRestartOf(_) => {
+            return Effect::new(
+                EffectKind::Downtime,
+                format!("{{will}} restart and be {downtime}"),
+            );
+        }
+        Downtime::OnEachNode(length) => format!(
+            "because a port in host mode closes for {} on each node",
+            length.map_or("a while".to_owned(), format_duration)
+        ),
+        Downtime::PortMoves => "because a port in host mode moves to another node".to_owned(),
+        Downtime::StaleRoutes { refresh, .. } => {
+            format!("because Traefik refreshes only every {}", format_duration(refresh))
+        }
+        Downtime::Unready => "because {it} {has} no health check".to_owned(),
+        Downtime::Partial(length) => format!("for {}", format_duration(length)),
+    };
+    Effect::new(
+        EffectKind::FailedRequests,
+        format!("{{will}} restart, and some requests {{will}} fail {cause}"),
+    )
+}
+
+fn scaling(change: &Change) -> Option<Effect> {
+    let (old, new) = words::scaling(change)?;
+    Some(Effect::new(EffectKind::Scales, format!("{{will}} scale from {old} to {new}")))
+}
+
+/// Adds the new number of replicas to another effect, if the change has one.
+fn with_scaling(change: &Change, effect: Effect) -> Effect {
+    scaling(change).map(|it| Effect::both(&it, &effect)).unwrap_or(effect)
+}
+
+fn stalled_update(is_certain: bool) -> Effect {
+    if is_certain {
+        Effect::new(EffectKind::Stalls, "{will} start an update that cannot finish")
+    } else {
+        Effect::new(EffectKind::MightStall, "{will} start an update that might not finish")
+    }
+}
+
+/// Returns the words for the number of tasks that restart together.
+fn pace(spec: &ServiceSpec, change: &Change) -> String {
+    let noun = if change.tasks.is_none() { "node" } else { "task" };
+    match (parallelism(spec), change.replaced().zip(change.tasks)) {
+        _ if spec.mode.is_job() || change.replaced() == Some(0) => String::new(),
+        (_, Some((some, all))) if some < all && words::scaling(change).is_none() => {
+            format!(" {some} of {}", format_count(all, "task"))
+        }
+        (0, _) => String::new(),
+        (1, _) => format!(" one {noun} at a time"),
+        (several, _) => format!(" {} at a time", format_count(several, noun)),
+    }
+}
+
+fn possible_restart(change: &Change) -> Effect {
+    if !change.depends_on.is_empty() {
+        let names: Vec<_> =
+            words::deciding_variables(change).iter().map(|it| format!("`{it}`")).collect();
+        let text = format!(
+            "might restart, depending on the value of {}",
+            join_abbreviated_with_or(&names)
+        );
+        return Effect::new(EffectKind::MightRestart, text);
+    }
+
+    let may_move = change.fields.iter().any(|it| it.note == Some(FieldNote::MovesUnknown))
+        || change.service_notes.contains(&ServiceNote::GlobalTasksUnknown);
+    let condition = if may_move { " if a task is on a node that no longer matches" } else { "" };
+    Effect::new(EffectKind::MightRestart, format!("might restart{condition}"))
+}

@@ -1,0 +1,311 @@
+//! The report of `diff` as one value. The terminal, Markdown and HTML only print it.
+//!
+//! Start with `stack`, which describes one stack by its `rows` and `problems`. A row has an `effect` and `edits`,
+//! which come from the stack files (`written`) or else from the specs (`resolved`). [`DiffReport`] then joins the
+//! stacks into `sections`, and adds the `closing` sentences and the `verdict`.
+
+mod closing;
+mod edits;
+mod effect;
+mod line;
+mod old_tasks;
+mod own_effects;
+mod problems;
+mod resolved;
+mod rows;
+mod sections;
+mod stack;
+mod unedited;
+mod verdict;
+mod written;
+
+pub(crate) use edits::WrittenVersions;
+pub(super) use line::{EditLine, Mark};
+pub(crate) use problems::Problem;
+pub(super) use sections::{Section, ShownRow};
+pub(crate) use stack::{ComparedStack, StackState};
+
+use std::cmp::Reverse;
+
+use indexmap::IndexSet;
+
+use crate::analysis::not_checked::NotChecked;
+use crate::analysis::verdict::{Blame, Effect, Entry, Policy, ProblemAssessment, Verdict};
+use crate::output::PlanFormat;
+use crate::output::diff::{JsonShape, UndeclaredObjects, View};
+use crate::output::finding::{FindingBlock, drop_repeated_notes, group_by_remedy};
+use crate::output::not_checked;
+use crate::rules;
+use crate::rules::framework::diagnostic::Severity;
+
+/// The most unchanged stacks whose errors are shown if nothing else is.
+const MAX_UNCHANGED_STACKS: usize = 3;
+
+/// The options that decide what a report contains.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ReportOptions {
+    pub format: PlanFormat,
+    pub view: View,
+    /// Whether the user has asked how the updates proceed.
+    pub shows_updates: bool,
+    pub policy: Policy,
+    /// Whether the report is that of a CI job, which has a level at which it fails even if the user sets none.
+    pub is_of_job: bool,
+}
+
+/// All stacks of one comparison, and the problems that belong to none of them.
+#[derive(Default)]
+pub(crate) struct ComparedChange {
+    pub stacks: Vec<ComparedStack>,
+    /// Each has the label of the stack or the file that it is about.
+    pub loose: Vec<(String, Problem)>,
+    pub gaps: NotChecked,
+    /// Sentences about the comparison as a whole.
+    pub notes: Vec<String>,
+    /// The problems that count in the verdict, but that the caller lists itself.
+    pub listed_elsewhere: Vec<Entry>,
+    /// The parts of a swarm that need attention. Each has a row.
+    pub troubles: Vec<Entry>,
+    /// The revision, the file or the swarm that the stacks are compared with.
+    pub old_side: String,
+    /// The date and the commit of the new side, for the footer of a page.
+    pub origin: Option<String>,
+    pub shape: JsonShape,
+    pub undeclared: UndeclaredObjects,
+}
+
+/// A report, in the order of its parts in a terminal. Its texts are masked, but not escaped.
+pub(crate) struct DiffReport<'a> {
+    /// See [`ComparedChange::old_side`].
+    pub(super) old_side: &'a str,
+    /// See [`ComparedChange::origin`].
+    pub(super) origin: Option<&'a str>,
+    /// Sentences that name the compared commit.
+    pub(super) base_notes: Vec<String>,
+    pub(super) sections: Vec<Section>,
+    pub(super) findings: Vec<FindingBlock>,
+    /// The stacks, for the details that the user has asked for.
+    pub(super) stacks: &'a [ComparedStack],
+    /// What the deploy now needs, and what was not checked.
+    pub(super) closing: Vec<String>,
+    /// All that was not checked, if the user has asked for it.
+    pub(super) all_gaps: NotChecked,
+    pub(super) verdict: &'a Verdict,
+    pub(super) verdict_text: String,
+    /// The services by their effect, if the verdict has no room for them.
+    pub(super) counts: Option<String>,
+}
+
+impl ReportOptions {
+    /// Returns the options for a terminal without optional sections.
+    pub(crate) fn new(policy: Policy) -> Self {
+        let view = View::default();
+        Self { format: PlanFormat::Human, view, shows_updates: false, policy, is_of_job: false }
+    }
+
+    /// Whether the rows give the number of tasks and the duration of each update.
+    fn shows_pace(self) -> bool {
+        self.shows_updates || self.view.shows_all() || self.format == PlanFormat::Html
+    }
+}
+
+impl ComparedChange {
+    /// Returns the list from which the verdict follows.
+    pub(crate) fn entries(&self) -> Vec<Entry> {
+        let own = self.problems().map(|(stack, problem)| problem.entry(stack));
+        own.chain(self.listed_elsewhere.iter().chain(&self.troubles).cloned()).collect()
+    }
+
+    /// Returns each problem with the label of its stack.
+    pub(crate) fn problems(&self) -> impl Iterator<Item = (&str, &Problem)> {
+        let of_stacks = self
+            .stacks
+            .iter()
+            .flat_map(|stack| stack.problems.iter().map(|it| (&*stack.label, it)));
+        of_stacks.chain(self.loose.iter().map(|(label, it)| (label.as_str(), it)))
+    }
+
+    /// Returns everything that was not checked.
+    pub(super) fn all_gaps(&self) -> NotChecked {
+        let deployed = self.stacks.iter().filter(|it| !it.is_hypothetical);
+        deployed.map(|it| &it.all_gaps).chain([&self.gaps]).collect()
+    }
+
+    /// Whether the change does something to a stack, or adds a problem.
+    fn has_effect(&self) -> bool {
+        self.stacks.iter().any(|it| !it.rows.is_empty() || it.state == StackState::Gone)
+            || self
+                .problems()
+                .any(|(_, it)| it.weight.is_notable() && it.weight.blame() == Blame::Change)
+    }
+}
+
+impl<'a> DiffReport<'a> {
+    /// Arranges the compared stacks into a report, and words the `verdict`, which is already decided.
+    ///
+    /// A problem that is shown becomes either a finding block or one of the closing sentences.
+    pub(crate) fn new(
+        change: &'a ComparedChange,
+        verdict: &'a Verdict,
+        options: ReportOptions,
+    ) -> Self {
+        let ReportOptions { view, policy, .. } = options;
+        let stacks = &change.stacks[..];
+
+        // A problem with an unknown effect gets no block, unless it fails the command.
+        let (doubts, others): (Vec<_>, Vec<_>) = change.problems().partition(|(_, it)| {
+            it.weight.effect() == Effect::Unknown && !policy.rejects(it.weight)
+        });
+        let doubts = doubts.into_iter().map(|(_, it)| it).filter(|it| it.weight.is_of_change());
+        let doubts = closing::doubts(doubts, stacks, &change.gaps);
+        let shown = shown_problems(others, change, options);
+
+        let mut findings = counted_findings(&shown, policy);
+        findings.extend(change.listed_elsewhere.iter().map(|it| it.weight));
+        let counts = verdict::Counts {
+            stacks,
+            findings: &findings,
+            troubles: change.troubles.len(),
+            doubts: doubts.count(),
+            names_threshold: !options.is_of_job,
+        };
+
+        let notes = stacks.iter().flat_map(|it| &it.notes).chain(&change.notes).cloned();
+        // Several stacks can have the same note, which is printed once.
+        let mut closing: IndexSet<_> = notes.collect();
+        // Only rules make findings. If the rule is turned off, a sentence says what the simulation shows.
+        let (simulated, shown): (Vec<_>, Vec<_>) = shown
+            .into_iter()
+            .partition(|(_, it)| it.finding.is_none() && it.weight.effect() == Effect::Breaks);
+        closing.extend(simulated.iter().map(|(stack, it)| {
+            format!("In {stack}, {}. Run `swarm-plan plan` for details.", it.block.message)
+        }));
+        closing.extend(closing::needs(stacks));
+        closing.extend(doubts.sentences(view.shows_all()));
+        if !view.shows_all() {
+            closing
+                .extend(not_checked::sentence(&stacks.iter().map(|it| &it.hiding_gaps).collect()));
+        }
+
+        let (verdict_text, counts) = verdict::text(verdict, &counts);
+        let shows_gaps = view.shows_all() || options.format == PlanFormat::Html;
+        Self {
+            old_side: &change.old_side,
+            origin: change.origin.as_deref(),
+            base_notes: base_notes(stacks),
+            sections: sections::of(stacks, view),
+            findings: blocks(&shown, stacks, options),
+            stacks,
+            closing: Vec::from_iter(closing),
+            all_gaps: if shows_gaps { change.all_gaps() } else { NotChecked::default() },
+            verdict,
+            verdict_text,
+            counts,
+        }
+    }
+}
+
+/// Returns the sentences that name the compared commits. Each names its stack, unless it applies to all changed ones.
+fn base_notes(stacks: &[ComparedStack]) -> Vec<String> {
+    let notes = stacks.iter().filter_map(|stack| {
+        let note = stack.base_note.as_ref()?;
+        let is_general =
+            stacks.iter().all(|it| it.rows.is_empty() || it.base_note == stack.base_note);
+        Some(if is_general { note.clone() } else { format!("{}: {note}", stack.about.name) })
+    });
+    Vec::from_iter(notes.collect::<IndexSet<_>>())
+}
+
+/// Returns the problems that the report shows, the most serious first. Each has the label of its stack.
+fn shown_problems<'a>(
+    mut problems: Vec<(&'a str, &'a Problem)>,
+    change: &ComparedChange,
+    ReportOptions { view, policy, .. }: ReportOptions,
+) -> Vec<(&'a str, &'a Problem)> {
+    if !view.shows_all() {
+        // The verdict names an unchanged stack that fails. If nothing else is shown, there is room to say why.
+        let has_room = !change.has_effect();
+        let mut explained = IndexSet::new();
+        problems.retain(|(stack, Problem { weight, .. })| {
+            if weight.is_of_change() {
+                weight.is_notable() || policy.rejects(*weight)
+            } else {
+                has_room
+                    && policy.rejects(*weight)
+                    && explained.len() < MAX_UNCHANGED_STACKS
+                    && explained.insert(*stack)
+            }
+        });
+    }
+
+    problems.sort_by_key(|(_, it)| {
+        let impact = it.finding.as_ref().map(|it| it.impact);
+        let is_failure = it.weight.effect().is_failure() && it.weight.is_of_change();
+        let is_new = it.weight.blame() == Blame::Change;
+        Reverse((is_failure, is_new, it.weight.severity(), it.weight.effect(), impact))
+    });
+    problems
+}
+
+/// Returns the weights of the problems that affect the verdict. A finding in a file that stacks share counts once.
+fn counted_findings(shown: &[(&str, &Problem)], policy: Policy) -> Vec<ProblemAssessment> {
+    let mut seen = IndexSet::new();
+    let mut weights = Vec::new();
+    for (_, Problem { weight, block, .. }) in shown {
+        let counts = policy.rejects(*weight) || weight.is_notable() && weight.is_of_change();
+        // Alternative files of one stack declare the same config, which was edited only once.
+        let is_about_content =
+            block.rule.is_some_and(|it| rules::id::CHANGED_CONTENTS.contains(&it));
+        let key = block
+            .conflict
+            .clone()
+            .or_else(|| is_about_content.then(|| block.message.clone()))
+            .unwrap_or_else(|| format!("{:?} {:?}", block.rule, block.locations));
+        let message = if block.rule.is_none() { &block.message[..] } else { "" };
+        // All removed services have the same location.
+        let subject = block.names.subject.as_ref().filter(|_| block.conflict.is_none());
+        if counts && seen.insert((key, subject, message)) {
+            weights.push(*weight);
+        }
+    }
+    weights
+}
+
+/// Turns problems into the blocks that a report prints.
+fn blocks(
+    problems: &[(&str, &Problem)],
+    stacks: &[ComparedStack],
+    options: ReportOptions,
+) -> Vec<FindingBlock> {
+    let shows_all = options.view.shows_all();
+    let has_several_stacks = problems.iter().any(|(stack, _)| *stack != problems[0].0);
+
+    let blocks = problems.iter().map(|(stack, problem)| {
+        let mut block = problem.block.clone();
+        block.stacks = vec![(*stack).to_owned()];
+        if block.locations.is_empty() && has_several_stacks {
+            block.message = format!("{stack}: {}", block.message);
+        }
+        if !shows_all && problem.finding.is_some() {
+            block.notes.retain(|it| !problem.block.docker_notes.contains(it));
+        }
+        // An ignore comment is only needed for a finding that fails this command or a CI job.
+        if !options.policy.rejects(problem.weight) && block.severity < Severity::Error && !shows_all
+        {
+            block.ignore_comments.clear();
+        }
+        block
+    });
+
+    let mut blocks = group_by_remedy(blocks, shows_all);
+    drop_repeated_notes(&mut blocks);
+
+    // A finding in a file that several stacks share names them, unless it applies to all.
+    for block in &mut blocks {
+        let is_user = |stack: &&ComparedStack| {
+            block.locations.iter().any(|it| stack.about.files.contains(&it.path))
+        };
+        block.shows_stacks = stacks.iter().filter(is_user).count() > block.stacks.len();
+    }
+    blocks
+}

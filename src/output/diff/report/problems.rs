@@ -1,0 +1,168 @@
+//! The problems of a comparison, each with its weight in the verdict and its text.
+
+use swarm_plan_core::plan::diff::{Change, Object, Outcome};
+
+use crate::analysis::verdict::{Effect, Entry, ProblemAssessment};
+use crate::masking::mask::Mask;
+use crate::output::diff::document::{DiffJson, JsonChange};
+use crate::output::diff::{ReviewedComparison, words};
+use crate::output::finding::{FindingBlock, HelpLine};
+use crate::output::join_abbreviated;
+use crate::output::plan::causes;
+use crate::output::reported_finding::ReportedFinding;
+use crate::rules::SEE_STEPS;
+use crate::rules::framework::diagnostic::docker_note;
+use crate::rules::framework::finding::FindingOrigin;
+use crate::rules::framework::rule::FailureScope;
+
+/// One problem. Its secrets are masked.
+#[derive(Clone, Debug)]
+pub(crate) struct Problem {
+    pub weight: ProblemAssessment,
+    /// `None` if no rule reports it.
+    pub finding: Option<ReportedFinding>,
+    pub block: FindingBlock,
+}
+
+impl Problem {
+    pub(crate) fn of(finding: ReportedFinding) -> Self {
+        let mut block = finding.block();
+        block.is_existing = !finding.is_new();
+        if !finding.outages.is_empty() {
+            let verb = if finding.fails_deploy { "will" } else { "might" };
+            let routes = join_abbreviated(&finding.outages);
+            block.message = format!("{routes} {verb} go down: {}", block.message);
+        }
+        Self { weight: finding.weight, finding: Some(finding), block }
+    }
+
+    /// Returns a problem that no rule reports.
+    pub(crate) fn without_finding(weight: ProblemAssessment, message: String, help: &str) -> Self {
+        let mut block = FindingBlock::new(weight.severity(), message);
+        block.help.push(HelpLine::new(help));
+        Self { weight, finding: None, block }
+    }
+
+    /// Returns the problem of the stack with this label, for a verdict.
+    pub(crate) fn entry(&self, stack: &str) -> Entry {
+        Entry { stack: stack.to_owned(), rule: self.block.rule, weight: self.weight }
+    }
+}
+
+/// The help for a failure that no finding explains.
+pub(super) const SEE_CHECK: &str = "run `swarm-plan check` to find the line";
+
+/// Returns the problems of a deploy. The comparison adds what it knows to the findings.
+///
+/// Each change that Docker rejects is matched with the finding that reports it, which gains the advice. A failure
+/// without a finding, as when its rule is turned off, becomes a problem of its own.
+pub(super) fn of_comparison(
+    reviewed: &ReviewedComparison,
+    document: &DiffJson,
+    mask: &Mask,
+) -> Vec<Problem> {
+    let findings = reviewed.review.status_findings.iter();
+    let mut problems: Vec<_> = findings.map(|it| Problem::of(mask.reported(it))).collect();
+    // The steps are printed, so the help need not say how to see them.
+    if reviewed.review.order.shows_steps {
+        for problem in &mut problems {
+            problem.block.help.retain(|it| it.text != SEE_STEPS);
+        }
+    }
+
+    let changes = reviewed.diff.changes().zip(document.steps.iter().flat_map(|it| &it.changes));
+    let rejected = changes.filter(|(it, _)| it.outcome == Outcome::Fails || it.may_fail());
+    let mut unexplained = Vec::new();
+    for (change, shown) in rejected.filter(|(it, _)| !it.is_unread()) {
+        match problem_about(&mut problems, change, shown) {
+            Some(problem) => add_advice(problem, shown),
+            None => unexplained.push((change, shown)),
+        }
+    }
+
+    if let Some(weight) = reviewed.review.unexplained {
+        let blocks = if weight.effect() == Effect::Breaks {
+            Vec::from_iter(failure_of_plan(reviewed, weight, mask))
+        } else {
+            unexplained
+                .into_iter()
+                .map(|(change, shown)| rejection(change, shown, weight))
+                .collect()
+        };
+        if blocks.is_empty() {
+            problems.push(Problem::without_finding(
+                weight,
+                "the deploy will fail".to_owned(),
+                SEE_CHECK,
+            ));
+        }
+        problems.extend(blocks.into_iter().map(|block| Problem { weight, finding: None, block }));
+    }
+    problems
+}
+
+/// Says why tasks will not run, if a comment or a setting hides the finding about that.
+fn failure_of_plan(
+    reviewed: &ReviewedComparison,
+    weight: ProblemAssessment,
+    mask: &Mask,
+) -> Option<FindingBlock> {
+    let cause = causes(reviewed.plan?).into_iter().next()?;
+    Some(FindingBlock::new(weight.severity(), mask.redact(&cause)))
+}
+
+/// Describes a change that Docker rejects, or might reject, although no finding says so.
+fn rejection(change: &Change, shown: &JsonChange, weight: ProblemAssessment) -> FindingBlock {
+    let verb = if change.outcome == Outcome::Fails { "will" } else { "might" };
+    let message = format!("the deploy {verb} fail at {} {}", change.object.word(), change.name);
+    let mut block = Problem::without_finding(weight, message, SEE_CHECK).block;
+
+    block.notes.extend(shown.message.iter().map(|it| docker_note(words::docker(it))));
+    if let Some(advice) = &shown.advice {
+        block.help = vec![advice.help()];
+    }
+    block
+}
+
+/// Returns the problem that reports the rejection of a change.
+fn problem_about<'p>(
+    problems: &'p mut [Problem],
+    change: &Change,
+    shown: &JsonChange,
+) -> Option<&'p mut Problem> {
+    let is_at_edit = |finding: &ReportedFinding| {
+        let mut places = shown.fields.iter().flat_map(|it| &it.place).chain(&shown.place);
+        places.any(|it| it.file == finding.path && it.line == finding.line)
+    };
+    let is_in_service = |finding: &ReportedFinding| {
+        change.object == Object::Service
+            && finding.service.is_some()
+            && finding.service == change.key
+    };
+    let position = |matches: &dyn Fn(&ReportedFinding) -> bool| {
+        problems.iter().position(|problem| {
+            let finding = problem.finding.as_ref().filter(|it| it.stops == FailureScope::Deploy);
+            problem.weight.effect().is_failure() && finding.is_some_and(matches)
+        })
+    };
+
+    // In flow style, an existing finding about another key can be on the same line.
+    let index = position(&|it| it.is_new() && is_at_edit(it))
+        .or_else(|| position(&is_at_edit))
+        .or_else(|| position(&is_in_service))?;
+    problems.get_mut(index)
+}
+
+/// Adds the way to make Docker accept a change. If the file itself is wrong, only the help of the rule applies.
+fn add_advice(problem: &mut Problem, shown: &JsonChange) {
+    let Some(advice) = &shown.advice else { return };
+    let is_about_update =
+        problem.finding.as_ref().is_some_and(|it| it.origin == FindingOrigin::Change);
+    let help = &mut problem.block.help;
+    let is_known = |own: &HelpLine| {
+        own.text.contains(advice.command.as_ref().unwrap_or(&advice.text)) || *own == advice.help()
+    };
+    if (is_about_update || help.is_empty()) && !help.iter().any(is_known) {
+        help.push(advice.help());
+    }
+}

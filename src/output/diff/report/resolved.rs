@@ -1,0 +1,142 @@
+//! Shows a changed field of a spec in the syntax of a stack file. This is used if the stack files don't have the edit.
+
+use serde_json::Value;
+use swarm_plan_core::plan::effect::Unit;
+use swarm_plan_core::value::sha256;
+
+use crate::change::settings::has_named_entries;
+use crate::deploy::relativize_path;
+use crate::output::diff::document::FieldChangeJson;
+use crate::output::diff::report::line::{EditLine, Mark, Slot};
+use crate::output::diff::value::{SAVED_AS_HASH, written};
+
+/// The start of the stand-in for a value that the deploy computes anew, as in `${new HASH}`.
+const RENEWED: &str = "${new ";
+
+/// Splits the name of a field, such as `environment LEVEL`, into its key and its item.
+pub(super) fn key_and_item<'a>(field: &'a FieldChangeJson) -> (&'a str, Option<&'a str>) {
+    match field.name.split_once(' ') {
+        _ if field.path == "TaskTemplate.LogDriver.Name" => ("logging.driver", None),
+        Some((key, item)) => (key, Some(item)),
+        None => (&field.name, None),
+    }
+}
+
+/// Returns the edit lines for a changed field of a spec, in the syntax of a stack file.
+///
+/// A field has a `key` such as `environment`, and may have an `item` below it, such as `DEBUG`.
+pub(super) fn lines(field: &FieldChangeJson) -> Vec<EditLine> {
+    let (key, item) = key_and_item(field);
+    let [old, new] = [&field.old, &field.new].map(|it| it.as_ref().map(|it| text(field, it)));
+    let without_prefix = Slot { key, prefix: "" };
+
+    if field.unit == Unit::Content {
+        return vec![content(field)];
+    }
+    if field.order {
+        return vec![without_prefix.line(Mark::Changed, "only the order has changed")];
+    }
+    if let Some((_, rest)) = new.as_ref().and_then(|it| it.split_once(RENEWED)) {
+        let variable = rest.split('}').next().unwrap_or_default();
+        let subject = item.map(|it| format!("{it} has ")).unwrap_or_default();
+        let text = format!("{subject}new content, under a new value of {variable}");
+        return vec![without_prefix.line(Mark::Changed, &text)];
+    }
+
+    // Swarm adds a digest to each image. It is only news if the tag stays the same.
+    if let ("image", Some(old), Some(new)) = (key, &old, &new)
+        && without_digest(old) != without_digest(new)
+    {
+        return without_prefix.edit(Some(without_digest(old)), Some(without_digest(new)));
+    }
+
+    let is_assignment = has_named_entries(key) && key != "networks" || key.ends_with(".options");
+    let prefix = match item {
+        Some(item) if is_assignment => format!("{item}="),
+        Some(item) => format!("{item}: "),
+        None => String::new(),
+    };
+    let slot = Slot { key, prefix: &prefix };
+
+    match (&field.old, &field.new, item) {
+        (Some(Value::Array(old)), Some(Value::Array(new)), _) => {
+            let [old, new] =
+                [old, new].map(|it| it.iter().map(|it| text(field, it)).collect::<Vec<_>>());
+            let [old, new] =
+                [&old, &new].map(|it| it.iter().map(String::as_str).collect::<Vec<_>>());
+            slot.command(&old, &new)
+        }
+        // A whole item, such as a port or a mount, is added or removed.
+        (Some(only), None, Some(item)) | (None, Some(only), Some(item)) if !is_assignment => {
+            let mark = Mark::of(old.is_some(), new.is_some());
+            vec![without_prefix.line(mark, &whole_item(item, only, &text(field, only)))]
+        }
+        // The short forms look the same, so show the members that differ.
+        (Some(Value::Object(before)), Some(Value::Object(after)), _) if old == new => {
+            let changed = after.iter().filter(|(name, it)| before.get(*name) != Some(it));
+            let lines = changed.flat_map(|(name, it)| {
+                let earlier = before.get(name).map(|it| text(field, it));
+                slot.edit(earlier.as_deref(), Some(&text(field, it)))
+            });
+            let lines: Vec<_> = lines.collect();
+            if lines.is_empty() { slot.edit(None, None) } else { lines }
+        }
+        // Formatting has hidden the difference, so show the JSON.
+        (Some(before), Some(after), _) if old == new && before != after && !field.hidden => {
+            slot.edit(Some(&before.to_string()), Some(&after.to_string()))
+        }
+        _ => slot.edit(old.as_deref(), new.as_deref()),
+    }
+}
+
+/// Removes the digest from an image that also has a tag.
+pub(super) fn without_digest(image: &str) -> &str {
+    let name = image.split_once('@').map_or(image, |(name, _)| name);
+    if name.rsplit('/').next().is_some_and(|it| it.contains(':')) { name } else { image }
+}
+
+/// Describes an item of a list, such as a mount or a port, whose value is written as `text`.
+fn whole_item(item: &str, value: &Value, text: &str) -> String {
+    if value.get("Type").is_some() && value.get("Target").is_some() {
+        let source = value["Source"].as_str().filter(|it| !it.is_empty());
+        let source = source.map(|it| short_path(it) + ":").unwrap_or_default();
+        let mode = if value["ReadOnly"] == true { ":ro" } else { "" };
+        return format!("{source}{item}{mode}");
+    }
+
+    // The item has the numbers of a port, whose default mode is `ingress`, and the name of a network or a secret.
+    let is_plain_attachment = value["Aliases"].as_array().is_some_and(|it| it.len() == 1)
+        && value.get("DriverOpts").is_none();
+    let says_nothing_more = text == "ingress" || item.ends_with(text) || is_plain_attachment;
+    if says_nothing_more { item.to_owned() } else { format!("{item} ({text})") }
+}
+
+fn content(field: &FieldChangeJson) -> EditLine {
+    let bytes = |it: &Option<Value>| it.as_ref().and_then(|it| it.get("bytes")?.as_u64());
+    match (bytes(&field.old), bytes(&field.new)) {
+        (Some(old), Some(new)) if old != new => {
+            EditLine::replacement("content", "", &old.to_string(), &format!("{new} bytes"))
+        }
+        _ => EditLine::without_value(Mark::Changed, "content"),
+    }
+}
+
+fn text(field: &FieldChangeJson, value: &Value) -> String {
+    match value {
+        // The comparison has `false` for a name without `=`. A literal `false` is a string.
+        Value::Bool(_) if field.path.contains(".Env[") => "(no value)".to_owned(),
+        // The hash of a short password would give it away.
+        Value::String(text) if text == SAVED_AS_HASH || sha256::digits(text).is_some() => {
+            "***".to_owned()
+        }
+        Value::String(path) if field.path.ends_with("].Source") => short_path(path),
+        _ => written(value, field.unit),
+    }
+}
+
+/// Turns the source of a bind mount back into a relative path, if it is below the current directory.
+fn short_path(path: &str) -> String {
+    let short = relativize_path(path.into());
+    let is_below = path.starts_with('/') && short.is_relative() && !short.starts_with("..");
+    if is_below { format!("./{}", short.display()) } else { path.to_owned() }
+}

@@ -1,0 +1,437 @@
+//! The rows of one stack: which objects change, what that does, and which edits cause it.
+
+use indexmap::{IndexMap, IndexSet};
+use swarm_plan_core::image::has_role;
+use swarm_plan_core::image::program::Role;
+use swarm_plan_core::plan::diff::{Change, Object, Outcome};
+use swarm_plan_core::value::namespace::Namespace;
+
+use crate::change::settings::SECTIONS;
+use crate::masking::mask::Mask;
+use crate::models::calls::ServiceId;
+use crate::models::traefik::route_change::{RouteChange, RouteEvent};
+use crate::output::diff::document::{DiffJson, JsonChange};
+use crate::output::diff::report::ReportOptions;
+use crate::output::diff::report::edits::{self, EditWriter};
+use crate::output::diff::report::effect::{Effect, EffectKind};
+use crate::output::diff::report::line::{EditLine, Mark};
+use crate::output::diff::report::{unedited, written};
+use crate::output::diff::{ReviewedComparison, words};
+use crate::output::text::join_abbreviated;
+use crate::rules::advice::dependents::Dependents;
+use crate::rules::framework::change::WrittenEdit;
+
+/// The noun of the objects that need none in a row.
+pub(super) const SERVICE: &str = "service";
+
+/// The keys of a service that need not replace its tasks.
+const KEYS_WITHOUT_RESTART: [&str; 6] = [
+    "deploy.labels",
+    "deploy.replicas",
+    "deploy.update_config",
+    "deploy.rollback_config",
+    "deploy.placement",
+    "deploy.endpoint_mode",
+];
+
+/// The common keys that only Compose uses.
+const IGNORED_KEYS: [&str; 6] =
+    ["build", "container_name", "depends_on", "profiles", "restart", "x-"];
+
+/// What happens to one or more objects of a kind.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Row {
+    /// The kind of the objects, such as `service` or `config`.
+    pub(super) noun: &'static str,
+    /// Their keys in the stack file.
+    pub(super) names: Vec<String>,
+    pub effect: Effect,
+    /// The routes and the callers that notice the effect.
+    pub(super) affected: Vec<String>,
+    pub edits: Vec<EditLine>,
+    /// Sentences below the edits.
+    pub notes: Vec<String>,
+}
+
+impl Row {
+    pub(super) fn new(noun: &'static str, name: String, effect: Effect) -> Self {
+        let (affected, edits, notes) = Default::default();
+        Self { noun, names: vec![name], effect, affected, edits, notes }
+    }
+
+    /// Claims the usual effect of the edits for a file that Docker rejects on its own, such as one that a script merges
+    /// with others.
+    pub(super) fn assume_accepted(&mut self) {
+        let has_key =
+            |keys: &[&str], edit: &EditLine| keys.iter().any(|it| edit.key.starts_with(it));
+        let mut effective = self.edits.iter().filter(|it| !has_key(&IGNORED_KEYS, it)).peekable();
+        self.effect = match self.effect.kind {
+            _ if self.noun != SERVICE => return,
+            EffectKind::New => Effect::new(EffectKind::Created, "{will} be created"),
+            EffectKind::Changed if effective.peek().is_none() => return,
+            EffectKind::Changed if effective.all(|it| has_key(&KEYS_WITHOUT_RESTART, it)) => {
+                Effect::new(EffectKind::Updated, "{will} be updated")
+            }
+            EffectKind::Changed => Effect::new(EffectKind::Restarts, "{will} restart"),
+            _ => return,
+        };
+    }
+
+    /// Whether it is about the service with this key.
+    pub(super) fn is_of_service(&self, key: &str) -> bool {
+        self.noun == SERVICE && self.names.iter().any(|it| it == key)
+    }
+}
+
+/// Returns the rows of a stack that Docker can load. `document` has its masked values.
+///
+/// Rows normally come from comparing the specs. Where those are missing or unreliable, as when Docker rejects the old
+/// version, the files are compared as they are written.
+pub(super) fn of_comparison(
+    reviewed: &ReviewedComparison,
+    document: &DiffJson,
+    mask: &Mask,
+    options: ReportOptions,
+) -> Vec<Row> {
+    let review = reviewed.review;
+    let shows_locations = options.view.shows_all();
+    let writer =
+        EditWriter { versions: &review.written, sources: reviewed.sources, mask, shows_locations };
+    if review.is_old_refused || review.is_old_guessed && !writer.is_fully_read() {
+        let rows = as_written(writer);
+        return if review.fixes_rejection { of_repair(rows) } else { rows };
+    }
+
+    let builder =
+        RowBuilder { reviewed, writer, dependents: review.connections.dependents(), options };
+    let changes = reviewed.diff.changes().zip(document.steps.iter().flat_map(|it| &it.changes));
+    let mut rows: Vec<_> =
+        changes.filter_map(|(change, shown)| builder.row(change, shown)).collect();
+    // Each deploy repeats its jobs, so that alone is no change.
+    if review.old_gaps.is_some()
+        && !options.view.shows_all()
+        && rows.iter().all(|it| it.effect.kind == EffectKind::RunsAgain && it.edits.is_empty())
+    {
+        rows.clear();
+    }
+
+    // With guessed old specs, the rows of networks and other declarations come from the files.
+    if review.is_old_guessed {
+        let declarations = as_written(writer).into_iter().filter(|it| it.noun != SERVICE);
+        rows.retain(|it| it.noun == SERVICE);
+        rows.extend(declarations);
+    }
+    if !reviewed.diff.succeeds() {
+        // The specs of a deploy that stops can lack an edit, for example one with an unknown variable.
+        let mut edited = as_written(writer);
+        let has_lost_declaration =
+            reviewed.diff.changes().any(|it| writer.only_lacks_declaration(it));
+        edited.retain(|it| {
+            let has_row = rows.iter().any(|row| row.noun == it.noun && row.names == it.names);
+            let is_needed = if it.noun == SERVICE {
+                it.effect.kind == EffectKind::Changed
+            } else {
+                has_lost_declaration
+            };
+            is_needed && !has_row
+        });
+        rows.extend(edited);
+    }
+    rows.extend(builder.orphaned_services());
+    builder.add_unshown_edits(&mut rows);
+    builder.add_routes(&mut rows, &document.route_changes);
+    unedited::add_fresh_restarts(&mut rows, reviewed, mask);
+    rows
+}
+
+/// Returns the rows of a stack that Docker rejects on one side, so that only the edits are known.
+pub(super) fn as_written(writer: EditWriter) -> Vec<Row> {
+    let Some(new) = &writer.versions.new else { return Vec::new() };
+    let Some(old) = &writer.versions.old else { return Vec::new() };
+
+    // After a syntax error, we can only guess which key belongs to which service.
+    if !writer.is_fully_read() {
+        return Vec::new();
+    }
+
+    let mut rows = Vec::new();
+    let objects: IndexSet<_> = new.keys().chain(old.keys()).collect();
+    for (section, key) in objects {
+        let [before, after] = [old, new].map(|it| it.get(section, key));
+        let is_part_of_new_stack = section != "services" && old.keys().next().is_none();
+        let effect = Effect::without_claim(before.is_some(), after.is_some());
+        let mut row = Row::new(section.trim_end_matches('s'), writer.mask.redact(key), effect);
+        row.edits = writer.as_written(section, key);
+
+        if !is_part_of_new_stack && (before.is_none() || after.is_none() || !row.edits.is_empty()) {
+            rows.push(row);
+        }
+    }
+    rows
+}
+
+/// Gives the `rows` of a stack that Docker no longer rejects their effect. What runs before it is not known.
+fn of_repair(mut rows: Vec<Row>) -> Vec<Row> {
+    // The edits of the services name the objects that they get or lose.
+    if rows.iter().any(|it| it.noun == SERVICE) {
+        rows.retain(|it| it.noun == SERVICE || it.effect.kind == EffectKind::Changed);
+    }
+    for row in rows.iter_mut().filter(|it| it.noun == SERVICE) {
+        match row.effect.kind {
+            EffectKind::New => row.effect = Effect::new(EffectKind::Created, "{will} be created"),
+            EffectKind::Changed => {
+                let text = "{will} be created, or updated if an older version runs";
+                row.effect = Effect::new(EffectKind::Deployed, text);
+            }
+            _ => {}
+        }
+    }
+    rows
+}
+
+/// Adds an edit that was only compared as text to the row of its service. A new row gets this `effect`.
+fn add_text_edit(rows: &mut Vec<Row>, edit: &WrittenEdit, effect: Effect, mask: &Mask) {
+    let (noun, name, keys) = match &edit.keys[..] {
+        [section, service, keys @ ..] if section == "services" => {
+            (SERVICE, mask.redact(service), keys)
+        }
+        [section, key, keys @ ..] if !keys.is_empty() && SECTIONS.contains(&section.as_str()) => {
+            // Take the name from the constant, because a row's noun must outlive the edit.
+            let known = SECTIONS.into_iter().find(|it| it == section).unwrap_or_default();
+            (known.trim_end_matches('s'), mask.redact(key), keys)
+        }
+        keys => ("", "the rest of the file".to_owned(), keys),
+    };
+
+    let known = rows.iter().position(|it| it.noun == noun && it.names == [name.clone()]);
+    let index = known.unwrap_or_else(|| {
+        let effect = if noun == SERVICE { effect } else { Effect::without_claim(true, true) };
+        rows.push(Row::new(noun, name, effect));
+        rows.len() - 1
+    });
+
+    let lines = &mut rows[index].edits;
+    for line in written::of_text(edit, keys, mask) {
+        if !lines.iter().any(|it| it.key == line.key && it.value == line.value) {
+            lines.push(line);
+        }
+    }
+}
+
+struct RowBuilder<'a> {
+    reviewed: &'a ReviewedComparison<'a>,
+    writer: EditWriter<'a>,
+    dependents: Dependents<'a>,
+    options: ReportOptions,
+}
+
+impl RowBuilder<'_> {
+    /// Returns the row of an object, unless the reader needs none.
+    ///
+    /// A row has the effect of the deploy, the edits that cause it, and for a service, who is affected. `shown` is
+    /// the masked form of `change`.
+    fn row(&self, change: &Change, shown: &JsonChange) -> Option<Row> {
+        if !self.is_listed(change, shown) {
+            return None;
+        }
+
+        let mut row =
+            Row::new(change.object.word(), self.name_of(change), self.reviewed.effect(change));
+        row.notes.clone_from(&shown.told);
+        if self.reviewed.diff.succeeds() {
+            row.notes.extend(edits::notes(change, shown));
+        }
+        row.edits = match (&change.key, change.outcome) {
+            (_, Outcome::None | Outcome::Delete) => Vec::new(),
+            (Some(key), _)
+                if self.reviewed.review.is_old_guessed && change.object == Object::Service =>
+            {
+                self.writer.as_written("services", key)
+            }
+            _ => self.writer.of_change(change, shown),
+        };
+
+        if let Some(spec) = self.reviewed.spec(change) {
+            let image = &spec.task_template.container_spec.image;
+            if change.outcome == Outcome::Create && row.edits.is_empty() && !image.is_empty() {
+                row.edits.push(EditLine::new(
+                    Mark::Added,
+                    "image",
+                    &self.writer.mask.redact(image),
+                ));
+            }
+            if change.outcome == Outcome::Create && self.writer.versions.old.is_none() {
+                edits::fill_in_variables(&mut row.edits, spec, self.writer.mask);
+            }
+            // If the new tasks fail while the old ones keep running, callers notice nothing.
+            let fails_unnoticed =
+                row.effect.kind == EffectKind::Fails && self.reviewed.keeps_old_tasks(change);
+            if row.effect.kind.is_noticed() && !fails_unnoticed {
+                row.affected = self.affected_by(change, image);
+            }
+            let is_slow = || self.reviewed.forecast(change).is_some_and(|it| it.is_slow());
+            if change.outcome == Outcome::Restart && (self.options.shows_pace() || is_slow()) {
+                row.notes.push(self.reviewed.pace(change));
+            }
+        }
+        if self.options.view.shows_all() {
+            let kind = if change.outcome == Outcome::Fails { "error" } else { "possible error" };
+            row.notes.extend(
+                shown.message.iter().map(|it| format!("Docker's {kind}: {}", words::docker(it))),
+            );
+        }
+        Some(row)
+    }
+
+    /// Whether an object gets a row. It gets none if it is unchanged and has no notes, or if a finding or another row
+    /// already covers it.
+    fn is_listed(&self, change: &Change, shown: &JsonChange) -> bool {
+        let review = self.reviewed.review;
+        let is_service = change.object == Object::Service;
+        match change.outcome {
+            Outcome::None => !shown.told.is_empty(),
+            _ if change.is_unread() && change.fields.len() == 1 => false,
+            // Without a version that Docker accepts, the specs show more than was edited.
+            _ if review.is_old_guessed && is_service => {
+                change.key.as_ref().is_none_or(|it| self.writer.is_edited(it))
+            }
+            // Only a deploy that succeeds repeats an unchanged job.
+            Outcome::Restart if change.fields.is_empty() => self.reviewed.diff.succeeds(),
+            _ if self.writer.only_lacks_declaration(change) => false,
+            // A finding explains the rejection, which has no edit if the base had it too.
+            Outcome::Fails => {
+                !change.fields.is_empty()
+                    || is_service && change.key.as_ref().is_some_and(|it| self.writer.is_edited(it))
+            }
+            // The rows of the services show who gets a new network or config, and a new stack is all new.
+            Outcome::Create if !is_service => {
+                let has_service_row = self
+                    .reviewed
+                    .diff
+                    .changes()
+                    .any(|it| it.object == Object::Service && it.outcome >= Outcome::Unknown);
+                self.options.view.shows_all() || !has_service_row
+            }
+            _ => true,
+        }
+    }
+
+    /// Returns the key of an object, because its full name can have a guessed stack name or a stand-in.
+    fn name_of(&self, change: &Change) -> String {
+        let name = change.key.as_deref().unwrap_or_else(|| self.namespace().strip(&change.name));
+        self.writer.mask.redact(name)
+    }
+
+    fn namespace(&self) -> Namespace<'_> {
+        Namespace(self.reviewed.diff.name)
+    }
+
+    /// Names the routes and the callers that notice if a service is down.
+    fn affected_by(&self, change: &Change, image: &str) -> Vec<String> {
+        if has_role(image, Role::Traefik) {
+            return vec!["all routes".to_owned()];
+        }
+        let affected = self.dependents.of(&change.name);
+        let callers = affected.callers.iter().map(|it| self.namespace().strip(it).to_owned());
+        // A route to a path adds nothing if its whole host is named.
+        let is_below_other = |route: &String| {
+            let host = route.split_once('/').map(|(host, _)| host);
+            host.is_some_and(|host| affected.routes.iter().any(|it| it == host))
+        };
+        let routes = affected.routes.iter().filter(|it| !is_below_other(it));
+        routes.cloned().chain(callers).map(|it| self.writer.mask.redact(&it)).collect()
+    }
+
+    /// Returns a row for each service that will keep running, unless a finding says so.
+    fn orphaned_services(&self) -> impl Iterator<Item = Row> {
+        let reported: Vec<_> = self
+            .reviewed
+            .review
+            .status_findings
+            .iter()
+            .flat_map(|it| &it.cause.removed_service)
+            .collect();
+        let left = self.reviewed.diff.left.iter().filter(|it| it.object == Object::Service);
+        left.filter(move |it| !reported.contains(&&it.name)).map(|service| {
+            let text = "{is} no longer in the stack file, but {will} keep running";
+            let name = self.namespace().strip(&service.name).to_owned();
+            Row::new(SERVICE, name, Effect::new(EffectKind::Dropped, text))
+        })
+    }
+
+    /// Adds the edits that make no difference to our specs, but might make one to the deploy.
+    fn add_unshown_edits(&self, rows: &mut Vec<Row>) {
+        let mask = self.writer.mask;
+        let mut variables: IndexMap<&str, IndexSet<String>> = IndexMap::new();
+        for unshown in &self.reviewed.review.unshown_edits {
+            match &unshown.edit.keys[..] {
+                [section, service, ..]
+                    if section == "services" && !unshown.variables.is_empty() =>
+                {
+                    let names = unshown.variables.iter().map(|it| format!("`{}`", mask.redact(it)));
+                    variables.entry(service).or_default().extend(names);
+                }
+                _ => self.add_unevaluated_edit(rows, &unshown.edit),
+            }
+        }
+
+        for (service, names) in variables {
+            if !rows.iter().any(|it| it.is_of_service(service)) {
+                let effect = Effect::if_variables(&Vec::from_iter(names), "is set");
+                let edits = self.writer.as_written("services", service);
+                rows.push(Row { edits, ..Row::new(SERVICE, mask.redact(service), effect) });
+            }
+        }
+    }
+
+    /// Adds an edit of a line that only a step before Docker makes sense of, such as a line of a template.
+    fn add_unevaluated_edit(&self, rows: &mut Vec<Row>, edit: &WrittenEdit) {
+        let text = "might restart, depending on how the deploy processes the file";
+        let effect = Effect::new(EffectKind::MightRestart, text);
+
+        // The parsed entry is easier to read than its lines, if it has the edit.
+        if let [section, service, key, ..] = &edit.keys[..]
+            && section == "services"
+        {
+            let mut written = self.writer.as_written("services", service);
+            written.retain(|it| it.key == *key);
+            let name = self.writer.mask.redact(service);
+            if !written.is_empty() {
+                if !rows.iter().any(|it| it.is_of_service(&name)) {
+                    rows.push(Row::new(SERVICE, name.clone(), effect));
+                }
+                for row in rows.iter_mut().filter(|it| it.is_of_service(&name)) {
+                    row.edits.retain(|it| it.key != *key);
+                    row.edits.extend_from_slice(&written);
+                }
+                return;
+            }
+        }
+        add_text_edit(rows, edit, effect, self.writer.mask);
+    }
+
+    /// Lists the routes that appear or move below the service that causes it. A finding reports a lost route.
+    fn add_routes(&self, rows: &mut [Row], routes: &[RouteChange]) {
+        for route in routes {
+            let Some(cause) = route.cause.as_ref().map(ServiceId::full_name) else { continue };
+            let key = self.namespace().strip(&cause);
+            let Some(row) = rows.iter_mut().find(|it| it.is_of_service(key)) else { continue };
+
+            let host = route.address.split(['/', ' ']).next().unwrap_or_default();
+            let is_in_edit = !host.is_empty()
+                && row.edits.iter().any(|it| it.key != "route" && it.text().contains(host));
+            match route.change {
+                RouteEvent::Appears if !is_in_edit => {
+                    row.edits.push(EditLine::new(Mark::Added, "route", &route.address));
+                }
+                RouteEvent::Moves => {
+                    let [old, new] = [&route.old_services, &route.new_services]
+                        .map(|it| join_abbreviated(&Vec::from_iter(it)));
+                    let text = format!("{} will move from {old} to {new}", route.address);
+                    row.edits.push(EditLine::new(Mark::Changed, "route", &text));
+                }
+                _ => {}
+            }
+        }
+    }
+}

@@ -1,0 +1,301 @@
+//! Folds the rows of the changed stacks into the sections of a report.
+
+use indexmap::{IndexMap, IndexSet};
+use rustc_hash::{FxHashMap, FxHashSet};
+use swarm_plan_core::plural::{format_count, plural};
+
+use crate::output::diff::View;
+use crate::output::diff::report::edits::NO_EFFECT;
+use crate::output::diff::report::line::EditLine;
+use crate::output::diff::report::rows::{Row, SERVICE};
+use crate::output::diff::report::stack::ComparedStack;
+use crate::output::status_symbols::StatusSymbol;
+use crate::output::text::{join_abbreviated, join_at_most, join_with_and};
+
+/// The most rows of a stack, edits of a row, and names in a row. The rest is counted.
+const MAX_ROWS: usize = 12;
+const MAX_EDITS: usize = 15;
+const MAX_NAMES: usize = 12;
+
+/// A report with more sections than the first number shows only the second.
+const MAX_SECTIONS: usize = 20;
+const SECTIONS_OF_LONG_REPORT: usize = 3;
+
+/// The most stacks that are named in place of their sections.
+const MAX_OMITTED_NAMES: usize = 100;
+
+/// The most routes and callers that a row names.
+const MAX_AFFECTED: usize = 2;
+
+/// The most stacks that are named above the rows that they share.
+const MAX_HEADINGS: usize = 4;
+
+/// The rows of one stack, or of several that have the same.
+pub(crate) struct Section {
+    /// Names the stacks and their files.
+    pub heading: String,
+    pub rows: Vec<ShownRow>,
+    /// Counts the rows that are left out.
+    pub omitted: Option<String>,
+}
+
+/// A row, ready to be printed.
+pub(crate) struct ShownRow {
+    pub symbol: StatusSymbol,
+    /// Whether the service will not work, or will not finish updating.
+    pub fails: bool,
+    /// The objects, such as `api and worker`.
+    pub subject: String,
+    /// What happens to them.
+    pub predicate: String,
+    pub edits: Vec<EditLine>,
+    /// The lines below the edits.
+    pub notes: Vec<String>,
+}
+
+/// Returns the sections of a report. Stacks with the same rows share one, as when a file is deployed for both staging
+/// and production. Without `-v`, long reports and long sections are shortened.
+pub(super) fn of(all: &[ComparedStack], view: View) -> Vec<Section> {
+    let mut stacks_by_rows: IndexMap<_, Vec<&ComparedStack>> = IndexMap::new();
+    for stack in all.iter().filter(|it| !it.rows.is_empty()) {
+        stacks_by_rows.entry((merged(&stack.rows), stack.is_hypothetical)).or_default().push(stack);
+    }
+
+    // A stack with a problem is always shown.
+    let mut hidden_stacks = Vec::new();
+    if !view.shows_all() && stacks_by_rows.len() > MAX_SECTIONS {
+        let mut room = SECTIONS_OF_LONG_REPORT;
+        stacks_by_rows.retain(|_, stacks| {
+            let is_kept = room > 0
+                || stacks.iter().flat_map(|it| &it.problems).any(|it| it.weight.is_notable());
+            room = room.saturating_sub(1);
+            hidden_stacks.extend(stacks.iter().copied().filter(|_| !is_kept));
+            is_kept
+        });
+    }
+
+    let mut folder = RowFolder { shows_all: view.shows_all(), ..RowFolder::default() };
+    let sections = stacks_by_rows.iter().map(|((rows, is_hypothetical), stacks)| {
+        // Omitting a single row would only replace it with the line that counts it.
+        let shown_count =
+            if folder.shows_all || rows.len() <= MAX_ROWS + 1 { rows.len() } else { MAX_ROWS };
+        let (rows, omitted) = rows.split_at(shown_count);
+        let omitted: usize = omitted.iter().map(|it| it.names.len()).sum();
+        Section {
+            heading: heading(stacks, all, folder.shows_all),
+            rows: rows
+                .iter()
+                .map(|it| folder.show(it, &stacks[0].label, *is_hypothetical))
+                .collect(),
+            omitted: (omitted > 0)
+                .then(|| format!("and {} (-v lists them)", format_count(omitted, "more change"))),
+        }
+    });
+    sections.chain(omitted_stacks(&hidden_stacks)).collect()
+}
+
+/// Returns a section that only counts some stacks, and says what was edited in them.
+fn omitted_stacks(stacks: &[&ComparedStack]) -> Option<Section> {
+    let edits = stacks.iter().flat_map(|it| &it.rows).flat_map(|it| &it.edits);
+    let keys = Vec::from_iter(edits.map(|it| &it.key).collect::<IndexSet<_>>());
+    let edited = if keys.is_empty() {
+        String::new()
+    } else {
+        format!(", with edits of {}", join_abbreviated(&keys))
+    };
+
+    let heading =
+        format!("and {}{edited} (-v shows them)", format_count(stacks.len(), "more stack"));
+    let names = Vec::from_iter(stacks.iter().map(|it| &it.about.name).collect::<IndexSet<_>>());
+    let omitted = Some(join_at_most(&names, MAX_OMITTED_NAMES, "and"));
+    (!stacks.is_empty()).then(|| Section { heading, rows: Vec::new(), omitted })
+}
+
+/// Joins the objects with the same effect and the same edits, and puts the most noticeable rows first.
+fn merged(rows: &[Row]) -> Vec<Row> {
+    let mut merged: IndexMap<_, Row> = IndexMap::new();
+    for row in rows {
+        // A row without a noun has a sentence that fits only one subject.
+        let own = row.noun.is_empty().then_some(&row.names);
+        let key = (row.noun, own, &row.effect, &row.edits, &row.notes);
+        if let Some(same) = merged.get_mut(&key) {
+            same.names.extend_from_slice(&row.names);
+            same.affected.extend_from_slice(&row.affected);
+        } else {
+            merged.insert(key, row.clone());
+        }
+    }
+
+    let mut merged: Vec<_> = merged.into_values().collect();
+    merged.sort_by_key(|it| (it.noun != SERVICE, it.effect.kind));
+    merged
+}
+
+/// Names the stacks that share their rows, and their files. `all` has the other stacks too.
+///
+/// The usual form is `shop (stack.yml)`. Many variants of one stack are only counted, as in
+/// `shop (12 deploys of stack.yml)`.
+fn heading(stacks: &[&ComparedStack], all: &[ComparedStack], shows_all: bool) -> String {
+    let first = &stacks[0].about;
+    let are_variants = stacks.iter().all(|it| it.about.name == first.name && !it.is_hypothetical);
+    let common_file =
+        first.files.iter().find(|file| stacks.iter().all(|it| it.about.files.contains(file)));
+    if let Some(file) =
+        common_file.filter(|_| are_variants && stacks.len() > MAX_HEADINGS && !shows_all)
+    {
+        return format!("{} ({} deploys of {file})", first.name, stacks.len());
+    }
+
+    let mut by_files: IndexMap<_, IndexSet<_>> = IndexMap::new();
+    for stack in stacks {
+        let name = if stack.about.files.is_empty() { &stack.label } else { &stack.about.name };
+        by_files.entry(files_of(stack, stacks, all)).or_default().insert(name);
+    }
+    let headings = by_files.into_iter().map(|(files, names)| {
+        let names = join_with_and(&Vec::from_iter(names));
+        match files {
+            _ if stacks[0].is_hypothetical => format!("{files} (if you deploy this file)"),
+            _ if files.is_empty() => names,
+            _ => format!("{names} ({files})"),
+        }
+    });
+
+    let mut headings: Vec<_> = headings.collect();
+    if !shows_all && headings.len() > MAX_HEADINGS + 1 {
+        let others = headings.split_off(MAX_HEADINGS).len();
+        headings.push(format!("and {} with the same changes", format_count(others, "more stack")));
+        return headings.join(", ");
+    }
+    join_with_and(&headings)
+}
+
+/// Lists the files of a stack, as in `production: stack.yml`. The environment is named if the name and the files also fit
+/// one of `all` stacks that is not among the `alike` ones.
+fn files_of(stack: &ComparedStack, alike: &[&ComparedStack], all: &[ComparedStack]) -> String {
+    let shortened = join_abbreviated(&stack.about.files);
+    // The file that tells two deploys apart is usually the last one.
+    let is_ambiguous = all.iter().any(|it| {
+        it.about.name == stack.about.name
+            && it.about.files != stack.about.files
+            && join_abbreviated(&it.about.files) == shortened
+    });
+    let files = if is_ambiguous { join_with_and(&stack.about.files) } else { shortened };
+
+    let is_twin = |other: &ComparedStack| {
+        other.about.name == stack.about.name && other.about.files == stack.about.files
+    };
+    let twins = all.iter().filter(|it| is_twin(it)).count();
+
+    let Some(qualifier) = stack.qualifier.as_ref().filter(|_| twins > 1) else { return files };
+    if qualifier.names_command {
+        // No environment tells the twins apart, but their commands do.
+        let are_all_alike = alike.iter().filter(|it| is_twin(it)).count() == twins;
+        if are_all_alike { files } else { format!("{files}, {}", stack.about.from) }
+    } else {
+        format!("{}: {files}", qualifier.text)
+    }
+}
+
+#[derive(Default)]
+struct RowFolder<'a> {
+    shows_all: bool,
+    /// The first service and its stack for each list of edits so far.
+    printed: FxHashMap<&'a [EditLine], (&'a str, &'a str)>,
+    /// The last edits that were printed for some services, and their stack.
+    by_service: FxHashMap<&'a [String], (FxHashSet<&'a EditLine>, &'a str)>,
+}
+
+impl<'a> RowFolder<'a> {
+    fn show(&mut self, row: &'a Row, stack: &'a str, is_hypothetical: bool) -> ShownRow {
+        let mut predicate = row.effect.words(row.names.len(), is_hypothetical);
+        let affected: IndexSet<_> =
+            row.affected.iter().filter(|it| !row.names.contains(it)).collect();
+        if !affected.is_empty() {
+            let most = if self.shows_all { usize::MAX } else { MAX_AFFECTED };
+            let names = join_at_most(&Vec::from_iter(affected), most, "and");
+            // "Which" would refer to the cause.
+            let link =
+                if predicate.contains("because") { "; this affects" } else { ", which affects" };
+            predicate = format!("{predicate}{link} {names}");
+        }
+
+        let (edits, omitted) = self.edits(row, stack);
+        let notes = omitted.into_iter().chain(row.notes.iter().cloned()).collect();
+        ShownRow {
+            symbol: row.effect.kind.symbol(),
+            fails: row.effect.kind.is_failure(),
+            subject: self.subject(row),
+            predicate,
+            edits,
+            notes,
+        }
+    }
+
+    fn subject(&self, row: &Row) -> String {
+        let names = if self.shows_all {
+            join_with_and(&row.names)
+        } else {
+            join_at_most(&row.names, MAX_NAMES, "and")
+        };
+        match row.noun {
+            SERVICE | "" => names,
+            noun => format!("{} {names}", plural(row.names.len(), noun)),
+        }
+    }
+
+    /// Returns the edits to print, and a line that stands for the others.
+    ///
+    /// Without `-v`, edits that an earlier row has shown are replaced by a reference to it, and a long list is cut.
+    /// Rows must therefore be passed in the order in which they are printed.
+    fn edits(&mut self, row: &'a Row, stack: &'a str) -> (Vec<EditLine>, Option<String>) {
+        if self.shows_all {
+            return (row.edits.iter().map(EditLine::in_full).collect(), None);
+        }
+
+        if let Some((service, other)) = self.printed.get(&row.edits[..]) {
+            let place = if *other == stack { String::new() } else { format!(" in {other}") };
+            return (Vec::new(), Some(format!("(the same edits as {service}{place})")));
+        }
+        // One file can be deployed under several names, so that only the edits with the name of the stack differ.
+        if let Some((earlier, other)) = self.by_service.get(&row.names[..]) {
+            let (same, own): (Vec<_>, Vec<_>) =
+                row.edits.iter().partition(|it| earlier.contains(it));
+            if row.edits.len() == earlier.len() && same.len() > 2 * own.len().max(1) {
+                let note = format!("(otherwise the same edits as in {other})");
+                return (own.into_iter().cloned().collect(), Some(note));
+            }
+        }
+        self.by_service.insert(&row.names, (row.edits.iter().collect(), stack));
+
+        // A reference would be no shorter than a single edit.
+        if row.edits.len() > 1 {
+            self.printed.insert(&row.edits, (&row.names[0], stack));
+        }
+        if row.edits.len() <= MAX_EDITS + 1 {
+            return (row.edits.clone(), None);
+        }
+
+        // Keep the most important edits, in their original order.
+        let mut kept: Vec<_> = row.edits.iter().enumerate().collect();
+        kept.sort_by_key(|(_, it)| importance(it));
+        let omitted = kept.split_off(MAX_EDITS);
+        kept.sort_by_key(|(index, _)| *index);
+
+        let keys: IndexSet<_> = omitted.iter().map(|(_, it)| &it.key).collect();
+        let edits = format_count(omitted.len(), "more edit");
+        let note =
+            format!("(and {edits} of {}; -v lists them)", join_abbreviated(&Vec::from_iter(keys)));
+        (kept.into_iter().map(|(_, it)| it.clone()).collect(), Some(note))
+    }
+}
+
+/// Ranks an edit. Those with the lowest numbers are the last to be left out.
+fn importance(edit: &EditLine) -> u8 {
+    let key = &edit.key;
+    match key.split('.').next().unwrap_or_default() {
+        _ if edit.remarks.iter().any(|it| it == NO_EFFECT) => 3,
+        "image" | "volumes" | "networks" | "ports" | "healthcheck" => 0,
+        _ if key == "environment" || key.ends_with("labels") => 2,
+        _ => 1,
+    }
+}

@@ -1,0 +1,431 @@
+//! The result of comparing one stack. It no longer borrows from the analysis, so the results of many can be joined.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io;
+
+use serde::Serialize;
+use swarm_plan_core::plan::diff::{Object, Outcome, Reach, Stage};
+use swarm_plan_core::plural::plural;
+use swarm_plan_core::value::namespace::Namespace;
+
+use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
+use crate::analysis::outcome::DeployStatus;
+use crate::analysis::verdict::{Entry, Policy, Verdict};
+use crate::masking::mask::Mask;
+use crate::output::diff::document::DiffJson;
+use crate::output::diff::html::PlanData;
+use crate::output::diff::report::edits::EditWriter;
+use crate::output::diff::report::effect::{Effect, EffectKind};
+use crate::output::diff::report::problems::{self, Problem};
+use crate::output::diff::report::rows::{self, Row, SERVICE};
+use crate::output::diff::report::{ReportOptions, unedited, verdict};
+use crate::output::diff::{RejectedComparison, ReviewedComparison, View, leftover_objects, words};
+use crate::output::needs;
+use crate::output::plan::{UpdateChart, left_out, lost_managers, placement_table};
+use crate::output::table::ColumnTable;
+use crate::output::views::order::CaptionedLines;
+use crate::output::{PlanFormat, StackDescription, join_abbreviated};
+use crate::repository::discovery::Qualifier;
+use crate::rules::framework::change::ChangeDoubt;
+
+/// The gaps that could hide an effect of this very deploy. They only arise with a swarm, a registry or a deploy tool.
+const HIDING: [GapKind; 6] = [
+    GapKind::NodeSizes,
+    GapKind::ImageLookups,
+    GapKind::HiddenObjects,
+    GapKind::PruneSwitch,
+    GapKind::PullSwitch,
+    GapKind::NewerEngine,
+];
+
+/// One compared stack. Its secrets are masked.
+///
+/// For example, a change from `postgres:16` to `postgres:17` gives a row that says that `db` will restart, and a
+/// problem about the major upgrade.
+///
+/// It is usually built from a [`ReviewedComparison`], which borrows the analysis and has unmasked specs. This type
+/// owns its texts, so that the results of many stacks can be joined into one report.
+#[derive(Clone, Default)]
+pub(crate) struct ComparedStack {
+    pub about: StackDescription,
+    pub label: String,
+    /// What the label adds to the name of the stack.
+    pub qualifier: Option<Qualifier>,
+    pub state: StackState,
+    /// Whether no known command deploys its file, so that the rows only say what would happen.
+    pub is_hypothetical: bool,
+    pub rows: Vec<Row>,
+    pub problems: Vec<Problem>,
+    /// Whether Docker rejects the previous version, and accepts this one.
+    pub is_fixed: bool,
+    /// The sentence that names the compared commit, if that is not the one that the user named.
+    pub base_note: Option<String>,
+    /// Sentences about the deploy as a whole.
+    pub notes: Vec<String>,
+    /// The external objects and the variables that the deploy did not need before.
+    pub needs: NotChecked,
+    /// The gaps that could hide an effect of the deploy.
+    pub hiding_gaps: NotChecked,
+    pub all_gaps: NotChecked,
+    /// The variables that are taken to have the same values as before.
+    pub assumed_variables: BTreeSet<String>,
+    /// The services that still run, if the stack was removed from the repository.
+    pub left: Vec<String>,
+    pub details: Details,
+    /// Its JSON document, if that was asked for.
+    pub document: Vec<u8>,
+}
+
+/// The parts of a report that are shown on request.
+#[derive(Clone, Default)]
+pub(crate) struct Details {
+    /// The updates on one time axis.
+    pub timeline: Option<UpdateChart>,
+    /// Sentences, some of which introduce a list or commands.
+    pub listings: Vec<CaptionedLines>,
+    /// Where the tasks will run.
+    pub placement: Option<ColumnTable>,
+    /// The plan for an HTML page.
+    pub plan: Option<PlanData>,
+}
+
+/// The effect of the change on a stack.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[cfg_attr(test, schemars(rename = "StackChangeState"))]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum StackState {
+    /// Docker refuses the stack file.
+    Refused,
+    /// The deploy fails, or some tasks cannot run after it.
+    Fails,
+    Changed,
+    New,
+    /// No file deploys it any more, but it still runs.
+    Gone,
+    #[default]
+    Unchanged,
+}
+
+impl ComparedStack {
+    /// Returns a stack without rows and problems.
+    pub(crate) fn new(about: StackDescription, label: String, state: StackState) -> Self {
+        Self { about, label, state, ..Self::default() }
+    }
+
+    /// Describes a stack that Docker can load. It `is_new` if the old side does not have it.
+    pub(crate) fn of(
+        about: StackDescription,
+        is_new: bool,
+        reviewed: &ReviewedComparison,
+        options: ReportOptions,
+    ) -> io::Result<Self> {
+        let review = reviewed.review;
+        let mask = Mask::of_comparison(reviewed);
+        let mut document = DiffJson::of(reviewed, &mask);
+        let label = review.label.clone().unwrap_or_else(|| reviewed.diff.name.to_owned());
+
+        let mut stack = Self {
+            rows: rows::of_comparison(reviewed, &document, &mask, options),
+            problems: problems::of_comparison(reviewed, &document, &mask),
+            is_fixed: review.fixes_rejection,
+            base_note: review.base_note.clone(),
+            needs: needs(reviewed, &mask),
+            all_gaps: review.not_checked.clone(),
+            details: details(reviewed, options),
+            ..Self::new(about, label, StackState::Unchanged)
+        };
+        stack.add_gaps(reviewed);
+        stack.add_notes(reviewed, &mask, options.view);
+        if options.format == PlanFormat::Html {
+            stack.details.plan = PlanData::of(reviewed, &stack)?;
+        }
+
+        if stack.problems.iter().any(|it| it.weight.effect().is_certain_failure()) {
+            stack.state = StackState::Fails;
+        } else if is_new {
+            stack.state = StackState::New;
+        } else if !reviewed.diff.is_empty() {
+            stack.state = StackState::Changed;
+        }
+        if options.format == PlanFormat::Json {
+            stack.add_summary(&mut document, options);
+            stack.document = document.into_bytes()?;
+        }
+        Ok(stack)
+    }
+
+    /// Describes a stack whose files Docker cannot load.
+    pub(crate) fn of_rejected(
+        about: StackDescription,
+        label: String,
+        rejected: &RejectedComparison,
+        options: ReportOptions,
+    ) -> io::Result<Self> {
+        let RejectedComparison { written, sources, mask, .. } = rejected;
+        let shows_locations = options.view.shows_all();
+        let writer = EditWriter { versions: written, sources, mask, shows_locations };
+
+        let mut problems: Vec<_> =
+            rejected.findings.iter().map(|it| Problem::of(mask.reported(it))).collect();
+        problems.extend(rejected.unexplained.iter().map(|(weight, error)| {
+            let message = format!("Docker will reject the file: {error}");
+            Problem::without_finding(*weight, message, problems::SEE_CHECK)
+        }));
+
+        let rows = rows::as_written(writer);
+        let mut stack = Self { rows, problems, ..Self::new(about, label, StackState::Refused) };
+        if options.format == PlanFormat::Json {
+            let mut document =
+                DiffJson::of_rejected(&stack.about.name, &rejected.old_name, &stack.problems);
+            stack.add_summary(&mut document, options);
+            stack.document = document.into_bytes()?;
+        }
+        Ok(stack)
+    }
+
+    /// Returns what would happen if a command deployed the file. Only a new rejection is reported.
+    pub(crate) fn into_hypothetical(self) -> Self {
+        let Self { about, label, mut rows, problems, .. } = self;
+        let rejections = problems.iter().filter_map(|it| it.finding.as_ref());
+        let mut rejections = rejections.filter(|it| it.is_new() && it.is_rejection());
+        // A new file has all its findings as new ones, even if it is only a part of a stack.
+        let is_edited = rows.iter().any(|it| it.effect.kind == EffectKind::Changed);
+        let notes = rejections.next().filter(|_| is_edited).map(|it| {
+            format!(
+                "On its own, Docker would reject {}: {}.",
+                join_abbreviated(&about.files),
+                it.message
+            )
+        });
+        if notes.is_none() {
+            rows.iter_mut().for_each(Row::assume_accepted);
+        }
+
+        // A service that leaves the file usually has a finding instead of a row.
+        let findings = problems.iter().filter_map(|it| it.finding.as_ref());
+        let keys: BTreeSet<_> = findings
+            .flat_map(|it| &it.cause.removed_service)
+            .map(|it| Namespace(&about.name).strip(it))
+            .collect();
+        rows.extend(
+            keys.into_iter()
+                .map(|it| Row::new(SERVICE, it.to_owned(), Effect::without_claim(true, false))),
+        );
+
+        let notes = Vec::from_iter(notes);
+        Self {
+            rows,
+            notes,
+            is_hypothetical: true,
+            ..Self::new(about, label, StackState::Unchanged)
+        }
+    }
+
+    /// Returns its problems, for a verdict.
+    pub(crate) fn entries(&self) -> impl Iterator<Item = Entry> {
+        self.problems.iter().map(|it| it.entry(&self.label))
+    }
+
+    /// Adds a row about the current state of a service or a stack.
+    pub(crate) fn add_state(&mut self, name: String, text: &str) {
+        let name = if ["is ", "has ", "was "].iter().any(|it| text.starts_with(it)) {
+            name
+        } else {
+            name + ":"
+        };
+        self.rows.push(Row::new("", name, Effect::new(EffectKind::Noted, text)));
+    }
+
+    /// Removes the row that only describes the state of the service with this key.
+    pub(crate) fn forget_state(&mut self, service: &str) {
+        self.rows.retain(|it| it.effect.kind != EffectKind::Noted || !it.is_of_service(service));
+    }
+
+    /// Removes the row of a service that only changes if these `variables` do, and the doubt about them.
+    pub(crate) fn assume_same_values(&mut self, service: &str, variables: &BTreeSet<String>) {
+        self.rows.retain(|it| !it.is_of_service(service));
+        self.problems.retain(|problem| {
+            !problem
+                .finding
+                .as_ref()
+                .is_some_and(|it| matches!(it.cause.doubt, ChangeDoubt::ShownInRows))
+        });
+        self.assumed_variables.extend(variables.iter().cloned());
+    }
+
+    /// Adds a sentence to the row of the service with this key.
+    pub(crate) fn annotate(&mut self, service: &str, note: String) {
+        if let Some(row) = self.rows.iter_mut().find(|it| it.is_of_service(service)) {
+            row.notes.push(note);
+        }
+    }
+
+    /// Whether both are one stack, which two scripts deploy in the same way.
+    pub(super) fn is_same_deploy_as(&self, other: &Self) -> bool {
+        [self, other].iter().all(|it| it.qualifier.as_ref().is_some_and(|it| it.names_command))
+            && self.about.from != other.about.from
+            && (&self.about.name, &self.about.files, &self.rows)
+                == (&other.about.name, &other.about.files, &other.rows)
+    }
+
+    /// Returns the effect on each of its services.
+    pub(super) fn service_effects(&self) -> impl Iterator<Item = EffectKind> {
+        self.rows.iter().filter(|it| it.noun == SERVICE).map(|it| it.effect.kind)
+    }
+
+    /// Gives a document the verdict on this deploy alone.
+    fn add_summary(&self, document: &mut DiffJson, options: ReportOptions) {
+        let entries: Vec<_> = self.entries().collect();
+        let verdict = Verdict::of(&entries, Policy::DEPLOY);
+        let with_threshold = Policy { fail_on: options.policy.fail_on, ..Policy::DEPLOY };
+
+        let worst = self.problems.iter().filter(|it| it.weight.is_notable());
+        let worst = worst.rev().max_by_key(|it| it.weight.effect());
+        let text = match worst.filter(|_| verdict.status() > DeployStatus::Works) {
+            Some(problem) => problem.block.message.clone(),
+            None => verdict::effects(&[self]),
+        };
+        document.set_verdict(&verdict, text, !Verdict::of(&entries, with_threshold).fails());
+    }
+
+    fn add_gaps(&mut self, reviewed: &ReviewedComparison) {
+        let gaps = reviewed.review.not_checked.each();
+        for (kind, gap) in gaps.filter(|(kind, _)| HIDING.contains(kind)) {
+            self.hiding_gaps.add(kind, [gap.clone()]);
+        }
+
+        let cause = "its content cannot be compared, and Docker rejects a change to it";
+        let unread = reviewed.diff.changes().filter(|it| it.is_unread() && it.fields.len() == 1);
+        let unread: Vec<_> = unread.map(|it| Gap::new(it.name.clone(), cause, None)).collect();
+        // A commit cannot edit a file that Git does not have.
+        if reviewed.review.old_gaps.is_none() {
+            self.hiding_gaps.add(GapKind::UnreadParts, unread.clone());
+        }
+        self.all_gaps.add(GapKind::UnreadParts, unread);
+    }
+
+    /// Adds the sentences about the deploy as a whole, such as what Docker has already changed when it stops at an
+    /// error.
+    fn add_notes(&mut self, reviewed: &ReviewedComparison, mask: &Mask, view: View) {
+        let diff = reviewed.diff;
+        // Docker does not undo the part of a deploy that it has applied.
+        let applied_before_error =
+            diff.halt.map(|it| words::changed_before(diff, it)).unwrap_or_default();
+        let is_partial = diff.reach(Stage::Services) == Reach::Part
+            || diff.changes().any(|it| it.outcome == Outcome::Delete);
+        if is_partial && !applied_before_error.is_empty() && !diff.running.services.is_empty() {
+            self.notes.push(mask.redact(&applied_before_error.join(" ")));
+        }
+
+        if diff.succeeds() && reviewed.might_be_rejected() {
+            let name = &self.about.name;
+            self.notes.push(format!(
+                "Docker rejects the stack `{name}` as it is written, so it needs a step that rewrites it."
+            ));
+        }
+
+        self.notes
+            .extend(reviewed.plan.and_then(lost_managers).map(|it| format!("Note that {it}.")));
+        self.notes.extend(reviewed.plan.and_then(left_out).map(|it| it + "."));
+        self.notes.extend(reviewed.review.asides.iter().map(|it| mask.redact(it)));
+        self.notes.extend(unedited::image_caveat(&self.rows, reviewed).map(|it| mask.redact(&it)));
+        self.notes.extend(unedited::placement_caveat(reviewed).map(str::to_owned));
+
+        // This note doesn't depend on the edit, so it would repeat for every commit. A diff of revisions only has
+        // it with `-v`.
+        if reviewed.review.old_gaps.is_none() && !reviewed.review.is_untouched || view.shows_all() {
+            self.notes.extend(restarts_without_change(reviewed).map(str::to_owned));
+        }
+    }
+}
+
+/// Returns the external objects and the variables that a deploy did not need before.
+fn needs(reviewed: &ReviewedComparison, mask: &Mask) -> NotChecked {
+    let review = reviewed.review;
+    let mut needs = NotChecked::default();
+    for (kind, gap) in review.not_checked.each().filter(|(kind, _)| needs::KINDS.contains(kind)) {
+        let is_new = review.old_gaps.as_ref().is_some_and(|old| !old.has(kind, gap));
+        // A rotated secret keeps its key, and gets another name.
+        match review.external_objects.get(&(kind, gap.name.clone())) {
+            _ if review.is_untouched => {}
+            Some(object) if is_new && !object.was_used || object.is_newly_used => {
+                needs.add(kind, [mask.redact(&object.name)]);
+            }
+            None if review.new_variables.contains(&gap.name) => needs.add(kind, [&gap.name]),
+            _ => {}
+        }
+    }
+    needs
+}
+
+/// Says what a deploy without changes still restarts.
+fn restarts_without_change(reviewed: &ReviewedComparison) -> Option<&'static str> {
+    let diff = reviewed.diff;
+    if !diff.is_empty() || !diff.succeeds() {
+        return None;
+    }
+    if diff.specs.services.values().any(|it| it.mode.is_job()) {
+        return Some(
+            "A deploy will still run each job again, and restart services whose tag has a new image.",
+        );
+    }
+
+    let mut running =
+        diff.specs.services.values().filter_map(|it| diff.running.services.get(&it.name));
+    let lacks_digest = running.any(|old| {
+        !old.id.is_empty() && !old.spec.task_template.container_spec.image.contains('@')
+    });
+    (diff.tags > 0).then_some(if lacks_digest {
+        "Services without a digest will still restart if the registry answers, because the deploy adds it."
+    } else {
+        "Services will still restart if the registry has a new image for the same tag."
+    })
+}
+
+/// Collects the sections that the user has asked for.
+fn details(reviewed: &ReviewedComparison, options: ReportOptions) -> Details {
+    let ReportOptions { view, format, .. } = options;
+    let review = reviewed.review;
+    let is_page = format == PlanFormat::Html;
+
+    let mut listings = review.order.listings.clone();
+    if view.placement || is_page {
+        let remedy = reviewed.remedy();
+        listings
+            .extend(remedy.iter().flat_map(|it| it.lines()).map(|it| format!("help: {it}").into()));
+    }
+    if view.unchanged || is_page {
+        let left = leftover_objects::groups(reviewed.diff, &review.swarm);
+        let left = left.iter().map(|it| leftover_objects::sentence(it, true));
+        listings.extend(captioned(leftover_objects::TITLE, left.collect()));
+    }
+    if view.unchanged {
+        listings.extend(captioned("Unchanged", unchanged_objects(reviewed)));
+    }
+
+    let plan = reviewed.plan.filter(|_| view.placement && !is_page);
+    Details {
+        timeline: review.order.timeline.clone(),
+        listings,
+        placement: plan
+            .map(|it| placement_table(it, &review.connections.entrances, &reviewed.broken())),
+        plan: None,
+    }
+}
+
+fn captioned(title: &str, lines: Vec<String>) -> Option<CaptionedLines> {
+    (!lines.is_empty()).then(|| CaptionedLines { text: format!("{title}:"), lines })
+}
+
+/// Returns a line for each kind of object that the deploy leaves alone.
+fn unchanged_objects(reviewed: &ReviewedComparison) -> Vec<String> {
+    let mut names: BTreeMap<Object, Vec<&str>> = BTreeMap::new();
+    for change in reviewed.diff.changes().filter(|it| it.outcome == Outcome::None) {
+        names.entry(change.object).or_default().push(&change.name);
+    }
+    let lines = names.iter().map(|(object, names)| {
+        format!("{} {}", plural(names.len(), object.word()), names.join(", "))
+    });
+    lines.collect()
+}

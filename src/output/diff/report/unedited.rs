@@ -1,0 +1,99 @@
+//! What a deploy does, or might do, that a comparison of its files cannot show.
+
+use indexmap::IndexSet;
+use swarm_plan_core::plan::diff::{Change, Outcome};
+use swarm_plan_core::swarm::spec::Mode;
+
+use crate::analysis::not_checked::GapKind;
+use crate::deploy::outside_values::ReleaseVariable;
+use crate::deploy_tools::fresh_value::FreshValue;
+use crate::masking::mask::Mask;
+use crate::output::diff::report::effect::{Effect, EffectKind};
+use crate::output::diff::report::rows::{Row, SERVICE};
+use crate::output::diff::{ReviewedComparison, words};
+use crate::output::text::join_at_most;
+
+/// The most services, and the most variables, that a caveat names.
+const MAX_NAMES: usize = 3;
+
+/// Adds the services that restart because they use the commit or the clock to the `rows` of a changed stack.
+pub(super) fn add_fresh_restarts(rows: &mut Vec<Row>, reviewed: &ReviewedComparison, mask: &Mask) {
+    for variable in &reviewed.review.release_variables {
+        let Some(fresh) = variable.fresh else { continue };
+        if !adds_restart(variable, rows, reviewed) {
+            continue;
+        }
+
+        let source = match fresh {
+            FreshValue::Commit => "the commit",
+            FreshValue::Clock => "the time of the deploy",
+        };
+        let restart = reviewed.plain_restart(&variable.service);
+        let effect =
+            restart.followed_by(&format!(", because {} is {source}", mask.redact(&variable.name)));
+        match rows.iter_mut().find(|it| it.is_of_service(&variable.service)) {
+            Some(row) if row.effect.kind == EffectKind::Scales => {
+                row.effect = Effect::both(&row.effect, &effect);
+            }
+            Some(row) => row.effect = effect,
+            None => rows.push(Row::new(SERVICE, mask.redact(&variable.service), effect)),
+        }
+    }
+}
+
+/// Returns the sentence about the services that restart only if a variable in their image has a new value.
+pub(super) fn image_caveat(rows: &[Row], reviewed: &ReviewedComparison) -> Option<String> {
+    let variables = reviewed.review.release_variables.iter();
+    let (services, names): (IndexSet<_>, IndexSet<_>) = variables
+        .filter(|it| adds_restart(it, rows, reviewed))
+        .map(|it| (&it.service, &it.name))
+        .unzip();
+    if services.is_empty() {
+        return None;
+    }
+
+    let services = join_at_most(&Vec::from_iter(services), MAX_NAMES, "and");
+    let names = join_at_most(&Vec::from_iter(names), MAX_NAMES, "or");
+    Some(format!("If {names} has changed, {services} will restart."))
+}
+
+/// Whether a new value of the variable restarts tasks that keep running according to the `rows` of a changed stack.
+fn adds_restart(variable: &ReleaseVariable, rows: &[Row], reviewed: &ReviewedComparison) -> bool {
+    let spec = reviewed.diff.specs.services.get(&variable.service);
+    let has_tasks =
+        spec.is_some_and(|it| !matches!(&it.mode, Mode::Replicated(it) if it.replicas == Some(0)));
+    let keeps_tasks = |row: &Row| match row.effect.kind {
+        EffectKind::Updated | EffectKind::Scales | EffectKind::Noted | EffectKind::Changed => true,
+        EffectKind::MightRestart => variable.fresh.is_some(),
+        _ => false,
+    };
+
+    has_tasks
+        && !rows.is_empty()
+        && !reviewed.might_be_rejected()
+        && rows.iter().filter(|it| it.is_of_service(&variable.service)).all(keeps_tasks)
+}
+
+/// Returns the sentence for a change that adds reservations or constraints, or tasks that have them, if the nodes are not known.
+pub(super) fn placement_caveat(reviewed: &ReviewedComparison) -> Option<&'static str> {
+    let adds_requirement = |change: &Change| {
+        let is_requirement = |path: &str| {
+            path.contains("Placement.Constraints") || path.contains("Resources.Reservations")
+        };
+        let has_requirement = reviewed.spec(change).is_some_and(|spec| {
+            let task = &spec.task_template;
+            task.placement.iter().any(|it| !it.constraints.is_empty())
+                || task.resources.iter().any(|it| it.reservations.is_some())
+        });
+        let adds_tasks = change.outcome == Outcome::Create
+            || words::scaling(change).is_some_and(|(old, new)| new > old);
+        has_requirement
+            && (adds_tasks
+                || change.fields.iter().any(|it| it.new.is_some() && is_requirement(&it.path)))
+    };
+
+    let lacks_nodes = reviewed.plan.is_none()
+        && reviewed.review.not_checked.each().any(|(kind, _)| kind == GapKind::Placement);
+    (lacks_nodes && !reviewed.might_be_rejected() && reviewed.diff.changes().any(adds_requirement))
+        .then_some("Not checked: placement on your nodes (use --nodes or --live).")
+}

@@ -1,0 +1,302 @@
+//! Shows edits as the user wrote them. Their values pass through the same masks as those of the specs.
+
+use serde_json::Value;
+use swarm_plan_core::plural::format_count;
+use swarm_plan_core::secret::with_joined_lines;
+
+use crate::change::settings::{self, Setting, SettingEdit, SettingValue};
+use crate::masking::mask::Mask;
+use crate::output::diff::report::line::{EditLine, Mark, Slot};
+use crate::rules::framework::change::{WrittenEdit, WrittenLine};
+
+/// The keys that a mask knows how to search, each with a path of the Engine API that has such values.
+const MASKED_KEYS: [(&str, &str); 14] = [
+    ("image", "ContainerSpec.Image"),
+    ("environment", "Env["),
+    ("labels", "Labels["),
+    ("deploy.labels", "Labels["),
+    ("command", "ContainerSpec.Args"),
+    ("entrypoint", "ContainerSpec.Command"),
+    ("healthcheck.test", "Healthcheck.Test"),
+    ("healthcheck", ""),
+    ("logging", "Options["),
+    ("networks", "DriverOpts["),
+    ("volumes", "Options["),
+    ("sysctls", "Options["),
+    ("extra_hosts", ""),
+    ("security_opt", ""),
+];
+
+/// The keys that describe a new service.
+const KEYS_OF_NEW_SERVICE: [&str; 5] =
+    ["image", "deploy.mode", "deploy.replicas", "ports", "volumes"];
+
+/// The two places in which a service can have labels.
+const LABEL_KEYS: [&str; 2] = ["labels", "deploy.labels"];
+
+/// Returns the lines of one edit.
+///
+/// `edit.name` is set for a named entry, such as `DEBUG` under `environment`. The values then follow a prefix such as
+/// `DEBUG=`.
+pub(super) fn lines(edit: &SettingEdit, mask: &Mask) -> Vec<EditLine> {
+    let key = mask.redact(&edit.key);
+    if !settings::is_harmless(&edit.key) && engine_path(&edit.key).is_none() {
+        // Docker does not load this key, so nothing has searched it for secrets.
+        return vec![EditLine::without_value(
+            Mark::of(edit.old.is_some(), edit.new.is_some()),
+            &key,
+        )];
+    }
+
+    let shown = |setting: &Setting| masked(setting, &edit.key, edit.name.unwrap_or_default(), mask);
+    let [old, new] = [edit.old, edit.new].map(|it| it.map(shown));
+    if let (Some(Value::Array(old)), Some(Value::Array(new)), None) = (&old, &new, edit.name) {
+        let [old, new] = [old, new].map(|it| it.iter().map(flow).collect::<Vec<_>>());
+        let [old, new] = [&old, &new].map(|it| it.iter().map(String::as_str).collect::<Vec<_>>());
+        return Slot { key: &key, prefix: "" }.command(&old, &new);
+    }
+
+    let Some(name) = edit.name.map(|it| mask.redact(it)) else {
+        let [old, new] = [old, new].map(|it| it.as_ref().map(flow));
+        return Slot { key: &key, prefix: "" }.edit(old.as_deref(), new.as_deref());
+    };
+
+    let is_attachment = matches!(edit.key.as_str(), "networks" | "depends_on");
+    let prefix = format!("{name}{}", if is_attachment { " " } else { "=" });
+    // A name without a value stands alone, as in `- DEBUG`.
+    if [&old, &new].into_iter().flatten().any(Value::is_null) {
+        let entry =
+            |it: Value| if it.is_null() { name.clone() } else { prefix.clone() + &flow(&it) };
+        let [old, new] = [old, new].map(|it| it.map(entry));
+        return Slot { key: &key, prefix: "" }.edit(old.as_deref(), new.as_deref());
+    }
+    let [old, new] = [old, new].map(|it| it.as_ref().map(flow));
+    Slot { key: &key, prefix: &prefix }.edit(old.as_deref(), new.as_deref())
+}
+
+/// Removes the labels that only move between `labels` and `deploy.labels`, and returns a line for each direction.
+pub(super) fn take_moved_labels(edits: &mut Vec<SettingEdit>) -> Vec<EditLine> {
+    let mut lines = Vec::new();
+    for [from, to] in [LABEL_KEYS, [LABEL_KEYS[1], LABEL_KEYS[0]]] {
+        let is_moved = |removed: &SettingEdit, added: &SettingEdit| {
+            (removed.key == from && removed.new.is_none())
+                && (added.key == to && added.old.is_none())
+                && (removed.name, removed.old) == (added.name, added.new)
+        };
+        let moved = edits.iter().filter(|it| edits.iter().any(|added| is_moved(it, added)));
+        let names: Vec<_> = moved.map(|it| it.name).collect();
+
+        if !names.is_empty() {
+            edits.retain(|it| !(LABEL_KEYS.contains(&it.key.as_str()) && names.contains(&it.name)));
+            let text = format!("{} moved to {to}", format_count(names.len(), "label"));
+            lines.push(EditLine::new(Mark::Changed, from, &text));
+        }
+    }
+    lines
+}
+
+/// Returns the lines that describe a new service.
+pub(super) fn of_new_service(service: &Setting, mask: &Mask) -> Vec<EditLine> {
+    let edits =
+        KEYS_OF_NEW_SERVICE.iter().flat_map(|key| settings::edits(key, None, service.at(key)));
+    let is_default = |edit: &SettingEdit| {
+        let text = edit.new.map(Setting::texts).unwrap_or_default();
+        matches!(
+            (edit.key.as_str(), &text[..]),
+            ("deploy.mode", ["replicated"]) | ("deploy.replicas", ["1"])
+        )
+    };
+    edits.filter(|it| !is_default(it)).flat_map(|it| lines(&it, mask)).collect()
+}
+
+/// Returns the lines for an edit that was only compared as text. `keys` lead from its object to the lines.
+pub(super) fn of_text(edit: &WrittenEdit, keys: &[String], mask: &Mask) -> Vec<EditLine> {
+    // A merge key changes the mapping that it is in.
+    let keys: Vec<_> = keys.iter().map(String::as_str).filter(|it| *it != "<<").collect();
+    let key = if keys.is_empty() { "a line".to_owned() } else { mask.redact(&keys.join(".")) };
+    let values = |lines: &[WrittenLine]| -> Option<Vec<String>> {
+        lines.iter().map(|it| Some(mask.values(it.value.as_ref()?))).collect()
+    };
+
+    let slot = Slot { key: &key, prefix: "" };
+    match (values(&edit.removed).as_deref(), values(&edit.added).as_deref()) {
+        (Some([old]), Some([new])) => slot.edit(Some(old), Some(new)),
+        (Some(removed), Some(added)) => {
+            let removed = removed.iter().map(|it| slot.line(Mark::Removed, it));
+            removed.chain(added.iter().map(|it| slot.line(Mark::Added, it))).collect()
+        }
+        _ => vec![EditLine::without_value(Mark::Changed, &key)],
+    }
+}
+
+fn engine_path(key: &str) -> Option<&'static str> {
+    let is_under =
+        |it: &str| key.strip_prefix(it).is_some_and(|it| it.is_empty() || it.starts_with('.'));
+    MASKED_KEYS.iter().find(|(it, _)| is_under(it)).map(|(_, path)| *path)
+}
+
+/// Returns the setting at `key` with its secrets masked. `name` is that of its variable, label or option.
+///
+/// Masks know fields by their paths in the Engine API, so the key is translated first. A reference such as
+/// `${DB_PASSWORD}` is no secret, and is restored afterwards.
+fn masked(setting: &Setting, key: &str, name: &str, mask: &Mask) -> Value {
+    let path = engine_path(key).unwrap_or_default();
+    match &setting.value {
+        SettingValue::Empty => Value::Null,
+        SettingValue::Text(text) if settings::is_command(key) => {
+            // A shell runs the test of a health check, so each of its lines is a command.
+            let line =
+                if key.starts_with("healthcheck") { text.clone() } else { with_joined_lines(text) };
+            let starred = with_line_breaks(text, &line, &masked_line(&line, path, mask));
+            with_shell_variables(text, &with_variables(text, &starred, name, mask)).into()
+        }
+        SettingValue::Text(text) => {
+            let name =
+                if name.is_empty() && key.contains(".options.") { last_key(key) } else { name };
+            let starred = mask.value(path, name, &text.as_str().into());
+            with_variables(text, starred.as_str().unwrap_or_default(), name, mask).into()
+        }
+        SettingValue::List(items) if settings::is_command(key) => {
+            // Mask the words together, because `--password` makes the next word a secret.
+            let words: Vec<_> = items.iter().map(|it| it.texts().concat()).collect();
+            let words: Vec<_> = words.iter().map(String::as_str).collect();
+            let starred = masked_words(&words, path, mask);
+            words
+                .iter()
+                .zip(starred)
+                .map(|(word, it)| with_shell_variables(word, &with_variables(word, &it, "", mask)))
+                .collect()
+        }
+        SettingValue::List(items) => items.iter().map(|it| masked(it, key, name, mask)).collect(),
+        SettingValue::Map(entries) => entries
+            .iter()
+            .map(|(name, it)| (mask.redact(name), masked(it, &format!("{key}.{name}"), name, mask)))
+            .collect(),
+    }
+}
+
+fn last_key(key: &str) -> &str {
+    key.rsplit('.').next().unwrap_or(key)
+}
+
+/// Masks a command that is one string, and keeps its spaces.
+fn masked_line(line: &str, path: &str, mask: &Mask) -> String {
+    let words: Vec<_> = line.split(' ').filter(|it| !it.is_empty()).collect();
+    let mut masked = masked_words(&words, path, mask).into_iter();
+    let pieces = line.split(' ').map(|it| if it.is_empty() { None } else { masked.next() });
+    pieces.map(Option::unwrap_or_default).collect::<Vec<_>>().join(" ")
+}
+
+/// Puts the line breaks of a `command` back into the `starred` form of its `joined` lines.
+fn with_line_breaks(command: &str, joined: &str, starred: &str) -> String {
+    let characters = joined.char_indices().zip(starred.chars());
+    characters
+        .map(|((at, _), it)| if command.as_bytes()[at] == b'\n' { '\n' } else { it })
+        .collect()
+}
+
+/// Masks the words of a command. A secret can be one word, or span several.
+fn masked_words(words: &[&str], path: &str, mask: &Mask) -> Vec<String> {
+    let one_by_one = mask.value(path, "", &words.into());
+    let together = mask.value(path, "", &vec![words.join(" ")].into());
+
+    let mut together = together[0].as_str().unwrap_or_default().chars();
+    let mut masked = Vec::new();
+    for word in one_by_one.as_array().into_iter().flatten().filter_map(Value::as_str) {
+        let hide = |own: char| if together.next() == Some('*') { '*' } else { own };
+        masked.push(word.chars().map(hide).collect());
+        together.next();
+    }
+    masked
+}
+
+/// Shows the variables of a `text` again in its `starred` form, since `${DB_PASSWORD}` is no secret. A default can be one,
+/// judging by the name of the variable or by the `name` of the setting.
+fn with_variables(text: &str, starred: &str, name: &str, mask: &Mask) -> String {
+    let is_name_char = |it: char| it.is_ascii_alphanumeric() || it == '_';
+    let is_bare_variable = text.strip_prefix('$').is_some_and(|it| {
+        it.starts_with(|it: char| it.is_ascii_uppercase())
+            && it.chars().all(|it| is_name_char(it) && !it.is_ascii_lowercase())
+    });
+    if is_bare_variable {
+        return text.to_owned();
+    }
+
+    let mut shown: Vec<char> = starred.chars().collect();
+    // Characters are restored by position, which only works if masking has kept the length.
+    if shown.len() != text.chars().count() {
+        return starred.to_owned();
+    }
+
+    // The byte and character offsets of the previous variable, so that the text is only counted once.
+    let mut previous_offsets = (0, 0);
+    // `$${` is an escaped dollar sign, and starts no variable.
+    for (start, _) in text.match_indices("${").filter(|(at, _)| !text[..*at].ends_with('$')) {
+        let Some((inside, _)) = text[start + 2..].split_once('}') else { break };
+        let (variable, rest) =
+            inside.split_at(inside.find(|it| !is_name_char(it)).unwrap_or(inside.len()));
+        let default = rest.trim_start_matches(':').trim_start_matches(['-', '?', '+']);
+        let operator = &rest[..rest.len() - default.len()];
+
+        let hide = |text: Value, name| mask.value("Env[", name, &text);
+        // The message in `${TOKEN:?set the token}` never becomes the value, unless it contains a `-`.
+        let is_message = operator.contains('?') && !default.contains('-');
+        let default = if is_message {
+            mask.prose(default).into()
+        } else {
+            hide(hide(default.into(), variable), name)
+        };
+        let default = default.as_str().unwrap_or_default();
+
+        let (bytes, characters) = previous_offsets;
+        let at = characters + text[bytes..start].chars().count();
+        previous_offsets = (start, at);
+        let opening = format!("${{{variable}{operator}");
+        let default_at = at + opening.len();
+        shown.iter_mut().skip(at).zip(opening.chars()).for_each(|(old, new)| *old = new);
+        for (old, new) in shown.iter_mut().skip(default_at).zip(default.chars().chain(['}'])) {
+            // A default can only gain stars here. What the first masking hid stays hidden.
+            if is_message || matches!(new, '*' | '}') {
+                *old = new;
+            }
+        }
+    }
+    shown.into_iter().collect()
+}
+
+/// Shows a masked part of a `command` again if it only refers to a variable of the container, as `$$DB_PASSWORD` does.
+fn with_shell_variables(command: &str, starred: &str) -> String {
+    let is_reference = |text: &str| {
+        let name = text.trim_matches(['\\', '"']).strip_prefix("$$").unwrap_or_default();
+        let name = name.strip_prefix('{').and_then(|it| it.strip_suffix('}')).unwrap_or(name);
+        name.contains('_') && name.chars().all(|it| it.is_ascii_uppercase() || it == '_')
+    };
+    if command.chars().count() != starred.chars().count() {
+        return starred.to_owned();
+    }
+
+    let pairs: Vec<_> = command.chars().zip(starred.chars()).collect();
+    let runs = pairs.chunk_by(|(_, one), (_, next)| (*one == '*') == (*next == '*'));
+    runs.map(|run| {
+        let (original, shown): (String, String) = run.iter().copied().unzip();
+        if is_reference(&original) { original } else { shown }
+    })
+    .collect()
+}
+
+/// Formats a value in YAML's flow style, without quotes.
+fn flow(value: &Value) -> String {
+    match value {
+        Value::String(text) if text.is_empty() => "\"\"".to_owned(),
+        Value::String(text) => text.clone(),
+        Value::Array(items) => {
+            format!("[{}]", items.iter().map(flow).collect::<Vec<_>>().join(", "))
+        }
+        Value::Object(entries) => {
+            let entries: Vec<_> =
+                entries.iter().map(|(key, it)| format!("{key}: {}", flow(it))).collect();
+            format!("{{{}}}", entries.join(", "))
+        }
+        other => other.to_string(),
+    }
+}

@@ -1,0 +1,175 @@
+//! How a service gets through its restart. The rows of `diff` and the lenses of the editor both take it from here.
+
+use swarm_plan_core::plan::diff::{self, Object, Outcome, Reach, Stage};
+use swarm_plan_core::plan::{OneShot, Plan, Service, Update};
+use swarm_plan_core::plural::format_count;
+use swarm_plan_core::scheduler::TaskDisposition;
+use swarm_plan_core::swarm::spec::ServiceSpec;
+
+use crate::analysis::requests::InboundRoutes;
+use crate::output::diff::ReviewedComparison;
+use crate::output::forecast::{UpdateForecast, UpdatedTasks};
+
+/// What the callers of a service notice of its restart.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum RestartImpact {
+    Unknown,
+    /// The deploy removes the stack, and then creates the service again.
+    RemovedFirst,
+    /// No task runs before the deploy, so none can be missed.
+    AlreadyDown,
+    /// The new tasks do not work.
+    Fails,
+    /// The update waits forever for a new task.
+    Stuck,
+    Proceeds(UpdateForecast),
+}
+
+impl RestartImpact {
+    /// Returns the words for a lens, if callers notice anything.
+    pub(super) fn words(&self) -> Option<String> {
+        match self {
+            Self::Unknown | Self::RemovedFirst => None,
+            Self::AlreadyDown => Some("not currently running".to_owned()),
+            Self::Fails => Some("will fail".to_owned()),
+            Self::Stuck => Some("but the update cannot finish".to_owned()),
+            Self::Proceeds(forecast) => forecast.downtime().map(ToString::to_string),
+        }
+    }
+}
+
+impl ReviewedComparison<'_> {
+    /// Says how many tasks restart, and how long that takes if it was simulated.
+    pub(super) fn pace(&self, change: &diff::Change) -> String {
+        let tasks =
+            change.replaced().map_or_else(|| "all tasks".to_owned(), |it| format_count(it, "task"));
+        match self.restart(change) {
+            RestartImpact::Proceeds(forecast) => format!("{tasks}, {}", forecast.method()),
+            _ => tasks,
+        }
+    }
+
+    /// Returns the course of the update of a service, unless it fails or replaces no running task.
+    pub(super) fn forecast(&self, change: &diff::Change) -> Option<UpdateForecast> {
+        if let RestartImpact::Proceeds(forecast) = self.restart(change) {
+            Some(forecast)
+        } else {
+            None
+        }
+    }
+
+    fn entrances(&self) -> &InboundRoutes {
+        &self.review.connections.entrances
+    }
+
+    /// Returns the sentence that says how the updates of this deploy stop losing requests.
+    pub(super) fn remedy(&self) -> Option<String> {
+        if self.diff.reach(Stage::Services) != Reach::All {
+            return None;
+        }
+
+        let losing = self
+            .diff
+            .changes()
+            .filter(|it| self.forecast(it).is_some_and(|it| it.downtime().is_some()));
+        self.entrances().advice(losing.filter_map(|it| self.spec(it)))
+    }
+
+    pub(in crate::output) fn spec(&self, change: &diff::Change) -> Option<&ServiceSpec> {
+        if change.object != Object::Service {
+            return None;
+        }
+        self.diff.specs.services.get(change.key.as_ref()?)
+    }
+
+    /// Returns the simulation of a service's update. The plan assumes that all tasks run the service's
+    /// current spec, so it counts only if it replaces as many tasks as the diff does.
+    pub(super) fn simulation(&self, change: &diff::Change) -> Option<(&Plan<'_>, &Update)> {
+        let plan = self.plan?;
+        let update = planned_update(plan, &change.name)?;
+        let planned = plan.services[update.service].change.as_ref().map(|it| it.replaced as u64);
+        (planned.is_none() || planned == change.replaced()).then_some((plan, update))
+    }
+
+    /// Returns what the callers of a service notice while its tasks are replaced.
+    pub(super) fn restart(&self, change: &diff::Change) -> RestartImpact {
+        let Some(spec) = self.spec(change) else { return RestartImpact::Unknown };
+        if change.service_notes.contains(&diff::ServiceNote::RemovedFirst) {
+            return RestartImpact::RemovedFirst;
+        }
+        if !is_update(change) {
+            return RestartImpact::Unknown;
+        }
+
+        // The simulation assumes that the new tasks work.
+        if self.fails(change) {
+            return RestartImpact::Fails;
+        }
+        if self.plan.and_then(|it| planned_update(it, &change.name)).is_some_and(Update::never_ends)
+        {
+            return RestartImpact::Stuck;
+        }
+        // A service that is meant to exit, such as a migration, is not down just because no task runs.
+        let one_shot = OneShot::of(spec, self.diff.specs.services.values());
+        if one_shot.is_none() && self.is_already_down(change) {
+            return RestartImpact::AlreadyDown;
+        }
+
+        let tasks = UpdatedTasks { replaced: change.replaced(), all: change.tasks };
+        // Without a simulation, the forecast comes from the service's own settings.
+        RestartImpact::Proceeds(match self.simulation(change) {
+            Some((plan, update)) => UpdateForecast::simulated(plan, update, self.entrances()),
+            None if tasks.replaced == Some(0) => return RestartImpact::Unknown,
+            None => UpdateForecast::configured(spec, tasks, one_shot, self.entrances()),
+        })
+    }
+
+    /// Whether a finding says that the new tasks of a service get a node, but do not work.
+    pub(super) fn fails(&self, change: &diff::Change) -> bool {
+        self.review.failing_services().any(|it| Some(it) == change.key.as_deref())
+    }
+
+    fn is_already_down(&self, change: &diff::Change) -> bool {
+        match self.plan.and_then(|it| planned_update(it, &change.name)) {
+            Some(update) => update.course.initial_running == 0,
+            None => has_no_running_task(change) || self.planned(change).is_some_and(had_no_node),
+        }
+    }
+
+    pub(super) fn planned(&self, change: &diff::Change) -> Option<&Service<'_>> {
+        let plan = self.plan?;
+        plan.services.get(plan.place_of(&self.spec(change)?.name)?)
+    }
+}
+
+/// Whether Swarm replaces the tasks of a service as its `update_config` says.
+fn is_update(change: &diff::Change) -> bool {
+    change.outcome == Outcome::Restart
+        && !change.remarks.contains(&diff::Remark::RunsAgain)
+        && !change.service_notes.contains(&diff::ServiceNote::RemovedFirst)
+}
+
+/// Whether a service exists, but only the deploy gets any of its tasks placed.
+fn had_no_node(service: &Service) -> bool {
+    let replaces_none = service.change.as_ref().is_some_and(|it| it.replaced == 0);
+    let has_old_task = service.tasks.iter().any(|it| {
+        matches!(
+            it.fate,
+            TaskDisposition::Kept | TaskDisposition::Leaving | TaskDisposition::Replaced
+        )
+    });
+    replaces_none && !has_old_task && service.running() > 0
+}
+
+fn has_no_running_task(change: &diff::Change) -> bool {
+    change.remarks.iter().any(|it| matches!(it, diff::Remark::NotRunning { running: 0, .. }))
+}
+
+/// Returns the simulated update of a service, if this deploy causes it.
+fn planned_update<'p>(plan: &'p Plan, service: &str) -> Option<&'p Update> {
+    plan.update_of(plan.place_of(service)?).filter(|it| it.is_deploy)
+}
+
+pub(super) fn parallelism(spec: &ServiceSpec) -> u64 {
+    spec.update_config.as_ref().map_or(1, |it| it.parallelism)
+}

@@ -1,0 +1,134 @@
+//! The findings and unknown inputs that are reported together with a comparison.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Deref;
+use std::sync::Arc;
+
+use swarm_plan_core::plan::diff::{Object, Outcome};
+use swarm_plan_core::source::Sources;
+
+use crate::analysis::not_checked::{GapKind, NotChecked};
+use crate::analysis::verdict::ProblemAssessment;
+use crate::deploy::ChangedVariable;
+use crate::deploy::outside_values::ReleaseVariable;
+use crate::deploy_tools::command::SwarmSelection;
+use crate::masking::mask::Mask;
+use crate::models::traefik::route_change::RouteChange;
+use crate::output::diff::{Comparison, WrittenVersions};
+use crate::output::reported_finding::DisprovedPart;
+use crate::output::views::order::SafeDeployOrder;
+use crate::output::views::outside_inputs::ExternalObject;
+use crate::output::{Connections, ReportedFinding};
+use crate::rules::framework::change::UnshownEdit;
+use crate::rules::framework::rule::FailureScope;
+
+/// The parts of an outcome for which [`Comparison`] has no fields.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct DiffReview {
+    /// The label of the deploy, which replaces the name of the stack in text.
+    pub label: Option<String>,
+    /// The values that the change gives to variables in env files.
+    pub variables: Vec<ChangedVariable>,
+    /// The running values of variables that a commit contains, by their hashes.
+    pub committed_values: BTreeMap<String, String>,
+    /// The variables that can restart services besides the edits. Empty if the old side is a swarm, which has their values.
+    pub release_variables: BTreeSet<ReleaseVariable>,
+    /// The findings of the deploy, each with its weight in the verdict.
+    pub status_findings: Vec<ReportedFinding>,
+    /// The failure of the deploy, if no finding explains it.
+    pub unexplained: Option<ProblemAssessment>,
+    /// Why an image changes although the file does not, by the name of the service in the swarm.
+    pub image_reasons: BTreeMap<String, &'static str>,
+    /// Whether Docker refuses the old stack files, so that all services count as new.
+    pub is_old_refused: bool,
+    /// Whether Docker refuses the old stack files, and their valid parts are assumed to run.
+    pub is_old_guessed: bool,
+    /// Whether Docker rejects the base of the change, but not the new version.
+    pub fixes_rejection: bool,
+    /// The sentence that names the compared commit, if that is not the base of the change.
+    pub base_note: Option<String>,
+    /// Whether the old side has the same files, so that the change is not the cause of any problem.
+    pub is_untouched: bool,
+    /// Whether other stacks may use one of the stack files.
+    pub shares_files: bool,
+    /// Whether the name of the stack is a guess that no swarm confirms.
+    pub is_name_guessed: bool,
+    /// Sentences about the findings that comments ignore without naming them. Secrets are not masked yet.
+    pub asides: Vec<String>,
+    pub not_checked: NotChecked,
+    /// What was not checked before the change either; `None` unless the old side is a revision.
+    pub old_gaps: Option<NotChecked>,
+    pub external_objects: BTreeMap<(GapKind, String), ExternalObject>,
+    /// The variables that the old files don't use.
+    pub new_variables: BTreeSet<String>,
+    pub written: WrittenVersions,
+    /// Their secrets are not fully masked yet.
+    pub unshown_edits: Vec<UnshownEdit>,
+
+    pub connections: Connections,
+    pub order: SafeDeployOrder,
+    /// What the deploy does to the routes of Traefik. Secrets are not masked yet.
+    pub routes: Vec<RouteChange>,
+    /// The swarm that suggested commands reach.
+    pub swarm: Arc<SwarmSelection>,
+}
+
+impl DiffReview {
+    /// Returns the keys of the services whose new tasks get a node, but do not work.
+    pub(crate) fn failing_services(&self) -> impl Iterator<Item = &str> {
+        let stopping = self.status_findings.iter().filter(|it| {
+            it.fails_deploy && it.stops == FailureScope::Tasks && !it.is_of_placement()
+        });
+        stopping.filter_map(|it| it.service.as_deref())
+    }
+}
+
+/// The comparison of a stack whose new files Docker cannot load.
+pub(crate) struct RejectedComparison {
+    /// The findings that the change adds, or else the first mistake.
+    pub findings: Vec<ReportedFinding>,
+    /// Docker's error, if no finding explains it.
+    pub unexplained: Option<(ProblemAssessment, String)>,
+    pub written: WrittenVersions,
+    /// The files of the new version.
+    pub sources: Sources,
+    pub mask: Mask,
+    /// The name of the old side.
+    pub old_name: String,
+}
+
+/// The outcome of a deploy as `diff` shows it.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ReviewedComparison<'a> {
+    pub comparison: Comparison<'a>,
+    pub review: &'a DiffReview,
+}
+
+impl<'a> Deref for ReviewedComparison<'a> {
+    type Target = Comparison<'a>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.comparison
+    }
+}
+
+impl ReviewedComparison<'_> {
+    /// Returns what the errors break, by the name of the service in the swarm. The simulation assumes that tasks work.
+    pub(super) fn broken(&self) -> BTreeMap<String, DisprovedPart> {
+        let mut broken = BTreeMap::new();
+        for finding in &self.review.status_findings {
+            let spec = finding.service.as_ref().and_then(|it| self.diff.specs.services.get(it));
+            if let Some((spec, part)) = spec.zip(finding.broken()) {
+                let worst = broken.entry(spec.name.clone()).or_insert(part);
+                *worst = part.max(*worst);
+            }
+        }
+        broken
+    }
+
+    /// Returns the names of the services whose tasks the deploy replaces.
+    pub(super) fn restarting_services(&self) -> impl Iterator<Item = &str> {
+        let services = self.diff.changes().filter(|it| it.object == Object::Service);
+        services.filter(|it| it.outcome == Outcome::Restart).map(|it| it.name.as_str())
+    }
+}
