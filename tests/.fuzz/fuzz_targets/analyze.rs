@@ -9,8 +9,8 @@ use std::path::Path;
 use libfuzzer_sys::fuzz_target;
 use swarm_plan::analysis::{self, Request};
 use swarm_plan::diagnostic::Diagnostic;
-use swarm_plan::hidden::{self, Hidden};
-use swarm_plan::output::{CheckFormat, CheckView, Checked};
+use swarm_plan::hidden::{self, Redactions};
+use swarm_plan::output::{CheckFormat, CheckView, StackDiagnostics};
 use swarm_plan::rules;
 use swarm_plan::settings::Levels;
 use swarm_plan::source::{Files, Sources, Span};
@@ -86,10 +86,10 @@ fn output(
     format: CheckFormat,
     sources: &Sources,
     diagnostics: &[Diagnostic],
-    hidden: &Hidden,
+    hidden: &Redactions,
 ) -> String {
     let mut out = NoColor::new(Vec::new());
-    let stacks = [Checked { hidden, ..Checked::new(sources, diagnostics) }];
+    let stacks = [StackDiagnostics { hidden, ..StackDiagnostics::new(sources, diagnostics) }];
     format.write(CheckView::of(&stacks), &mut out).expect("a list takes everything");
     let output = String::from_utf8(out.into_inner()).expect("the output is a text");
     let order = |c: char| c.is_control() && c != '\n';
