@@ -9,7 +9,9 @@ use std::collections::BTreeMap;
 use swarm_plan_core::image::{self, RecognizedImage};
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::{Named, Span, ValueLocation};
-use swarm_plan_core::stack::field::{FieldValue, could_start_with, has_unknown, known_items};
+use swarm_plan_core::stack::field::{
+    FieldValue, could_start_with, has_unknown, known_items, known_start,
+};
 use swarm_plan_core::stack::model::{Port, Text, UpdateConfig, text};
 use swarm_plan_core::stack::{Network, Service, Stack};
 use swarm_plan_core::value::constraint::{Key, Operator};
@@ -99,12 +101,17 @@ pub(crate) fn may_start_first(service: &Service) -> bool {
     service.update_order().may_be(|it| UpdateOrder::parse(it) == Some(UpdateOrder::StartFirst))
 }
 
-/// Whether a constraint names the one node that may run the service.
+/// Whether a constraint names the one node that may run the service. `node.hostname == ${DB_NODE}` does, whatever its
+/// value is.
 pub(crate) fn has_one_node(service: &Named<Service>) -> bool {
-    parsed_constraints(service).iter().any(|it| {
+    let names_known_node = parsed_constraints(service).iter().any(|it| {
         it.constraint.operator == Operator::Equal
             && matches!(it.constraint.key, Key::Id | Key::Hostname | Key::Ip)
-    })
+    });
+    let mut unknown_comparisons =
+        service.constraints().iter().filter_map(|it| known_start(it)?.split_once("=="));
+    names_known_node
+        || unknown_comparisons.any(|(key, _)| matches!(key.trim(), "node.hostname" | "node.id"))
 }
 
 /// Returns the published number of a port in host mode.

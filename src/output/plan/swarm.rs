@@ -12,6 +12,7 @@ use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::outcome::{self, DeployStatus};
 use crate::analysis::requests::InboundRoutes;
 use crate::deploy_tools::command::SwarmSelection;
+use crate::output::plan::wording;
 use crate::output::reported_finding::DisprovedPart;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::{Connections, ReportedFinding};
@@ -133,6 +134,19 @@ impl<'a> SwarmPlan<'a> {
             self.half_read_inventory.map(|_| "the unknown keys of the inventory".to_owned()),
         );
         names
+    }
+
+    /// Returns the unknown values of a service if a report shows its constraints instead of its nodes.
+    ///
+    /// The simulation ignores a constraint with an unknown value. So the node that it has chosen means nothing for
+    /// `node.hostname == ${DB_NODE}`, and is wrong for `node.labels.tier == ${TIER}` if it lacks that label.
+    pub(super) fn constraints_in_place_of_nodes(
+        &self,
+        service: &Service,
+    ) -> Option<&'a ServiceUnknowns> {
+        let unknown = self.unknown_placement.get(service.name)?;
+        let is_excluded = |node: u32| !unknown.may_allow(&self.plan.cluster.nodes[node as usize]);
+        (unknown.names_one_node() || wording::nodes_of(service).any(is_excluded)).then_some(unknown)
     }
 
     /// Whether the tasks will run, at least once the missing external objects have been created.

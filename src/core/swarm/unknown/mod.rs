@@ -16,6 +16,7 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
+use crate::cluster::Node;
 use crate::stack::placeholder::Placeholders;
 use crate::swarm::spec::{PortConfig, ServiceSpec};
 
@@ -95,6 +96,13 @@ impl ServiceUnknowns {
     /// Whether a constraint is like `node.labels.tier == ${TIER}`.
     pub(crate) fn requires_label(&self) -> bool {
         self.required_keys().any(|it| it.contains(".labels."))
+    }
+
+    /// Whether some values let a node meet these constraints. With `node.labels.tier == ${TIER}`, it needs that label.
+    #[doc(hidden)]
+    pub fn may_allow(&self, node: &Node) -> bool {
+        let mut labels = self.required_keys().filter_map(|it| it.strip_prefix("node.labels."));
+        labels.all(|label| self.names.are_in(label) || node.labels.contains_key(label))
     }
 
     fn required_keys(&self) -> impl Iterator<Item = &str> {

@@ -6,7 +6,6 @@ use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::cluster::{Availability, NodeStatus};
 use swarm_plan_core::plan::{Failure, Hit, Load, Lost, Outcome, Share};
 use swarm_plan_core::plural::format_count;
-use swarm_plan_core::swarm::unknown::ServiceUnknowns;
 
 use crate::output::plan::{SwarmPlan, wording};
 use crate::output::status_symbols::StatusSymbol;
@@ -166,12 +165,20 @@ fn range(values: impl Iterator<Item = Option<i64>> + Clone, unit: &str) -> Strin
 /// Returns what a failure does to a service, unless its clients hardly notice.
 fn outage(failure: &Failure, hit: &Hit, planned: &SwarmPlan) -> Option<Outage> {
     let plan = planned.plan;
+    let service = &plan.services[hit.service];
     // A job is not meant to keep running.
-    if plan.services[hit.service].spec.mode.is_job() {
+    if service.spec.mode.is_job() {
         return None;
     }
 
+    // The simulation ignores a constraint with an unknown value, so it can put a task on a node without its label.
     let moves = failure.moves_of(hit.service);
+    if let Some(unknown) = planned.unknown_placement.get(service.name)
+        && !moves.iter().any(|it| unknown.may_allow(&plan.cluster.nodes[it.from as usize]))
+    {
+        return None;
+    }
+
     let has_outcome = |outcome: Outcome| moves.iter().any(|it| it.outcome == outcome);
     Some(match hit.after {
         _ if moves.iter().any(wording::starts_with_empty_volume) => Outage::WithoutData,
@@ -234,10 +241,7 @@ fn clause(outage: Outage, hits: &[&Hit], planned: &SwarmPlan) -> String {
     let names = hits.iter().map(|hit| {
         let service = &planned.plan.services[hit.service];
         let name = planned.name_of(service);
-        let has_unknown_node = planned
-            .unknown_placement
-            .get(service.name)
-            .is_some_and(ServiceUnknowns::names_one_node);
+        let has_unknown_node = planned.constraints_in_place_of_nodes(service).is_some();
         if has_unknown_node { format!("{name} (if it runs here)") } else { name.to_owned() }
     });
     let names: Vec<_> = names.collect();

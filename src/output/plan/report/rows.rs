@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use swarm_plan_core::plan::{Service, Update};
 use swarm_plan_core::rollout::DeadEndKind;
+use swarm_plan_core::swarm::unknown::ServiceUnknowns;
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::constraints::with_spaces;
@@ -65,9 +66,10 @@ pub(super) fn rows<'a>(planned: &SwarmPlan<'a>) -> Vec<ServiceRow<'a>> {
     let rows = services.map(|(index, service)| {
         let findings = findings.get(service.name).map_or(&[][..], Vec::as_slice);
         // An unknown value elsewhere makes the simulation a guess, but a rule can still be certain about this service.
-        let is_certain = findings.iter().any(|it| it.fails_deploy && is_of_placement(it));
-        let fault = if is_certain { StatusSymbol::Fails } else { planned.fault() };
-        RowBuilder { planned, index, service, replaces_tasks, fault }.row(findings)
+        let has_placement_error = findings.iter().any(|it| it.fails_deploy && is_of_placement(it));
+        let fault = if has_placement_error { StatusSymbol::Fails } else { planned.fault() };
+        RowBuilder { planned, index, service, replaces_tasks, has_placement_error, fault }
+            .row(findings)
     });
     rows.collect()
 }
@@ -82,6 +84,8 @@ struct RowBuilder<'p, 'a> {
     service: &'a Service<'a>,
     /// Whether the deploy updates any running service.
     replaces_tasks: bool,
+    /// Whether a rule is certain that some of its tasks get no node.
+    has_placement_error: bool,
     /// The status of a problem that the simulation finds for this service.
     fault: StatusSymbol,
 }
@@ -131,12 +135,19 @@ impl<'a> RowBuilder<'_, 'a> {
         let plan = planned.plan;
         let count = format!("{}/{}", wording::running(service), service.wanted());
 
-        let nodes = TableCell::from(match planned.unknown_placement.get(service.name) {
-            // The simulation has ignored the constraint, so the node that it has chosen means nothing.
-            Some(unknown) if unknown.names_one_node() => {
-                unknown.constraints().map(with_spaces).collect::<Vec<_>>().join(", ")
-            }
-            _ => wording::placement(plan, wording::nodes_of(service)),
+        if self.lacks_label_of_unknown_value() {
+            return if service.spec.mode.is_per_node() {
+                ("0/0".into(), TableCell::of_problem(StatusSymbol::Risk, "no node matches"))
+            } else {
+                let wanted = service.wanted();
+                let pending = TableCell::of_problem(self.fault, &format!("{wanted} pending"));
+                (TableCell::with_status(&format!("0/{wanted}"), self.fault), pending)
+            };
+        }
+
+        let nodes = TableCell::from(match planned.constraints_in_place_of_nodes(service) {
+            Some(unknown) => unknown.constraints().map(with_spaces).collect::<Vec<_>>().join(", "),
+            None => wording::placement(plan, wording::nodes_of(service)),
         });
 
         if self.missing_tasks().is_some() {
@@ -151,7 +162,13 @@ impl<'a> RowBuilder<'_, 'a> {
                 nodes.with_mark(self.fault, &problem),
             );
         }
-        let might_not_work = planned.broken.get(service.name) == Some(&DisprovedPart::Tasks);
+        if self.has_unknown_count() {
+            return ("per node".into(), nodes);
+        }
+        // A rule knows that `node.hostname == ${NODE}` allows one node, where the simulation has used several.
+        let ignores_constraint = planned.constraints_in_place_of_nodes(service).is_some();
+        let might_not_work = planned.broken.get(service.name) == Some(&DisprovedPart::Tasks)
+            || ignores_constraint && self.has_placement_error;
         match service.wanted() {
             0 if service.spec.mode.is_per_node() => {
                 (count.into(), TableCell::of_problem(StatusSymbol::Risk, "no node matches"))
@@ -165,9 +182,24 @@ impl<'a> RowBuilder<'_, 'a> {
         }
     }
 
+    /// Whether no node has the label of a constraint such as `node.labels.tier == ${TIER}`. The simulation doesn't see
+    /// that constraint, and has placed the tasks.
+    fn lacks_label_of_unknown_value(&self) -> bool {
+        let Self { planned, service, .. } = *self;
+        let allows_no_node = |unknown: &ServiceUnknowns| {
+            !planned.plan.cluster.nodes.iter().any(|node| unknown.may_allow(node))
+        };
+        !planned.hides_nodes()
+            && service.wanted() > 0
+            && planned.unknown_placement.get(service.name).is_some_and(allows_no_node)
+    }
+
     /// Says why tasks will not run, if some will not.
     fn missing_tasks(&self) -> Option<String> {
         let plan = self.planned.plan;
+        if self.lacks_label_of_unknown_value() {
+            return Some("no node has its label".to_owned());
+        }
         if self.service.is_rejected() {
             let cause = if self.service.lacks_image() {
                 "its image does not exist"
@@ -220,7 +252,9 @@ impl<'a> RowBuilder<'_, 'a> {
         }
 
         let forecast = match simulated {
-            Some(update) if !planned.hides_nodes() && !update.never_ends() => {
+            Some(update)
+                if !self.has_unknown_count() && !planned.hides_nodes() && !update.never_ends() =>
+            {
                 UpdateForecast::simulated(plan, update, planned.entrances)
             }
             _ => self.configured(),
@@ -278,7 +312,7 @@ impl<'a> RowBuilder<'_, 'a> {
             && let Some(cause) = self.missing_tasks()
         {
             let cell = TableCell::with_status(&format!("cannot start: {cause}"), fault);
-            let has_tasks = wording::running(service) > 0;
+            let has_tasks = wording::running(service) > 0 && !self.lacks_label_of_unknown_value();
             return Some(if has_tasks {
                 cell.with_detail(&self.configured().method())
             } else {
@@ -320,8 +354,14 @@ impl<'a> RowBuilder<'_, 'a> {
     }
 
     fn task_count(&self) -> Option<u64> {
-        let is_unknown = self.planned.hides_nodes() && self.service.spec.mode.is_per_node();
-        (!is_unknown).then(|| self.service.wanted())
+        (!self.has_unknown_count()).then(|| self.service.wanted())
+    }
+
+    /// Whether it is a global service whose nodes are not known.
+    fn has_unknown_count(&self) -> bool {
+        let Self { planned, service, .. } = *self;
+        service.spec.mode.is_per_node()
+            && (planned.hides_nodes() || planned.constraints_in_place_of_nodes(service).is_some())
     }
 }
 

@@ -45,7 +45,8 @@ pub(super) fn about_services(planned: &SwarmPlan, services: &ServiceTable) -> Ve
         .rows()
         .filter_map(|row| {
             let unknown = planned.unknown_placement.get(row.service.name)?;
-            (unknown.constraints().next().is_some() && !unknown.names_one_node())
+            let shows_nodes = planned.constraints_in_place_of_nodes(row.service).is_none();
+            (unknown.constraints().next().is_some() && shows_nodes)
                 .then(|| planned.name_of(row.service))
         })
         .collect();
@@ -59,6 +60,7 @@ pub(super) fn about_services(planned: &SwarmPlan, services: &ServiceTable) -> Ve
     let varying: Vec<_> = services
         .rows()
         .filter(|it| it.service.varies && !it.service.is_rejected())
+        .filter(|it| planned.constraints_in_place_of_nodes(it.service).is_none())
         .map(|it| planned.name_of(it.service))
         .collect();
     if !varying.is_empty() && !planned.hides_nodes() && planned.plan.cluster.nodes.len() > 1 {

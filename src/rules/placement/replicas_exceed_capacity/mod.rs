@@ -69,6 +69,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
     check: Check::Several(&[Check::Service(one_node::check), Check::Placement(nodes::check)]),
+    in_table: Some("too many replicas for its nodes"),
     formerly: &["replicas-exceed-max-per-node"],
     ..Rule::DEFAULT
 };
