@@ -96,7 +96,8 @@ impl Mask {
         let JudgedFinding { stated, effects, outages, .. } = &mut masked.finding.judged;
         let Finding { diagnostic, cause, .. } = stated;
         let texts = diagnostic.texts_mut().chain(effects).chain(outages);
-        for text in texts.chain(&mut masked.accepted_by).chain(&mut masked.names.subject) {
+        let names = masked.services.iter_mut().chain(&mut masked.names.subject);
+        for text in texts.chain(&mut masked.accepted_by).chain(names) {
             *text = self.redact(text);
         }
         cause.doubt = cause.doubt.map_paths(|it| self.redact(it));

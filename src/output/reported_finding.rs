@@ -30,6 +30,8 @@ pub(crate) struct ReportedFinding {
     /// Starts at 1, in characters.
     pub column: usize,
     pub names: OwnNames,
+    /// Its service, and the others that have the same cause, such as one missing label. The names are masked.
+    pub services: Vec<String>,
     /// Whether the deploy is rejected, or its tasks do not run, because of it.
     pub fails_deploy: bool,
     pub weight: ProblemAssessment,
@@ -131,7 +133,7 @@ impl ReportedFinding {
             rule: Some(self.rule),
             locations: vec![location],
             names: self.names.clone(),
-            services: Vec::from_iter(self.service.clone()),
+            services: self.services.clone(),
             names_services: self.names_service,
             conflict: conflict.map(|(rule, _, subject)| fingerprint::of_conflict(rule, subject)),
             notes: effects

@@ -32,8 +32,10 @@ impl OwnNames {
         let text = text.filter(|it| it.len() <= MAX_QUOTED).map(|it| it.trim_matches(['"', '\'']));
         // Unlike the diagnostic, the facts are not masked.
         let removed_service = || facts.cause.removed_service.as_ref().map(|it| masked(stack, it));
+        let joined = facts.cause.joined_services.iter().find(|(at, _)| *at == span);
+        let joined_service = joined.filter(|_| span != finding.span).map(|it| masked(stack, &it.1));
         Self {
-            subject: finding.service.clone().or_else(removed_service),
+            subject: joined_service.or_else(|| finding.service.clone()).or_else(removed_service),
             keys: Vec::new(),
             text: text.map(str::to_owned),
         }

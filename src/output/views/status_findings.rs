@@ -1,5 +1,6 @@
 //! Describes the findings that keep a deploy from getting `✓`.
 
+use indexmap::IndexSet;
 use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::source::Sources;
 
@@ -129,7 +130,10 @@ fn describe_one(
     let FindingLocation { path, line, column } = FindingLocation::of(sources, finding.span);
     let mut names = OwnNames::of(&finding, original, finding.span, stack);
     names.keys = keys;
+    let joined = original.cause.joined_services.iter().map(|(_, it)| output::masked(stack, it));
+    let services: IndexSet<_> = finding.service.iter().cloned().chain(joined).collect();
     ReportedFinding {
+        services: Vec::from_iter(services),
         finding,
         path,
         line,

@@ -63,6 +63,8 @@ fn absorb(first: &mut TrackedFinding, others: Vec<TrackedFinding>) {
         if !is_shown && first.related.len() < MAX_LABELS {
             first.related.push(Label::new(other.span, ALSO_HERE));
         }
+        let other_service = other.service.clone().filter(|it| first.service.as_ref() != Some(it));
+        first.cause.joined_services.extend(other_service.map(|it| (other.span, it)));
         for Note { text, role } in other.notes() {
             if !first.notes.iter().any(|it| it == text) {
                 // Compact reports explain only the first location.

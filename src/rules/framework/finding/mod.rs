@@ -19,6 +19,8 @@ pub(crate) use tracked::TrackedFinding;
 
 use std::ops::{Deref, DerefMut};
 
+use swarm_plan_core::source::Span;
+
 use crate::models::calls::route::RouteFault;
 use crate::models::subject::FindingSubject;
 use crate::rules::framework::assumption::Assumption;
@@ -68,6 +70,8 @@ pub(crate) struct FindingCause {
     pub missing_object: Option<String>,
     /// A cause that other findings of its rule can have too.
     pub shared: Option<SharedCause>,
+    /// The location and the service of each finding that was joined with this one for that cause.
+    pub joined_services: Vec<(Span, String)>,
     /// The faults of the routing table that it reports, or that cause the loss which it reports.
     pub route_faults: Vec<RouteFault>,
     /// The stacks that do not fit together, if it is one side of such a shortage.
