@@ -4,7 +4,7 @@ use swarm_plan_core::plan::diff::{self, Object, Outcome, Reach, Stage};
 use swarm_plan_core::plan::{OneShot, Plan, Service, Update};
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::scheduler::TaskDisposition;
-use swarm_plan_core::swarm::spec::ServiceSpec;
+use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
 use crate::analysis::requests::InboundRoutes;
 use crate::output::diff::ReviewedComparison;
@@ -115,7 +115,12 @@ impl ReviewedComparison<'_> {
             return RestartImpact::AlreadyDown;
         }
 
-        let tasks = UpdatedTasks { replaced: change.replaced(), all: change.tasks };
+        // Swarm removes surplus tasks at once, so they serve no requests while the others are replaced.
+        let remaining = match &spec.mode {
+            Mode::Replicated(mode) => change.tasks.map(|it| it.min(mode.replicas.unwrap_or(it))),
+            _ => change.tasks,
+        };
+        let tasks = UpdatedTasks { replaced: change.replaced(), all: remaining };
         // Without a simulation, the forecast comes from the service's own settings.
         RestartImpact::Proceeds(match self.simulation(change) {
             Some((plan, update)) => UpdateForecast::simulated(plan, update, self.entrances()),
