@@ -129,7 +129,11 @@ fn is_clustered_program(service: &Service) -> bool {
                 && !settings(service).any(|it| it == "single-node")
             || service.environment.iter().any(|it| it.name.contains("ERLANG_COOKIE"))
     };
-    store(service).is_some_and(has_peers) || settings(service).any(has_range_of_hosts)
+    // Patroni replicates PostgreSQL, and usually runs from an image that its users build themselves.
+    let runs_patroni = service.environment.iter().any(|it| it.name.starts_with("PATRONI_"));
+    store(service).is_some_and(has_peers)
+        || runs_patroni
+        || settings(service).any(has_range_of_hosts)
 }
 
 /// Returns the values of the variables and the words of the command.

@@ -6,7 +6,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::swarm::lifetime::is_migration;
 
+use crate::models::services::has_unknown_variable;
 use crate::rules::shared::clusters::store;
 
 /// The parts of a name such as `DATABASE_URL` that show that its value is an address.
@@ -27,10 +29,14 @@ pub(super) fn probable_users(stack: &Stack) -> Vec<(&str, &str)> {
     let mut pairs = Vec::new();
     for user in stack.services.iter().filter(|it| store(it).is_none()) {
         let addresses = hidden_addresses(user);
+        // An env file that we cannot read might have any address.
+        let might_have_any_address = has_unknown_variable(user);
+        let migrates = is_migration(user);
         for (store, kind) in &stores {
-            if addresses.iter().any(|it| names_store(it, store, *kind))
-                && share_network(user, store)
-            {
+            let is_probable = might_have_any_address
+                || migrates && *kind == Kind::Database
+                || addresses.iter().any(|it| names_store(it, store, *kind));
+            if is_probable && share_network(user, store) {
                 pairs.push((user.name.value.as_str(), store.name.value.as_str()));
             }
         }
