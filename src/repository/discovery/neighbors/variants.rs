@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use rustc_hash::FxHashMap;
 use swarm_plan_core::image;
-use swarm_plan_core::stack::field::known_items;
+use swarm_plan_core::stack::field::{could_be_anything, known_items};
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack, SameSwarmEvidence};
 use swarm_plan_core::value::namespace::Namespace;
@@ -64,7 +64,9 @@ pub(super) struct StackTraits {
     namesakes: Vec<(usize, usize)>,
     /// The name and the labels of the service that its file is named after. Drafts can try other images for that.
     main_labels: Option<usize>,
-    /// Each service that has ports or labels, together with them and its image.
+    /// The names of the services whose image is only a variable, which can stand for any repository.
+    with_unknown_image: Vec<usize>,
+    /// The published ports and the labels of each service, each with the name of that service.
     claims: Vec<usize>,
     /// The names that its services get in the swarm.
     full_names: BTreeSet<usize>,
@@ -72,16 +74,16 @@ pub(super) struct StackTraits {
     ports: BTreeSet<(u32, &'static str)>,
 }
 
-/// Describes a service with the ports and labels that can conflict, or returns `None` if it has none.
-fn claims(NeighborService { service, .. }: &NeighborService) -> Option<String> {
+/// Describes the ports and the labels of a service, with which a copy of it would conflict.
+fn claims(NeighborService { service, .. }: &NeighborService) -> impl Iterator<Item = String> {
     let ports: Vec<_> =
         service.ports.iter().flat_map(|it| &it.published).map(|it| it.value).collect();
     let labels = service.deploy.iter().flat_map(|it| &it.labels);
     let labels: Vec<_> = labels.flat_map(|it| [it.name.as_str(), it.value.as_str()]).collect();
     let name = &service.name.value;
-    let image = image::image_repository_name(text(service.image.as_ref()));
-    (!ports.is_empty() || !labels.is_empty())
-        .then(|| format!("{name} {image} {ports:?} {}", labels.join(" ")))
+    let of_ports = (!ports.is_empty()).then(|| format!("{name} {ports:?}"));
+    let of_labels = (!labels.is_empty()).then(|| format!("{name} {}", labels.join(" ")));
+    of_ports.into_iter().chain(of_labels)
 }
 
 /// Describes the labels of the service that a `file` is named after, such as `site` in `site-simple.yml`, if it has any.
@@ -147,7 +149,13 @@ impl StackTraits {
             namesakes,
             main_labels: main_labels(stack, file).map(|it| numbers.of(&it)),
             ports: ingress_ports(stack),
-            claims: stack.services.iter().filter_map(claims).map(|it| numbers.of(&it)).collect(),
+            with_unknown_image: stack
+                .services
+                .iter()
+                .filter(|it| it.service.image.as_ref().is_some_and(could_be_anything))
+                .map(|it| numbers.of(&it.service.name))
+                .collect(),
+            claims: stack.services.iter().flat_map(claims).map(|it| numbers.of(&it)).collect(),
             full_names: stack
                 .services
                 .iter()
@@ -187,9 +195,15 @@ impl StackTraits {
 
     /// Returns whether the other stack has a copy of each service, as a file has that is put together from others.
     fn is_part_of(&self, other: &Self) -> bool {
+        let has_copy = |service: &(usize, usize)| {
+            let (name, _) = service;
+            other.services.binary_search(service).is_ok()
+                || self.with_unknown_image.contains(name)
+                    && other.services.iter().any(|(other_name, _)| other_name == name)
+        };
         (self.by.is_none() || other.by.is_none())
             && self.services.len() < other.services.len()
-            && self.services.iter().all(|it| other.services.binary_search(it).is_ok())
+            && self.services.iter().all(has_copy)
             && self.claims.iter().any(|it| other.claims.contains(it))
     }
 
