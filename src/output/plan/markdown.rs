@@ -44,7 +44,7 @@ fn write_swarm(swarm: &SwarmSummary, is_whole: bool, out: &mut dyn Write) -> io:
 
     let assumption = wording::assumed_nodes(planned).filter(|_| !planned.hides_nodes());
     assumption.iter().chain(&swarm.remarks).try_for_each(|it| writeln!(out, "\n{}", rich(it)))?;
-    if !plan.updates.is_empty() {
+    if plan.updates.iter().any(|it| wording::updates_server(plan, it)) {
         details(out, "Updates", |out| updates(planned, out))?;
     }
     if planned.hides_nodes() { Ok(()) } else { node_sections(planned, out) }
@@ -99,7 +99,7 @@ fn node_sections(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
 
 fn updates(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
     let plan = planned.plan;
-    for update in &plan.updates {
+    for update in plan.updates.iter().filter(|it| wording::updates_server(plan, it)) {
         let name = escape_markdown(plan.services[update.service].name);
         writeln!(out, "- {name}: {}", rich(&wording::crash(plan, update, planned.entrances)))?;
         for (_, text) in wording::dead_ends(plan, update).into_iter().filter(|(blocks, _)| !blocks)

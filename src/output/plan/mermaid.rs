@@ -8,6 +8,7 @@ use swarm_plan_core::plan::{Load, Plan, Share, Track, Update, is_running};
 
 use crate::output::escape_control_chars;
 use crate::output::plan::chart::{in_order_of_update, ordinal};
+use crate::output::plan::wording::updates_server;
 
 /// The maximum number of nodes or tasks in a diagram. More would be unreadable.
 const MOST: usize = 60;
@@ -99,7 +100,7 @@ fn services(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
 /// Writes a Gantt chart of when the old and the new tasks run.
 pub(super) fn updates(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
     let drawn = plan.updates.iter().filter(|it| it.course.done_at.is_some());
-    let drawn: Vec<_> = drawn.collect();
+    let drawn: Vec<_> = drawn.filter(|it| updates_server(plan, it)).collect();
     if drawn.is_empty() {
         return Ok(());
     }

@@ -104,10 +104,15 @@ impl TerminalPage<'_> {
         let widths = items.iter().map(|(name, _)| escape_control_chars(name).chars().count());
         let width = widths.filter(|it| *it <= most).max().unwrap_or(0);
         for (name, text) in items {
-            let name = padded(&escape_control_chars(name), width);
-            let column = indent + name.chars().count() + 2;
-            let below = indent + width + 2;
-            let text = wrap_to(&escape_control_chars(text), column, below, self.prose());
+            let mut name = padded(&escape_control_chars(name), width);
+            let column = indent + width + 2;
+            // A name that is too long for its column gets a line of its own.
+            if name.chars().count() > width {
+                self.bold(&(" ".repeat(indent) + &name))?;
+                writeln!(self.out)?;
+                name = padded("", width);
+            }
+            let text = wrap_to(&escape_control_chars(text), column, column, self.prose());
             self.bold(&(" ".repeat(indent) + &name))?;
             writeln!(self.out, "  {text}")?;
         }

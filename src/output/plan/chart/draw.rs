@@ -9,7 +9,7 @@ use termcolor::{NoColor, WriteColor};
 use crate::output::WIDTH;
 use crate::output::markdown::fenced_code_block;
 use crate::output::plan::chart::bar::{SlotState, time_axis};
-use crate::output::plan::chart::{UpdateChart, ordinal};
+use crate::output::plan::chart::{ChartTimeline, UpdateChart, ordinal};
 use crate::output::plan::page::TerminalPage;
 
 const MIN_BAR_WIDTH: usize = 10;
@@ -26,8 +26,11 @@ impl UpdateChart {
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
         let page = &mut TerminalPage { out, width };
-        page.blank()?;
-        let states = self.write_bars(page)?;
+        let mut states = BTreeSet::new();
+        for timeline in &self.timelines {
+            page.blank()?;
+            states.extend(timeline.write(page)?);
+        }
         if self.omitted_services > 0 {
             page.line(0, &format!("and {}", format_count(self.omitted_services, "more service")))?;
         }
@@ -59,9 +62,11 @@ impl UpdateChart {
         let _ = self.write(WIDTH, &mut text);
         format!("\n{}", fenced_code_block(String::from_utf8_lossy(text.get_ref()).trim()))
     }
+}
 
+impl ChartTimeline {
     /// Writes the services and the time axis. Returns the states that appear in the bars.
-    fn write_bars(&self, page: &mut TerminalPage) -> io::Result<BTreeSet<SlotState>> {
+    fn write(&self, page: &mut TerminalPage) -> io::Result<BTreeSet<SlotState>> {
         let indent = "  1st  ".len();
         let columns =
             page.width.min(WIDTH).saturating_sub(indent).clamp(MIN_BAR_WIDTH, MAX_BAR_WIDTH);

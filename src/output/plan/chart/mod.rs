@@ -26,19 +26,30 @@ const MAX_TASKS: usize = 6;
 /// How long a stuck update is drawn after its last event, in milliseconds.
 const STUCK_TIME: u64 = 20_000;
 
+/// The most by which the longest update on a time axis may exceed the shortest. On an axis of hours, three tasks that
+/// stop one after the other would share a column, and seem to be down together.
+const MAX_LENGTH_RATIO: u64 = 8;
+
 /// Updates that run in parallel, with one bar for each task.
 #[derive(Clone, Debug)]
 pub(crate) struct UpdateChart {
-    services: Vec<ChartService>,
+    /// The longest comes first.
+    timelines: Vec<ChartTimeline>,
     omitted_services: usize,
-    /// The end of the time axis, in milliseconds.
-    end: u64,
     /// Lists of services, each with what will happen if their new version crashes.
     crashes: Vec<(String, String)>,
     /// Likewise, for a new version that never passes its health check.
     unhealthy: Vec<(String, String)>,
     /// The sentences that end the chart.
     pub(in crate::output) assumptions: Vec<String>,
+}
+
+/// The services that share a time axis.
+#[derive(Clone, Debug)]
+struct ChartTimeline {
+    services: Vec<ChartService>,
+    /// The end of the axis, in milliseconds.
+    end: u64,
 }
 
 #[derive(Clone, Debug)]
@@ -49,16 +60,21 @@ struct ChartService {
 }
 
 impl UpdateChart {
-    /// Returns `None` if there are no `updates`.
+    /// Returns `None` if none of the `updates` replaces the tasks of a server.
     pub(in crate::output) fn new(
         plan: &Plan,
         entrances: &InboundRoutes,
         updates: &[&Update],
     ) -> Option<Self> {
+        let updates: Vec<_> =
+            updates.iter().copied().filter(|it| wording::updates_server(plan, it)).collect();
+        if updates.is_empty() {
+            return None;
+        }
+
         let shown = &updates[..updates.len().min(MAX_SERVICES)];
         Some(Self {
-            end: shown.iter().map(|it| end_of(it)).max()?,
-            services: shown.iter().map(|it| ChartService::new(plan, entrances, it)).collect(),
+            timelines: timelines(plan, entrances, shown),
             omitted_services: updates.len() - shown.len(),
             crashes: by_result(plan, shown, wording::crash_result),
             unhealthy: by_result(plan, shown, |spec, update| {
@@ -71,6 +87,19 @@ impl UpdateChart {
             ],
         })
     }
+}
+
+/// Divides updates among time axes by their lengths.
+fn timelines(plan: &Plan, entrances: &Entrances, updates: &[&Update]) -> Vec<ChartTimeline> {
+    let mut remaining = updates.to_vec();
+    let mut timelines = Vec::new();
+    while let Some(end) = remaining.iter().map(|it| end_of(it)).max() {
+        let is_legible = |update: &mut &Update| end_of(update) >= end / MAX_LENGTH_RATIO;
+        let on_axis = remaining.extract_if(.., is_legible);
+        let services = on_axis.map(|it| ChartService::new(plan, entrances, it)).collect();
+        timelines.push(ChartTimeline { services, end });
+    }
+    timelines
 }
 
 impl ChartService {
@@ -148,7 +177,7 @@ fn is_scaled_away(update: &Update, track: &Track) -> bool {
     track.runs.iter().all(|&(_, stop, is_new)| !is_new && stop < done)
 }
 
-/// Groups the services by the `result` of a release that does not work. A one-shot has no outage to forecast.
+/// Groups the services by the `result` of a release that does not work.
 fn by_result(
     plan: &Plan,
     updates: &[&Update],
@@ -157,10 +186,8 @@ fn by_result(
     let mut groups: IndexMap<String, Vec<&str>> = IndexMap::new();
     for update in updates {
         let service = &plan.services[update.service];
-        if service.one_shot(&plan.services).is_none()
-            && let Some(result) = result(service.spec, update)
-        {
-            groups.entry(result).or_default().push(plan.services[update.service].name);
+        if let Some(result) = result(service.spec, update) {
+            groups.entry(result).or_default().push(service.name);
         }
     }
     groups.into_iter().map(|(result, names)| (comma_list_abbreviated(&names), result)).collect()

@@ -157,7 +157,10 @@ fn answer(swarm: &SwarmSummary, map: Option<&ServiceMap>) -> Value {
         ),
     };
 
+    let plan = planned.plan;
+    let of_one_shots = plan.updates.iter().filter(|it| !wording::updates_server(plan, it));
     json!({
+        "one_shots": of_one_shots.map(|it| plan.services[it.service].name).collect::<Value>(),
         "fault": verdict_word(planned.fault()),
         "hides_nodes": planned.hides_nodes(),
         "assumed_nodes": wording::assumed_nodes(planned),

@@ -150,7 +150,8 @@ function together(all) {
 /** Builds the section of the updates. Returns its `element`, which can be `null`, and `show`, which opens a service's timeline at a time in milliseconds. */
 function buildUpdates({ plan, answer, stack, own, named, FAULT }) {
   const MOST = 300;
-  const updates = own(plan.update);
+  // A migration or a cron job is never down, so it gets no timeline.
+  const updates = own(plan.update).filter((it) => !answer.one_shots.includes(it.service));
   const stuck = updates.filter((it) => it.duration_ms === null).length;
   const cards = new Map(updates.slice(0, MOST).map((it) => {
     // A single update has no overview, and a stuck one needs attention.

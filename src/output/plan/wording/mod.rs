@@ -34,7 +34,7 @@ pub(super) use tasks::{
 };
 pub(super) use update::{
     assumed, change, crash, crash_result, dead_end, dead_ends, delay, health, job, pace, place,
-    unhealthy_result,
+    unhealthy_result, updates_server,
 };
 pub(super) use verdict::{
     LONGEST_VERDICT, PlanConclusion, changed, might_stop_tasks, partly_known, resumed,

@@ -10,6 +10,12 @@ use swarm_plan_core::value::image;
 use crate::analysis::requests::InboundRoutes;
 use crate::output::text::join_with_and;
 
+/// Whether an update replaces tasks that are meant to keep running. A migration or a cron job is never down, so no
+/// report draws its update or forecasts its crash.
+pub(in crate::output::plan) fn updates_server(plan: &Plan, update: &Update) -> bool {
+    plan.services[update.service].one_shot(&plan.services).is_none()
+}
+
 /// Names a task, such as `shop_api.2` or `shop_agent on w1`.
 pub(in crate::output::plan) fn place(plan: &Plan, update: &Update, place: SlotOrNode) -> String {
     let name = plan.services[update.service].name;
