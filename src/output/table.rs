@@ -19,6 +19,15 @@ const PIPED_WIDTH: usize = 100;
 /// A column of sentences is hard to read if it is narrower than this.
 const NARROWEST_PROSE: usize = 18;
 
+/// The width that the last column keeps before an item of a list, such as `node.role == manager`, stays in one piece.
+const COMFORTABLE_PROSE: usize = 30;
+
+/// Where a list, such as `w1, w2 ×2` or `2 at a time, start-first`, is wrapped, from the best place to the worst.
+const LIST_BREAKS: &[&str] = &["; ", ", ", " ", "_", "-", ".", ""];
+
+/// The same for sentences. To prefer commas would leave a line such as `db, cache,` almost empty.
+const PROSE_BREAKS: &[&str] = &["; ", " ", "_", "-", ".", ""];
+
 /// A table with column headings. Its texts are escaped.
 #[derive(Clone)]
 pub(crate) struct ColumnTable {
@@ -91,28 +100,29 @@ impl TableCell {
         self.status.or(self.mark.as_ref().map(|(status, _)| *status))
     }
 
-    fn lines(&self, width: usize, usual: Style) -> Vec<CellLine> {
+    /// Wraps the cell to `width`. `breaks` apply to its text and its mark. Its detail is always a list.
+    fn lines(&self, width: usize, breaks: &[&str], usual: Style) -> Vec<CellLine> {
         let style = self.status.map_or(usual, Style::Sign);
-        let styled = |text: &str, style| {
-            wrap(text, width).into_iter().map(move |text| CellLine {
+        let styled = |text: &str, breaks, style| {
+            wrap(text, width, breaks).into_iter().map(move |text| CellLine {
                 text,
                 style,
                 dimmed: String::new(),
             })
         };
 
-        let mut lines: Vec<_> = styled(&self.text, style).collect();
+        let mut lines: Vec<_> = styled(&self.text, breaks, style).collect();
         if let Some(detail) = &self.detail {
             let in_parentheses = format!(" ({detail})");
             match lines.last_mut() {
                 Some(last) if last.width() + in_parentheses.width() <= width => {
                     last.dimmed = in_parentheses;
                 }
-                _ => lines.extend(styled(detail, Style::Dim)),
+                _ => lines.extend(styled(detail, LIST_BREAKS, Style::Dim)),
             }
         }
         if let Some((status, problem)) = &self.mark {
-            lines.extend(styled(problem, Style::Sign(*status)));
+            lines.extend(styled(problem, breaks, Style::Sign(*status)));
         }
         lines
     }
@@ -161,7 +171,9 @@ impl ColumnTable {
         for (index, row) in self.rows.iter().enumerate() {
             if let Some(title) = self.groups.get(&index) {
                 indent = if title.is_empty() { 0 } else { GAP };
-                wrap(title, width).iter().try_for_each(|it| Style::Strong.write_line(it, out))?;
+                for line in wrap(title, width, PROSE_BREAKS) {
+                    Style::Strong.write_line(&line, out)?;
+                }
             }
             let name_style = if indent == 0 { Style::Strong } else { Style::Plain };
             self.write_row(row, &widths, indent, [name_style, Style::Plain], out)?;
@@ -183,7 +195,7 @@ impl ColumnTable {
         let cells: Vec<_> = row
             .iter()
             .enumerate()
-            .map(|(column, it)| it.lines(room(column), styles[column.min(1)]))
+            .map(|(column, it)| it.lines(room(column), self.breaks(column), styles[column.min(1)]))
             .collect();
 
         for number in 0..cells.iter().map(Vec::len).max().unwrap_or_default() {
@@ -209,7 +221,13 @@ impl ColumnTable {
         Ok(())
     }
 
-    /// Divides a width among the columns. The widest give way first, and names are split only as a last resort.
+    /// Returns where the cells of a column are wrapped. The last column has sentences, and the others have lists.
+    fn breaks(&self, column: usize) -> &'static [&'static str] {
+        if column + 1 == self.heads.len() { PROSE_BREAKS } else { LIST_BREAKS }
+    }
+
+    /// Divides a width among the columns. The widest give way first. They shrink to their longest item, then to their
+    /// longest word, and names are split only as a last resort.
     fn fitting_widths(&self, width: usize) -> Vec<usize> {
         let columns = 0..self.heads.len();
         let room = width.saturating_sub(GAP * columns.len().saturating_sub(1));
@@ -221,9 +239,13 @@ impl ColumnTable {
 
         // The last column has the sentences, so it may stay half as wide again as the others.
         let last = columns.len() - 1;
-        let whole_words: Vec<_> =
-            columns.map(|it| self.longest_word(it).max(NARROWEST_PROSE.min(widths[it]))).collect();
-        for least in [whole_words, vec![GAP + 1; widths.len()]] {
+        let whole_words: Vec<_> = columns
+            .map(|it| self.longest_piece(it, " ").max(NARROWEST_PROSE.min(widths[it])))
+            .collect();
+        let mut whole_items: Vec<_> =
+            (0..last).map(|it| self.longest_piece(it, ", ").max(whole_words[it])).collect();
+        whole_items.push(whole_words[last].max(COMFORTABLE_PROSE));
+        for least in [whole_items, whole_words, vec![GAP + 1; widths.len()]] {
             while widths.iter().sum::<usize>() > room {
                 let reducible = (0..=last).filter(|it| widths[*it] > least[*it]);
                 let Some(widest) =
@@ -256,31 +278,28 @@ impl ColumnTable {
     /// Returns the width of the longest line in a column whose cells are wrapped at `most`.
     fn used_width(&self, column: usize, most: usize) -> usize {
         let lines = self.cells(column).flat_map(|(indent, cell)| {
-            cell.lines(most.saturating_sub(indent), Style::Plain)
+            cell.lines(most.saturating_sub(indent), self.breaks(column), Style::Plain)
                 .into_iter()
                 .map(move |it| indent + it.width())
         });
         lines.fold(self.heads[column].width(), usize::max)
     }
 
-    fn longest_word(&self, column: usize) -> usize {
-        let words = self.cells(column).filter_map(|(indent, it)| {
-            it.text.replace(" ×", "_×").split(' ').map(|word| indent + word.width()).max()
+    /// Returns the width that a column needs if its cells are only wrapped at this `separator`.
+    fn longest_piece(&self, column: usize, separator: &str) -> usize {
+        let longest = self.cells(column).filter_map(|(indent, cell)| {
+            let text = cell.text.replace(" ×", "_×");
+            text.split_inclusive(separator).map(|it| indent + it.trim_end().width()).max()
         });
-        words.max().unwrap_or_default()
+        longest.max().unwrap_or_default()
     }
 }
 
-/// Wraps a text after its semicolons or commas if possible, or else between words, or else inside a long name.
-fn wrap(text: &str, width: usize) -> Vec<String> {
+/// Wraps a text after the first of the `breaks` with which its pieces fit.
+fn wrap(text: &str, width: usize, breaks: &[&str]) -> Vec<String> {
     let mut lines = vec![String::new()];
     // A count stays with its name, as in `w1 ×2`.
-    add_wrapped(
-        &text.replace(" ×", "\u{a0}×"),
-        width,
-        &["; ", ", ", " ", "_", "-", ".", ""],
-        &mut lines,
-    );
+    add_wrapped(&text.replace(" ×", "\u{a0}×"), width, breaks, &mut lines);
     lines
         .iter()
         .map(|it| it.trim_end().replace("\u{a0}×", " ×"))
@@ -304,10 +323,17 @@ fn add_wrapped(text: &str, width: usize, separators: &[&str], lines: &mut Vec<St
 
 #[cfg(test)]
 mod tests {
-    use super::wrap;
+    use super::{LIST_BREAKS, PROSE_BREAKS};
+
+    #[test]
+    fn a_sentence_fills_its_lines() {
+        let lines = super::wrap("db, cache and web are down", 24, PROSE_BREAKS);
+        assert_eq!(lines, ["db, cache and web are", "down"]);
+    }
 
     #[test]
     fn a_cell_is_wrapped_at_the_coarsest_separator_that_fits() {
+        let wrap = |text, width| super::wrap(text, width, LIST_BREAKS);
         assert_eq!(wrap("2 at a time, takes 2m", 19), ["2 at a time,", "takes 2m"]);
         assert_eq!(wrap("down for 15s", 8), ["down for", "15s"]);
         assert_eq!(wrap("swarm-worker-01", 10), ["swarm-", "worker-01"]);
