@@ -102,7 +102,7 @@ impl ServiceUnknowns {
     #[doc(hidden)]
     pub fn may_allow(&self, node: &Node) -> bool {
         let mut labels = self.required_keys().filter_map(|it| it.strip_prefix("node.labels."));
-        labels.all(|label| self.names.are_in(label) || node.labels.contains_key(label))
+        labels.all(|label| self.names.occur_in(label) || node.labels.contains_key(label))
     }
 
     fn required_keys(&self) -> impl Iterator<Item = &str> {

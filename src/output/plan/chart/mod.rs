@@ -90,7 +90,7 @@ impl UpdateChart {
 }
 
 /// Divides updates among time axes by their lengths.
-fn timelines(plan: &Plan, entrances: &Entrances, updates: &[&Update]) -> Vec<ChartTimeline> {
+fn timelines(plan: &Plan, entrances: &InboundRoutes, updates: &[&Update]) -> Vec<ChartTimeline> {
     let mut remaining = updates.to_vec();
     let mut timelines = Vec::new();
     while let Some(end) = remaining.iter().map(|it| end_of(it)).max() {
