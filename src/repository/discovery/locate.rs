@@ -148,7 +148,12 @@ fn copies(line: &str, file: &str, directory: &str) -> bool {
 /// Whether the text of a script copies a file or its directory, naming it by its path from the root.
 pub(super) fn sends(script: &str, file: &str) -> bool {
     let joined = script.replace("\\\n", " ");
-    joined.lines().flat_map(copied_paths).any(|it| it == file || it == path::folder(file))
+    joined.lines().flat_map(copied_paths).any(|it| is_or_contains(it, file))
+}
+
+/// Whether a copied path is `file` or its directory. The root does not count, because it has every namesake.
+pub(super) fn is_or_contains(copied: &str, file: &str) -> bool {
+    copied == file || !copied.is_empty() && copied == path::folder(file)
 }
 
 /// Returns the words of a line that copies files, without a leading `./` or a trailing `/*`.

@@ -1,6 +1,6 @@
 //! Resolves the paths in a deploy command to files in the repository.
 
-use rustc_hash::FxHashSet;
+use rustc_hash::{FxHashMap, FxHashSet};
 use std::rc::Rc;
 use std::sync::Arc;
 use swarm_plan_core::stack::environment::DeployTimeVariables;
@@ -242,13 +242,35 @@ impl Resolver<'_, '_> {
         }
 
         let script = &self.deploy.path;
-        let writers: FxHashSet<_> =
-            self.facts.made.iter().map(|it| &it.by).filter(|it| *it != script).collect();
-        let texts = writers.into_iter().filter_map(|it| self.world.tree.text(it));
-        let senders: Vec<_> = texts.filter(|it| locate::sends(it, script)).collect();
-        let mut sent =
-            namesakes.into_iter().filter(|file| senders.iter().any(|it| locate::sends(it, file)));
+        // A workflow can also copy files with an action, which leaves no record of a command.
+        let workflows =
+            self.world.tree.files.iter().filter(|it| it.starts_with(".github/workflows/"));
+        let mut senders: FxHashMap<_, Vec<_>> = workflows.map(|it| (it, Vec::new())).collect();
+        for made in &self.facts.made {
+            let sources = made.from.sources.iter().map(|it| likely_path(it, &it.path));
+            senders.entry(&made.by).or_default().extend(sources);
+        }
+        let senders: Vec<_> = senders
+            .into_iter()
+            .filter(|(sender, copied)| *sender != script && self.sends(sender, copied, script))
+            .collect();
+
+        let mut sent = namesakes
+            .into_iter()
+            .filter(|file| senders.iter().any(|(sender, copied)| self.sends(sender, copied, file)));
         sent.next().filter(|_| sent.next().is_none()).cloned()
+    }
+
+    /// Whether the script at the path `sender` copies `file` or its directory.
+    ///
+    /// `copied` has the sources of its commands, with their directories and variables resolved. They come before
+    /// its text, because after `cd server` the word `stack.yml` does not mean the file at the root.
+    fn sends(&self, sender: &str, copied: &[String], file: &str) -> bool {
+        let is_namesake =
+            |it: &String| path::name(it) == path::name(file) && self.world.tree.has(it);
+        copied.iter().any(|it| locate::is_or_contains(it, file))
+            || !copied.iter().any(is_namesake)
+                && self.world.tree.text(sender).is_some_and(|it| locate::sends(&it, file))
     }
 
     /// Returns the stack file that the script probably sends to the path `wanted` in a way that was not followed, such as

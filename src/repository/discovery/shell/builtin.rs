@@ -69,6 +69,7 @@ impl ShellInterpreter<'_, '_> {
             "echo" | "printf" => echo(words),
             "pwd" => path::rooted(state.folders.first().map_or("", |it| it)),
             "dirname" => first.rsplit_once('/').map_or(".", |(folder, _)| folder).to_owned(),
+            "basename" if first == "-s" => basename(operand(words, 2), operand(words, 1)),
             "basename" => basename(first, operand(words, 1)),
             "realpath" | "readlink" => {
                 words.iter().rfind(|it| !it.starts_with('-')).cloned().unwrap_or_default()
@@ -233,7 +234,7 @@ fn set(state: &mut ShellState, words: &[String]) {
 /// Returns the argument with this index after the options, as in `cd -P -- "$here"`. It is empty if there is none.
 fn operand(words: &[String], index: usize) -> &str {
     let mut operands =
-        words.iter().map(String::as_str).skip_while(|it| matches!(*it, "-P" | "-L" | "--"));
+        words.iter().map(String::as_str).filter(|it| !matches!(*it, "-P" | "-L" | "--"));
     operands.nth(index).unwrap_or_default()
 }
 
