@@ -3,11 +3,11 @@
 //! Each is a *gap*, which reports list under "Not checked".
 
 use std::collections::BTreeSet;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use rustc_hash::FxHashSet;
 use swarm_plan_core::cluster::Cluster;
-use swarm_plan_core::source::{Named, Sources};
+use swarm_plan_core::source::{Named, Sources, Unreadable};
 use swarm_plan_core::stack::model::{FileObject, is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
@@ -141,10 +141,18 @@ impl DeployInputs {
         }
 
         // The stack refers to these files, as with `env_file`, but they exist only where it is deployed.
-        gaps.add(
-            GapKind::Files,
-            stack.files_elsewhere.iter().map(|path| self.shown_path(path.into())),
-        );
+        gaps.add(GapKind::Files, stack.files_elsewhere.iter().map(|path| self.absent_file(path)));
+    }
+
+    /// Returns the gap for a file that only the deploy can read. One that git-crypt has locked is not missing.
+    fn absent_file(&self, path: &str) -> Gap {
+        let name = self.shown_path(path.into());
+        let content = self.disk.0.read_hint(Path::new(path));
+        if content.is_err_and(|it| Unreadable::from(&it).is_locked()) {
+            Gap::new(name, Unreadable::LOCKED, None)
+        } else {
+            name.into()
+        }
     }
 
     /// Adds gaps for the traffic that we could not trace: Traefik routes, and calls from one service to another.

@@ -50,7 +50,9 @@ pub(super) fn topics(not_checked: &NotChecked, coverage: Coverage) -> Vec<Unchec
 /// Returns the reason for a gap, if it is more useful than the usual remedy for its kind.
 fn own_reason(kind: GapKind, gap: &Gap) -> Option<String> {
     match kind {
-        GapKind::ImageLookups | GapKind::UnreadParts | GapKind::SkippedFiles => gap.reason(),
+        GapKind::ImageLookups | GapKind::UnreadParts | GapKind::SkippedFiles | GapKind::Files => {
+            gap.reason()
+        }
         _ => None,
     }
 }
@@ -138,7 +140,9 @@ impl UncheckedTopic<'_> {
             GapKind::ConfigCalls => {
                 format!("{names} (its hostnames or its syntax are not understood)")
             }
-            GapKind::Files => format!("{names} (not found, and assumed to exist at deploy time)"),
+            GapKind::Files if self.reason.is_none() => {
+                format!("{names} (not found, and assumed to exist at deploy time)")
+            }
             _ => format!("{names} ({reason})"),
         }
     }
@@ -202,6 +206,7 @@ impl UncheckedTopic<'_> {
             GapKind::Images if self.coverage != Coverage::AllTopics => "images".to_owned(),
             GapKind::ImageLookups | GapKind::Images => noun("image"),
             GapKind::PartialStack => format!("possible override files for {names}"),
+            GapKind::Files if self.reason.is_some() => noun("file"),
             GapKind::Files => noun("missing file"),
             GapKind::StackName => noun("inferred stack name"),
             GapKind::SkippedFiles => noun("skipped file"),
