@@ -135,6 +135,11 @@ impl CommitVerdict {
         }
     }
 
+    /// Whether the commit itself breaks its deploy. With `--fail-on`, a row also gets `✗` for a deploy that succeeds.
+    fn fails_deploy(&self) -> bool {
+        self.status == Some(DeployStatus::Fails) && !self.own_failures.is_empty()
+    }
+
     fn short_hash(&self) -> &str {
         self.commit.get(..SHORT_HASH).unwrap_or(&self.commit)
     }
@@ -209,9 +214,9 @@ impl LastCommits {
     fn conclusion(&self) -> Option<String> {
         let compared: Vec<_> = self.commits.iter().filter(|it| it.status.is_some()).collect();
         let worst = compared.iter().rev().max_by_key(|it| it.status)?;
-        let statuses = || compared.iter().filter_map(|it| it.status);
-        let failed = statuses().filter(|it| *it == DeployStatus::Fails).count();
-        let risky = statuses().filter(|it| *it == DeployStatus::Risk).count();
+        let failed = compared.iter().filter(|it| it.fails_deploy()).count();
+        let is_marked = |status| matches!(status, Some(DeployStatus::Fails | DeployStatus::Risk));
+        let risky = compared.iter().filter(|it| is_marked(it.status)).count() - failed;
 
         let are_all_compared = compared.len() == self.commits.len();
         let deploys = match (compared.len(), are_all_compared) {
