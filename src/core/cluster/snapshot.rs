@@ -132,7 +132,10 @@ impl Snapshot {
     /// was deployed while a task was pending.
     fn keep_needed_times(&mut self) {
         let waiting = self.services_with_task(|it| it["Status"]["State"] == "pending");
-        let with_history = self.services_with_task(|it| it["Status"]["State"] != "running");
+        // The task of a dead node is still listed as running after Swarm has replaced it.
+        let with_history = self.services_with_task(|it| {
+            it["Status"]["State"] != "running" || it["DesiredState"] != "running"
+        });
 
         for task in self.tasks.iter_mut().flatten() {
             if let Some(Value::Object(status)) = task.get_mut("Status") {

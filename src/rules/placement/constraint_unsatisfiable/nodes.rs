@@ -118,6 +118,40 @@ fn report(
     } else {
         finding.help(help);
     }
+    if culprit.unavailable.is_empty()
+        && let Some(caveat) = stranded_data(service, culprit, deployment)
+    {
+        finding.essential_note(caveat);
+    }
+}
+
+/// Says where the data of a service stays, if it is already deployed with the constraint that no node matches. Its node
+/// has then probably left the swarm or lost a label, and any other constraint would start it without its data.
+fn stranded_data(
+    service: &Named<Service>,
+    culprit: &Culprit,
+    deployment: &StackOnCluster,
+) -> Option<String> {
+    Workload::of(service, deployment.stack).node_with_data()?;
+    let cluster = deployment.cluster;
+    let swarm = cluster.running.as_ref().filter(|it| it.is_whole)?;
+    let running = swarm.services.get(&deployment.spec(service)?.name)?;
+
+    let constraint = with_spaces(&culprit.parsed.text.value);
+    let mut deployed = running.spec.task_template.placement.iter().flat_map(|it| &it.constraints);
+    if !deployed.any(|it| with_spaces(it) == constraint) {
+        return None;
+    }
+
+    let homes = running.versions().last_nodes().into_iter().filter_map(|id| cluster.node(id));
+    let names: Vec<&str> = homes.map(|it| cluster.nodes[it].name.as_str()).collect();
+    Some(if names.is_empty() {
+        "If it has run before, its data stays on that node, and it would start empty on another."
+            .to_owned()
+    } else {
+        let names = backticked_sorted_list(names);
+        format!("Its data is on {names}, so it would start empty on another node.")
+    })
 }
 
 fn no_node_matches(constraint: &str) -> String {

@@ -20,7 +20,7 @@ use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::storage::data_left_behind::moved::{AddedConstraints, NodeStorage, node_storage};
 
-/// A replicated service with data on its nodes, whose tasks show which nodes those are.
+/// A service with data on its nodes, whose tasks show which nodes those are.
 pub(super) struct DataHomes<'a> {
     running: &'a RunningService,
     new: &'a ServiceSpec,
@@ -41,8 +41,13 @@ impl<'a> DataHomes<'a> {
     ) -> Option<Self> {
         let running = deployment.cluster.running.as_ref()?.services.get(&old.name)?;
         let homes = running.versions().last_nodes();
-        let has_tasks = matches!(&new.mode, Mode::Replicated(it) if it.replicas != Some(0));
-        if homes.is_empty() || !has_tasks {
+        let can_move = match &new.mode {
+            Mode::Replicated(it) => it.replicas != Some(0),
+            // On several nodes, each task has its own data. On a single one, the mode only stands for one replica.
+            Mode::Global(_) => homes.len() == 1,
+            _ => false,
+        };
+        if homes.is_empty() || !can_move {
             return None;
         }
 
@@ -61,15 +66,18 @@ impl<'a> DataHomes<'a> {
         };
 
         let NodeStorage { name, kind, .. } = self.storage;
+        let state = self.state_of(home);
+        let has_left = self.deployment.cluster.node(home).is_none();
         let is_down = self.is_down(home);
         let home = backticked(self.node_name(home));
         let message = format!(
-            "{} will start on another node without its data: the {kind} {} stays on {home}{}",
+            "{} will start on another node without its data: the {kind} {} stays on {home}{state}",
             backticked_name(self.service),
             backticked(name),
-            if is_down { ", which is down" } else { "" }
         );
-        let help = if is_down {
+        let help = if has_left {
+            "restore a backup on the new node before the deploy".to_owned()
+        } else if is_down {
             format!(
                 "bring {home} back, and keep the service there\nor restore a backup on the new node before the deploy"
             )
@@ -98,7 +106,7 @@ impl<'a> DataHomes<'a> {
             "{} has moved to {now} without its data, unless you copied the {kind} {} from {home}{}",
             backticked_name(self.service),
             backticked(name),
-            if self.is_down(&task.node) { ", which is down" } else { "" }
+            self.state_of(&task.node)
         );
         let finding = self.report(&earlier, message, true, context);
         // A report offers the comment by itself only if the finding fails the command.
@@ -141,6 +149,17 @@ impl<'a> DataHomes<'a> {
     /// Whether the new spec cannot run on the node with this id.
     fn is_closed(&self, node: &str) -> bool {
         !may_run_on(self.new, node, self.deployment.cluster)
+    }
+
+    /// Returns the clause that says why the data on a node is out of reach, or an empty string.
+    fn state_of(&self, node: &str) -> &'static str {
+        if self.deployment.cluster.node(node).is_none() {
+            ", which has left the swarm"
+        } else if self.is_down(node) {
+            ", which is down"
+        } else {
+            ""
+        }
     }
 
     fn is_down(&self, node: &str) -> bool {
