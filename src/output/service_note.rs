@@ -12,7 +12,12 @@ pub(super) fn sentence(note: &ServiceNote) -> Option<String> {
     };
 
     let text = match note {
-        ServiceNote::RemovedFirst | ServiceNote::WithoutDigest | ServiceNote::Retry(Retry { kind: RetryKind::RolledBackByHand, .. }) => return None,
+        ServiceNote::RemovedFirst
+        | ServiceNote::WithoutDigest
+        | ServiceNote::Retry(Retry {
+            kind: RetryKind::RolledBackByHand | RetryKind::ReplacedByHand,
+            ..
+        }) => return None,
         ServiceNote::StopsLastWorkingTask => {
             "The last working task will stop, so the service will be down if this version fails too.".to_owned()
         }

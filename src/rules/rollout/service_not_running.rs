@@ -54,8 +54,8 @@
 //!
 //! ## Details
 //!
-//! The rule also reports a version that has failed before, or that someone has rolled back. A new tag for the same
-//! image digest counts as the same version.
+//! The rule also reports a version that has failed before, or that someone has rolled back or replaced by hand. A new
+//! tag for the same image digest counts as the same version, even if a variable or a label repeats that tag.
 //!
 //! The finding is info-level if the deployment might bring the service back, for example by adding a service that it
 //! connects to, or new registry credentials.
@@ -76,6 +76,7 @@ use crate::rules::advice::force_restart_advice;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::rollout::partial_release::PartialRelease;
 use crate::rules::rollout::prospect::{IF_FIXED, RecoveryProspect, help_for_down_callee};
 
 pub(crate) const RULE: Rule = Rule {
@@ -101,7 +102,7 @@ struct Trouble {
     is_retried: bool,
 }
 
-fn check(diff: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
+fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     for change in diff.changes() {
         // An unknown value can be the repair.
         if change.outcome == Outcome::Unknown && !change.depends_on.is_empty() {
@@ -117,6 +118,11 @@ fn check(diff: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
         let prospect = RecoveryProspect::find(change, diff, context);
         let is_likely_fixed = prospect.as_ref().is_some_and(|it| it.is_likely_fix);
 
+        // A version that returns stops a deploy job, and with it the release of all other services.
+        let holds_up_others = diff.running.is_whole && change.retry().is_some() && !is_likely_fixed;
+        let partial_release =
+            holds_up_others.then(|| PartialRelease::of(diff, deployment.stack, context));
+
         let is_old = !diff.running.is_whole && change.fields.is_empty();
         let finding = context
             .draft()
@@ -125,6 +131,9 @@ fn check(diff: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
             .report(span, message);
         finding.notes.extend(prospect.filter(|_| is_retried).map(|it| it.note));
         finding.help(help).service.clone_from(&change.key);
+        if let Some(release) = partial_release.flatten() {
+            release.offer(finding);
+        }
     }
 }
 
@@ -141,12 +150,14 @@ fn trouble_of_new_tasks(change: &Change, context: &RuleContext) -> Option<Troubl
 
     let message = match change.retry()? {
         RetryKind::RolledBack => format!("this version of {name} was rolled back before"),
-        RetryKind::RolledBackByHand => {
-            let message = format!(
-                "this version of {name} was rolled back before, with `docker service rollback`"
-            );
+        kind @ (RetryKind::RolledBackByHand | RetryKind::ReplacedByHand) => {
+            let fate = if kind == RetryKind::RolledBackByHand {
+                "was rolled back before, with `docker service rollback`"
+            } else {
+                "was replaced by hand, and returns under a new tag"
+            };
             return Some(Trouble {
-                message,
+                message: format!("this version of {name} {fate}"),
                 help: format!("deploy a fix, or the version that is running now\n{IF_FIXED}"),
                 is_retried: false,
             });

@@ -2,12 +2,14 @@
 
 use crate::cluster::TaskState;
 use crate::cluster::running::{RunningTask, ServiceVersions, VersionState, shortfall};
+use crate::image;
 use crate::plan::diff::services::ServicePair;
 use crate::plan::diff::{Change, Outcome, Remark, ServiceNote, tasks};
 use crate::plan::existing::compare_template;
 use crate::rollout::Effect;
+use crate::swarm::convert::IMAGE_LABEL;
 use crate::swarm::lifetime::has_health_check;
-use crate::swarm::spec::TaskSpec;
+use crate::swarm::spec::{ContainerSpec, ServiceSpec, TaskSpec};
 
 /// A deploy that starts tasks of a version that has failed.
 #[doc(hidden)]
@@ -30,6 +32,8 @@ pub enum RetryKind {
     RolledBack,
     /// Someone ran `docker service rollback`, although no task is known to have failed.
     RolledBackByHand,
+    /// Someone ran `docker service update --image`, and the deploy sends the replaced image under a new tag.
+    ReplacedByHand,
     /// Another deploy has replaced it, or there is no task to lose.
     Other,
 }
@@ -75,6 +79,10 @@ pub(super) fn note(pair: &ServicePair, change: &Change) -> Option<ServiceNote> {
         } else {
             ServiceNote::RolledBack
         });
+    }
+    if brings_back_replaced_image(pair) {
+        let kind = RetryKind::ReplacedByHand;
+        return Some(ServiceNote::Retry(Retry { error: String::new(), kind }));
     }
     stops_last_working_task(pair, versions).then_some(ServiceNote::StopsLastWorkingTask)
 }
@@ -175,13 +183,54 @@ fn is_deployed(pair: &ServicePair, version: &TaskSpec) -> bool {
     // Ports belong to the service, and repair no task.
     let mut new = pair.new.clone();
     new.endpoint_spec = pair.old.made_from(version).endpoint_spec;
-    if is_retagged(pair, version) {
-        new.task_template.container_spec.image.clone_from(&version.container_spec.image);
+    let is_same = |new: &ServiceSpec| {
+        let compared = compare_template(pair.old, version, new);
+        compared.effect != Effect::Replace
+            && shortfall::constraints(&compared.spec) == pair.constraints()
+    };
+    if !is_retagged(pair, version) {
+        return is_same(&new);
     }
 
-    let compared = compare_template(pair.old, version, &new);
-    compared.effect != Effect::Replace
-        && shortfall::constraints(&compared.spec) == pair.constraints()
+    let old_image = &version.container_spec.image;
+    new.task_template.container_spec.image.clone_from(old_image);
+    if is_same(&new) {
+        return true;
+    }
+
+    let new_image = &pair.new.task_template.container_spec.image;
+    image::tag(new_image).zip(image::tag(old_image)).is_some_and(|(new_tag, old_tag)| {
+        replace_tag(&mut new.task_template.container_spec, new_tag, old_tag);
+        is_same(&new)
+    })
+}
+
+/// Replaces a tag at the end of variables and labels. A job that tags every commit often passes the tag to the program
+/// too, as in `RELEASE=shop@${TAG}`, which repairs nothing.
+fn replace_tag(container: &mut ContainerSpec, from: &str, to: &str) {
+    for text in container.env.iter_mut().chain(container.labels.values_mut()) {
+        if let Some(start) = text.strip_suffix(from)
+            && !start.ends_with(char::is_alphanumeric)
+        {
+            *text = format!("{start}{to}");
+        }
+    }
+}
+
+/// Whether someone has replaced the image of the last deploy by hand, and this deploy sends it under a new tag. With
+/// the old tag, it is reported as a manual change that the deploy overwrites.
+fn brings_back_replaced_image(pair: &ServicePair) -> bool {
+    let Some(previous) = &pair.old.previous else { return false };
+    // `docker service update` leaves the label as the last deploy wrote it.
+    let Some(deployed_image) = pair.old.spec.labels.get(IMAGE_LABEL) else { return false };
+    let has_deployed_image = |spec: &ServiceSpec| {
+        spec.task_template.container_spec.image.split('@').next() == Some(deployed_image.as_str())
+    };
+
+    has_deployed_image(previous)
+        && !has_deployed_image(&pair.old.spec)
+        && is_retagged(pair, &previous.task_template)
+        && is_deployed(pair, &previous.task_template)
 }
 
 fn was_rolled_back(pair: &ServicePair) -> bool {
