@@ -95,7 +95,7 @@ use crate::models::services::{
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::rollout::partial_release::PartialRelease;
-use crate::rules::rollout::prospect::changes_tasks;
+use crate::rules::rollout::prospect::{callees_in_other_stacks, changes_tasks};
 use crate::rules::rollout::restarts::{RestartedService, SEE_STEPS};
 use crate::rules::shared::clusters::store;
 use crate::rules::shared::order::Dependencies;
@@ -147,7 +147,11 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         let is_down_now = diff.running.services.get(database).is_some_and(RunningService::is_down);
         let mut harmed = other_restarts
             .iter()
-            .filter(|caller| dependencies.needs_of(&caller.change.name).any(|it| it == database))
+            .filter(|caller| {
+                let name = &caller.change.name;
+                dependencies.needs_of(name).any(|it| it == database)
+                    || is_down_now && callees_in_other_stacks(name, diff).any(|it| it == database)
+            })
             .filter(|caller| !is_down_now || replaces_working_version(caller, diff))
             .filter_map(|it| Some((it.service, lasting_impact(it, outage, stack)?)));
         let Some((caller, impact)) = harmed.next() else { continue };

@@ -7,7 +7,9 @@ use swarm_plan_core::cluster::running::RunningService;
 use swarm_plan_core::image::{self, RecognizedImage};
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::swarm::lifetime::is_migration;
+use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
+use swarm_plan_core::swarm::lifetime::{calls, is_migration};
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::message_format::backticked;
 use crate::rules::framework::rule::RuleContext;
@@ -52,7 +54,7 @@ impl RecoveryProspect {
             });
         }
 
-        let called = called_services(&change.name, context);
+        let called = called_services(&change.name, diff, context);
         let others =
             diff.changes().filter(|it| it.object == Object::Service && it.name != change.name);
         let changed = others.filter(|it| it.outcome == Outcome::Create || changes_tasks(it));
@@ -75,7 +77,7 @@ impl RecoveryProspect {
 pub(super) fn down_callee(caller: &str, diff: &Diff, context: &RuleContext) -> Option<String> {
     let is_changed = |name: &str| diff.changes().any(|it| it.name == name && changes_tasks(it));
     let is_down = |name: &str| diff.running.services.get(name).is_some_and(RunningService::is_down);
-    called_services(caller, context)
+    called_services(caller, diff, context)
         .into_iter()
         .find(|it| it != caller && is_down(it) && !is_changed(it))
 }
@@ -106,15 +108,39 @@ pub(super) fn changes_tasks(change: &Change) -> bool {
 }
 
 /// Returns the full names of the services that `caller` depends on, also through others.
-fn called_services(caller: &str, context: &RuleContext) -> BTreeSet<String> {
+fn called_services(caller: &str, diff: &Diff, context: &RuleContext) -> BTreeSet<String> {
+    let namespace = Namespace(diff.name);
     let mut reached = BTreeSet::new();
     let mut pending = vec![caller.to_owned()];
     while let Some(name) = pending.pop() {
         let calls = context.calls().iter().filter(|it| it.caller.full_name() == name);
         let targets = calls.filter_map(|it| Some(it.target()?.service.full_name()));
-        pending.extend(targets.filter(|it| reached.insert(it.clone())));
+        let service = namespace.key_of(&name).and_then(|key| context.stack()?.service(key));
+        let declared = service.into_iter().flat_map(|it| &it.depends_on);
+        let needed = targets
+            .chain(declared.map(|it| namespace.qualify(it)))
+            .chain(callees_in_other_stacks(&name, diff).map(str::to_owned));
+        pending.extend(needed.filter(|it| reached.insert(it.clone())));
     }
     reached
+}
+
+/// Returns the full names of the running services of other stacks whose address is in the new spec of `caller`. Their
+/// files can be in another repository, so that only the swarm shows what the address means.
+pub(super) fn callees_in_other_stacks<'a>(
+    caller: &str,
+    diff: &'a Diff,
+) -> impl Iterator<Item = &'a str> + use<'a> {
+    let key = Namespace(diff.name).key_of(caller).filter(|_| diff.running.is_whole);
+    let spec = key.and_then(|it| diff.specs.services.get(it));
+    let (running, stack) = (diff.running, diff.name);
+
+    spec.into_iter().flat_map(move |spec| {
+        let all = running.services.values().map(|it| &it.spec);
+        all.filter(move |it| it.labels.get(NAMESPACE_LABEL).is_none_or(|it| it != stack))
+            .filter(move |it| calls(spec, it))
+            .map(|it| it.name.as_str())
+    })
 }
 
 /// Whether a changed service does not exist yet, is down, or gets other networks or aliases.
