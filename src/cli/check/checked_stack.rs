@@ -91,8 +91,12 @@ impl CheckedStack {
 
     /// Returns the stack as a part of a report.
     pub(super) fn reported(&self) -> ReportedStack<'_> {
-        let deploy =
-            ReportedDeploy { label: &self.report.label, tool: self.tool, evidence: self.evidence };
+        let deploy = ReportedDeploy {
+            label: &self.report.label,
+            tool: self.tool,
+            evidence: self.evidence,
+            dead_workers: &self.report.dead_workers,
+        };
         ReportedStack::of_deploy(
             self.summary_view(),
             &self.report,

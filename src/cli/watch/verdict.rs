@@ -2,7 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use swarm_plan_core::cluster::running::RunningService;
 use swarm_plan_core::cluster::{Cluster, NodeStatus, TaskState};
+use swarm_plan_core::swarm::lifetime::calls;
 use swarm_plan_core::watch::State;
 
 use crate::analysis::pending_tasks;
@@ -165,24 +167,31 @@ pub(super) fn remarks(
     notes
 }
 
-/// Returns a note for each node that went down with a task of a service that has not converged.
+/// Returns a note for each node that went down with a task of a service that has not converged, or of a service that is
+/// down and that such a one calls.
 fn dead_nodes(end: &WatchEnd, evidence: &WatchEvidence) -> Vec<WatchNote> {
-    let mut unconverged = end.unconverged();
-    // The reasons for a pending task already name the nodes that are down.
-    unconverged.retain(|it| !evidence.refusals.contains_key(&it.service));
-    let has_lost_task = |service: &str, node: &str| {
-        let tasks = evidence.state.running.services.get(service).and_then(|it| it.tasks.as_ref());
-        tasks
-            .iter()
-            .flat_map(|it| &it.all)
-            .any(|it| it.node == node && it.state == TaskState::Orphaned)
+    let services = &evidence.state.running.services;
+    let unconverged: Vec<_> =
+        end.unconverged().iter().filter_map(|it| services.get(&it.service)).collect();
+    let is_involved = |service: &RunningService| {
+        unconverged.iter().any(|it| {
+            it.spec.name == service.spec.name || calls(&it.spec, &service.spec) && service.is_down()
+        })
     };
+    // The reasons for a pending task already name the nodes that are down.
+    let involved: Vec<_> = services
+        .values()
+        .filter(|it| !evidence.refusals.contains_key(&it.spec.name) && is_involved(it))
+        .collect();
 
     let mut notes = Vec::new();
     for node in evidence.state.cluster.nodes.iter().filter(|it| it.state.value == NodeStatus::Down)
     {
-        let affected = unconverged.iter().filter(|it| has_lost_task(&it.service, &node.id.value));
-        let services: Vec<_> = affected.map(|it| it.service.clone()).collect();
+        let affected = involved.iter().filter(|service| {
+            let mut tasks = service.tasks.iter().flat_map(|it| &it.all);
+            tasks.any(|it| it.node == node.id.value && it.state == TaskState::Orphaned)
+        });
+        let services: Vec<_> = affected.map(|it| it.spec.name.clone()).collect();
         if !services.is_empty() {
             notes.push(WatchNote::DeadNode { node: node.name.value.clone(), services });
         }

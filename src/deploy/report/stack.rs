@@ -4,9 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::{Arc, OnceLock};
 
+use swarm_plan_core::cluster::{Cluster, NodeStatus};
 use swarm_plan_core::hidden::{MaskingClues, Redactions};
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::StackProblemDetails;
+use swarm_plan_core::value::constraint::Role;
 
 use crate::analysis::AnalyzedDeploy;
 use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
@@ -39,6 +41,8 @@ pub(crate) struct StackReport {
     /// The impacts of its change that comments silence without naming them.
     pub unnamed_impacts: Vec<Diagnostic>,
     pub not_checked: NotChecked,
+    /// The names of the workers that are down in its running swarm.
+    pub dead_workers: Vec<String>,
     /// How many options and files of its proxies were not read.
     pub unread_routing: usize,
     /// The keys of its services; `None` if a mistake may hide some.
@@ -112,6 +116,7 @@ impl StackReport {
             silenced: std::mem::take(&mut analysis.report.silenced),
             unnamed_impacts: std::mem::take(&mut analysis.report.unnamed_impacts),
             not_checked,
+            dead_workers: inputs.cluster.as_deref().map(dead_workers).unwrap_or_default(),
             unread_routing: traefik::unread_parts(stack),
             // Invalid YAML can hide services, so the list is then unknown.
             services: (!has_syntax_error).then(|| services.collect()),
@@ -178,4 +183,16 @@ fn name_running_services(findings: &mut [TrackedFinding], stack_name: &str) {
             finding.note(format!("This is the running service `{stack_name}_{service}`."));
         }
     }
+}
+
+/// Returns the names of the workers that a running swarm lists as down. A manager that is down has its own finding.
+fn dead_workers(cluster: &Cluster) -> Vec<String> {
+    if !cluster.running.as_ref().is_some_and(|it| it.is_whole) {
+        return Vec::new();
+    }
+
+    let lost = cluster.down_nodes().map(|it| &cluster.nodes[it]);
+    lost.filter(|it| it.role.value == Role::Worker && it.state.value == NodeStatus::Down)
+        .map(|it| it.name.value.clone())
+        .collect()
 }

@@ -89,6 +89,8 @@ pub(crate) struct ReportedDeploy<'a> {
     pub label: &'a str,
     pub tool: Tool,
     pub evidence: DeployEvidence,
+    /// The names of the workers that are down in its running swarm.
+    pub dead_workers: &'a [String],
 }
 
 /// A handle to one finding of a [`CheckReport`], with which `check` and the hook count, group and select findings.

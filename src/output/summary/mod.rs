@@ -131,6 +131,7 @@ fn stacks_with(report: &CheckReport, is_wanted: impl Fn(&ListedFinding) -> bool)
 fn sentences_on_all(report: &CheckReport, gaps: &NotChecked) -> Vec<String> {
     let mut sentences = Vec::from_iter(suppressed(report));
     sentences.extend(highlights::sentence(report));
+    sentences.extend(dead_workers(report));
     // With `-v`, a table has every gap.
     if !report.options.shows_all {
         sentences.extend(not_checked::unread_inputs(gaps));
@@ -140,6 +141,17 @@ fn sentences_on_all(report: &CheckReport, gaps: &NotChecked) -> Vec<String> {
         }
     }
     sentences
+}
+
+/// Names the workers that are down. If Swarm has replaced their tasks, no finding does.
+fn dead_workers(report: &CheckReport) -> Option<String> {
+    let deploys = report.stacks.iter().filter_map(|it| it.deploy);
+    let names: IndexSet<&String> = deploys.flat_map(|it| it.dead_workers).collect();
+    match Vec::from_iter(names).as_slice() {
+        [] => None,
+        [name] => Some(format!("The worker {name} is down.")),
+        names => Some(format!("The workers {} are down.", join_abbreviated(names))),
+    }
 }
 
 /// Collects the changed inputs that were not understood.
