@@ -163,7 +163,7 @@ impl ReviewedComparison<'_> {
             _ if matches!(words::scaling(change), Some((0, 1..))) => {
                 self.with_failure(change, Effect::new(EffectKind::Starts, "{will} start"))
             }
-            Outcome::Restart if self.starts_from_nothing(change) => with_scaling(
+            _ if self.starts_from_nothing(change) => with_scaling(
                 change,
                 self.with_failure(change, Effect::new(EffectKind::Starts, "{will} start")),
             ),

@@ -1,6 +1,6 @@
 //! Tells whether an update has running tasks to stop. If it has none, or keeps them, no caller notices it.
 
-use swarm_plan_core::plan::diff::{Change, Remark, RetryKind};
+use swarm_plan_core::plan::diff::{Change, Outcome, Remark, RetryKind, ServiceNote};
 use swarm_plan_core::swarm::lifetime::has_health_check;
 
 use crate::output::diff::ReviewedComparison;
@@ -9,9 +9,17 @@ use crate::rules;
 impl ReviewedComparison<'_> {
     /// Whether a server gets new tasks, and the swarm shows that none of its tasks is running.
     pub(super) fn starts_from_nothing(&self, change: &Change) -> bool {
+        let gets_new_nodes =
+            |it: &ServiceNote| matches!(it, ServiceNote::GlobalTasks { started: 1.., .. });
+        (change.outcome == Outcome::Restart || change.service_notes.iter().any(gets_new_nodes))
+            && self.is_down_already(change)
+            && !change.remarks.contains(&Remark::RunsAgain)
+    }
+
+    /// Whether the swarm shows that no task of a service works, so that its callers have nothing to lose.
+    pub(super) fn is_down_already(&self, change: &Change) -> bool {
         let running = self.diff.running.services.get(&change.name);
         running.is_some_and(|it| it.tasks.is_some() && it.is_down())
-            && !change.remarks.contains(&Remark::RunsAgain)
     }
 
     /// Whether the old tasks outlast an update whose new tasks fail. With `start-first`, Swarm stops an old task only

@@ -266,7 +266,10 @@ impl RowBuilder<'_> {
             // If the new tasks fail while the old ones keep running, callers notice nothing.
             let fails_unnoticed =
                 row.effect.kind == EffectKind::Fails && self.reviewed.keeps_old_tasks(change);
-            if row.effect.kind.is_noticed() && !fails_unnoticed {
+            if row.effect.kind.is_noticed()
+                && !fails_unnoticed
+                && !self.reviewed.is_down_already(change)
+            {
                 row.affected = self.affected_by(change, image);
             }
             let is_slow = || self.reviewed.forecast(change).is_some_and(|it| it.is_slow());
