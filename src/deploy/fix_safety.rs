@@ -3,6 +3,7 @@
 //! A finding belongs to one stack with one set of variables. Its fix also reaches the other stacks that use the file,
 //! and deploys from a shell in which other variables are set.
 
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
@@ -27,7 +28,7 @@ use crate::rules::framework::diagnostic::Diagnostic;
 pub(crate) struct FixSafetyGuard<'a> {
     deploys: Vec<&'a StackDeploy>,
     workspace: Workspace,
-    /// For the [`real_path`] of each stack file, the indexes of the `deploys` that use it.
+    /// For the [`real_path`] of each stack file, or file that Compose pulls in, the indexes of the `deploys` that use it.
     users: OnceLock<FxHashMap<PathBuf, Vec<usize>>>,
 }
 
@@ -105,8 +106,9 @@ impl<'a> FixSafetyGuard<'a> {
     fn users_by_file(&self) -> FxHashMap<PathBuf, Vec<usize>> {
         let mut users: FxHashMap<_, Vec<_>> = FxHashMap::default();
         for (index, deploy) in self.deploys.iter().enumerate() {
-            for file in &deploy.source.files {
-                users.entry(real_path(file)).or_default().push(index);
+            let files = deploy.source.files.iter().chain(&deploy.source.parts);
+            for path in files.map(|it| real_path(it)).collect::<BTreeSet<_>>() {
+                users.entry(path).or_default().push(index);
             }
         }
         users
@@ -116,16 +118,27 @@ impl<'a> FixSafetyGuard<'a> {
 /// A stack that uses files of the stack that is being fixed. It can be that stack itself.
 struct AffectedStack<'a> {
     inputs: &'a DeployInputs,
-    /// For each of these files, its ID in this stack and its ID in the stack that is being fixed.
+    /// The sources of `inputs`, and the files that Compose pulls in with `extends` or `include`.
+    sources: Cow<'a, Sources>,
+    /// For each shared file, its ID in this stack and its ID in the stack that is being fixed.
     shared_files: Vec<(SourceId, SourceId)>,
 }
 
 impl<'a> AffectedStack<'a> {
     fn new(inputs: &'a DeployInputs, being_fixed: &DeployInputs) -> Self {
+        let mut sources = Cow::Borrowed(&inputs.sources);
+        if !inputs.deploy.source.parts.is_empty() {
+            // Loading adds the parts to the sources. Later loads take them from there, and so see the edits.
+            let context = DeployContext { depth: PreparationDepth::Specs, ..inputs.context() };
+            prepare(sources.to_mut(), context);
+        }
+
         let fixed_files: FxHashMap<_, _> = stack_files(being_fixed).collect();
-        let shared =
-            stack_files(inputs).filter_map(|(path, file)| Some((file, *fixed_files.get(&path)?)));
-        Self { inputs, shared_files: shared.collect() }
+        let shared = sources.all().filter_map(|(file, source)| {
+            Some((file, *fixed_files.get(&real_path(Path::new(&source.name)))?))
+        });
+        let shared_files = shared.collect();
+        Self { inputs, sources, shared_files }
     }
 
     /// Tests the fixes against a deploy with this `environment`. In a note, `condition` follows the name of the stack.
@@ -203,7 +216,7 @@ impl<'a> AffectedStack<'a> {
 
     /// Returns the sources of this stack, with the shared files as they are in `texts`.
     fn sources(&self, texts: &Sources) -> Sources {
-        let mut sources = self.inputs.sources.clone();
+        let mut sources = Sources::clone(&self.sources);
         for &(own, fixed) in &self.shared_files {
             sources.replace(own, texts.get(fixed).text.as_str());
         }

@@ -26,6 +26,8 @@ use crate::repository::disk;
 pub(crate) struct DeploySource {
     /// The stack files, in the order in which they are merged.
     pub files: Vec<PathBuf>,
+    /// The absolute paths of the files that Compose pulls into the stack with `extends` or `include`.
+    pub parts: Vec<PathBuf>,
     /// The text of the only stack file, if it was exported from a running stack.
     pub exported: Option<Arc<str>>,
     /// The name of the stack; `None` if it has to be guessed from the directory.
@@ -96,6 +98,7 @@ impl DeploySource {
         let mut source = Self {
             node_signs: project.node_signs(stack, &facts),
             files: absolute(&stack.files),
+            parts: facts.parts.iter().map(|path| project.path(path)).collect(),
             name: stack.name.clone(),
             id: Some(facts.id),
             qualifier: facts.qualifier,

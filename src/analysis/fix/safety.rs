@@ -20,6 +20,9 @@ pub(crate) struct DeployResult {
     specs: Specs,
     /// The replicas and the health check command of each service. Its spec omits them if `mode` or `disable` is unknown.
     dependent_values: BTreeMap<String, (Option<u64>, Vec<String>)>,
+    /// The key path and the name of each variable in a list item. The specs don't show what an unknown item brings
+    /// with it, such as the content of `env_file: ["${FILE}"]`, so an edit that drops one might change the deploy.
+    variables_in_lists: BTreeSet<(Vec<String>, String)>,
     /// The location of each reason to reject the stack, or `None` if it is in a file that the fixes don't know.
     rejections: Vec<Option<Span>>,
 }
@@ -41,8 +44,11 @@ impl DeployResult {
             (service.name.value.clone(), (replicas, test.collect()))
         });
 
+        let in_lists = stack.variables.iter().filter(|it| it.path.iter().any(|key| key == "[]"));
+
         Self {
             specs,
+            variables_in_lists: in_lists.map(|it| (it.path.clone(), it.name.clone())).collect(),
             dependent_values: dependent_values.collect(),
             rejections: rejections(stack).map(|it| translate(it.span)).collect(),
         }
@@ -54,6 +60,7 @@ impl DeployResult {
         let adds_rejection = self.rejections.len() > before.rejections.len();
         self.specs == before.specs
             && self.dependent_values == before.dependent_values
+            && self.variables_in_lists == before.variables_in_lists
             && !adds_rejection
     }
 }

@@ -42,7 +42,7 @@ pub(crate) struct DeployFacts {
     /// The names of the files in which the stack is saved on its way to Docker.
     pub(crate) saved_as: Vec<String>,
     /// The files that Compose pulls into the stack with `extends` or `include`.
-    pub(super) parts: BTreeSet<String>,
+    pub(crate) parts: BTreeSet<String>,
 }
 
 /// The keys of a `[[stacks]]` entry that say how its stack is deployed.
