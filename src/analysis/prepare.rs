@@ -342,11 +342,12 @@ fn read_surroundings(stack: &mut Stack, context: &DeployContext) {
         request.cluster.and_then(|it| it.settings.data_path_port.as_ref()).map(|it| it.value);
 }
 
-/// Returns the networks that services use without declaring them, and that exist when the deploy starts.
+/// Returns the networks that services use without declaring them, and that the swarm has or a script creates.
 fn existing_undeclared_networks(stack: &Stack, context: &DeployContext) -> Vec<String> {
     let exists = |name: &String| {
         context.request.existing.networks.as_ref().is_some_and(|it| it.contains_key(name))
             || context.method.created_objects.contains(&(Object::Network, name.clone()))
+            || context.method.builds.created.contains(&(Object::Network.word(), name.clone()))
     };
     let networks = stack.problems.iter().filter_map(|problem| match &problem.fact {
         StackProblemDetails::Undefined { object: Object::Network, name, .. } if exists(name) => {

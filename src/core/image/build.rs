@@ -34,7 +34,7 @@ pub struct Builds {
     pub unpushed: Vec<String>,
     /// The full names of the services that the deploy also updates by command, with `*` for each unknown part.
     pub updated_services: Vec<String>,
-    /// What any script creates: `secret` or `config`, and the name with `*` for each unknown part.
+    /// What any script creates: `secret`, `config` or `network`, and the name with `*` for each unknown part.
     pub created: Arc<Vec<(&'static str, String)>>,
     /// The names, without directories, of the files that any script edits or renders, with `*` for each unknown part.
     pub rewritten: Arc<Vec<String>>,

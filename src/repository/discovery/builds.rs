@@ -43,14 +43,14 @@ pub(super) struct BuildCommand {
     pub(super) pushes: bool,
 }
 
-/// Whether a text has a command that builds or pushes an image, or creates a secret or a config.
+/// Whether a text has a command that builds or pushes an image, or creates a secret, a config or a network.
 pub(super) fn mentions_build(text: &str) -> bool {
     const DOCKER: &str = "docker ";
     let starts = memchr::memmem::find_iter(text.as_bytes(), DOCKER);
     let mut commands = starts.map(|at| &text[at + DOCKER.len()..]);
     commands.any(|command| {
         let command = command.trim_start_matches("image ");
-        ["build", "config create", "push", "secret create"]
+        ["build", "config create", "network create", "push", "secret create"]
             .iter()
             .any(|word| command.starts_with(word))
     })

@@ -155,6 +155,7 @@ impl ShellInterpreter<'_, '_> {
         let is_for_swarm = kinds.iter().any(|it| it == "overlay" || it == "swarm");
 
         if is_for_swarm && let Some(name) = positionals(&words[at..], &WITH_VALUE).pop() {
+            self.facts.builds.create(Object::Network.word(), name);
             self.facts.create(state, Object::Network, name);
         }
     }
