@@ -97,7 +97,7 @@ pub struct StackContext {
     pub is_deployed_by_powershell: bool,
     /// The variables to which the deploy gives a value that the repository does not have. Empty unless it builds an image.
     pub given_variables: Vec<String>,
-    /// The networks that services use without declaring them, and that the swarm has or the deploy script creates.
+    /// The networks that services use without declaring them, and that the swarm has or a script creates.
     pub existing_undeclared_networks: Vec<String>,
     /// A relative path that works, for the location of each missing file that exists further up in the repository.
     pub files_in_parents: BTreeMap<Span, String>,
@@ -227,13 +227,17 @@ fn find_in_parents(missing: &str, stack: &Stack, disk: &dyn Files) -> Option<Str
 
     let repository = stack.unknown.files.repository.as_ref();
     let parents = directory.ancestors().skip(1).take(MAX_PARENTS);
-    let index = parents
+    let path = parents
         .take_while(|parent| repository.is_none_or(|root| parent.starts_with(root)))
-        .position(|parent| disk.size(&parent.join(relative)).is_ok())?;
-    Some(
-        "../".repeat(index + 1)
-            + &relative.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/"),
-    )
+        .map(|parent| parent.join(relative))
+        .find(|path| disk.size(path).is_ok())?;
+
+    // `./stacks/site.conf` in `stacks/shop.yml` becomes `./site.conf`, and not `../stacks/site.conf`.
+    let mut ancestors = directory.ancestors().enumerate();
+    let (steps, rest) =
+        ancestors.find_map(|(steps, it)| Some((steps, path.strip_prefix(it).ok()?)))?;
+    let start = if steps == 0 { "./".to_owned() } else { "../".repeat(steps) };
+    Some(start + &rest.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/"))
 }
 
 /// The most parent directories in which a missing file is looked for.
