@@ -7,7 +7,9 @@ use crate::shell::{CommandLine, ProgramInvocation, program_name};
 use crate::source::Named;
 use crate::stack::Service;
 use crate::stack::field::known_items;
+use crate::swarm::convert::NAMESPACE_LABEL;
 use crate::swarm::spec::ServiceSpec;
+use crate::value::namespace::Namespace;
 
 /// How long the program of a service is meant to run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -22,7 +24,7 @@ pub enum Lifetime {
 
 /// What a stack file or a spec says about a program.
 struct LifetimeClues<'a> {
-    /// The name of the service, with or without that of its stack.
+    /// The name of the service, without that of its stack.
     name: &'a str,
     /// Whether it is a job of Swarm, or one that swarm-cronjob starts.
     is_job: bool,
@@ -42,8 +44,9 @@ impl Lifetime {
     /// Judges a service of a swarm. `all` are the services that may connect to it.
     pub fn of_spec<'a>(spec: &ServiceSpec, all: impl IntoIterator<Item = &'a ServiceSpec>) -> Self {
         let container = &spec.task_template.container_spec;
+        let stack = spec.labels.get(NAMESPACE_LABEL);
         let signs = LifetimeClues {
-            name: &spec.name,
+            name: stack.map_or(spec.name.as_str(), |it| Namespace(it).strip(&spec.name)),
             is_job: spec.mode.is_job() || is_cron_job(spec),
             image: &container.image,
             entrypoint: container.command.iter().map(String::as_str).collect(),
@@ -93,7 +96,14 @@ impl<'a> LifetimeClues<'a> {
 
     /// Whether its name or its last command is that of a migration.
     fn migrates(&self) -> bool {
-        names_migration(self.name) || migration_word(&self.words()).is_some()
+        let words = self.words();
+        // A service is often named after its daemon, as `account-migration` is after `account-migration.js`.
+        let may_be_daemon =
+            || operands(&words).iter().any(|(name, _)| names_server(name) || names_migration(name));
+
+        migration_word(&words).is_some()
+            || runs_migration(self.name)
+            || names_migration(self.name) && !may_be_daemon()
     }
 
     fn words(&self) -> Vec<&'a str> {
@@ -152,42 +162,40 @@ pub fn ending_word(service: &Named<Service>, is_called: impl FnOnce() -> bool) -
 /// A migration is meant to exit, so its end is not a failure. The index is into `words`, where a whole `sh -c`
 /// script is one word.
 fn migration_word(words: &[&str]) -> Option<usize> {
-    const SERVING: [&str; 12] = [
-        "consume",
-        "consumer",
-        "daemon",
-        "listen",
-        "runserver",
-        "serve",
-        "server",
-        "start",
-        "subscribe",
-        "wait",
-        "watch",
-        "worker",
-    ];
+    let operands = operands(words);
+    // A command such as `npm run migrate-and-start` keeps running after the migration.
+    if operands.iter().any(|(name, _)| names_server(name)) {
+        return None;
+    }
+    operands.into_iter().find(|(name, _)| runs_migration(name)).map(|(_, item)| item)
+}
 
+/// Returns the program and the operands of the container's last command, without their directories. Each has the
+/// index of its item in `words`.
+fn operands(words: &[&str]) -> Vec<(String, usize)> {
     let line = CommandLine::of(words);
-    let command = &last_command(&line)?.words;
     // Whatever precedes `--` only starts the rest, as `wait-for db --` does.
-    let command = command.rsplit(|it| it.text == "--").find(|it| !it.is_empty())?;
+    let command = last_command(&line)
+        .and_then(|it| it.words.rsplit(|word| word.text == "--").find(|part| !part.is_empty()))
+        .unwrap_or_default();
 
     // A server can have an option such as `--migrate`, or `--dir migrations`.
     let takes_value = |word: &str| {
         word.starts_with('-') && !word.contains('=') && !["-m", "-s", "--silent"].contains(&word)
     };
-    let operands: Vec<_> = (0..command.len())
+    (0..command.len())
         .filter(|&at| !command[at].text.starts_with('-'))
         .filter(|&at| at == 0 || !takes_value(&command[at - 1].text))
-        .map(|at| (program_name(&command[at].text), command[at].item))
-        .collect();
+        .map(|at| (program_name(&command[at].text).to_owned(), command[at].item))
+        .collect()
+}
 
-    // A command such as `npm run migrate-and-start` keeps running after the migration.
-    let serves = |name: &str| name.split(NAME_SEPARATORS).any(|it| SERVING.contains(&it));
-    if operands.iter().any(|(name, _)| serves(name)) {
-        return None;
-    }
-    operands.into_iter().find(|(name, _)| runs_migration(name)).map(|(_, item)| item)
+/// Whether a word of a command says that it keeps running, as `consume` and `start-server.sh` do.
+fn names_server(name: &str) -> bool {
+    const SERVING: &str =
+        "consume consumer daemon listen runserver serve server start subscribe wait watch worker";
+
+    name.split(NAME_SEPARATORS).any(|part| SERVING.split(' ').any(|it| it == part))
 }
 
 /// The characters between the words of a name such as `db:migrate` or `run-migrations.sh`.
