@@ -71,33 +71,44 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(command) = HealthCommand::for_service(service, stack) else { return };
-    if is_next_server_on_hostname(service, stack) {
-        check_next_server(&command, context);
-    } else {
-        check_ipv6(service, &command, stack, context);
+    match next_server_on_hostname(service, stack) {
+        Some(assumption) => check_next_server(&command, assumption, context),
+        None => check_ipv6(service, &command, stack, context),
     }
 }
 
-/// Whether a service runs the standalone server of Next.js, and nothing replaces the `HOSTNAME` that Docker sets.
-fn is_next_server_on_hostname(service: &Named<Service>, stack: &Stack) -> bool {
-    let Some(dockerfile) = stack.images.dockerfile(service) else { return false };
-    let line = start_command(service, dockerfile);
-    let programs: Vec<_> = line.split_whitespace().map(program_name).collect();
-    let runs_server = programs.contains(&"server.js")
-        && (dockerfile.has_next_server || line.contains(".next/standalone"));
+/// Returns how sure it is that a service runs the standalone server of Next.js, and that nothing replaces the
+/// `HOSTNAME` that Docker sets. `None` if there is no sign of that.
+fn next_server_on_hostname(service: &Named<Service>, stack: &Stack) -> Option<Assumption> {
+    let unread = ImageConfig::default();
+    let dockerfile = stack.images.dockerfile(service);
+    let config = dockerfile.unwrap_or(&unread);
 
-    // A start script or a private base image can set the variable too.
+    let line = start_command(service, config);
+    let programs: Vec<_> = line.split_whitespace().map(program_name).collect();
+    let runs_server = programs.iter().any(|it| matches!(*it, "server" | "server.js"))
+        && (config.has_next_server || line.contains(".next/standalone"));
+
+    // A start script can set the variable too.
     let has_script = programs.iter().any(|it| it.contains(".sh") || it.contains("entrypoint"));
-    let base = dockerfile.base.as_deref().map(image::image_repository_name).unwrap_or_default();
-    let has_plain_base = base.contains("distroless")
-        || matches!(program_name(base), "alpine" | "bun" | "debian" | "node" | "ubuntu");
     let may_set_variable = line.contains("HOSTNAME")
-        || dockerfile.environment.contains_key("HOSTNAME")
+        || config.environment.contains_key("HOSTNAME")
         || service.environment.iter().any(|it| it.name.value == "HOSTNAME")
         || services::has_unknown_variable(service)
         || FieldValue::of(&service.hostname).may_be(|it| it == "0.0.0.0" || it == "localhost");
+    if !runs_server || has_script || may_set_variable {
+        return None;
+    }
 
-    runs_server && has_plain_base && !has_script && !may_set_variable
+    // So can a private image whose Dockerfile we don't have.
+    let base = match dockerfile {
+        Some(dockerfile) => dockerfile.base.as_deref(),
+        None => services::resolved_image_text(service).map(|it| it.value.as_str()),
+    };
+    let base = base.map(image::image_repository_name).unwrap_or_default();
+    let is_plain = base.contains("distroless")
+        || matches!(program_name(base), "alpine" | "bun" | "debian" | "node" | "ubuntu");
+    Some(if is_plain { Assumption::Likely } else { Assumption::Possible })
 }
 
 /// Returns the entrypoint and the command of a container, joined by spaces.
@@ -112,7 +123,7 @@ fn start_command(service: &Service, dockerfile: &ImageConfig) -> String {
 }
 
 /// Reports a check that looks for Next.js on a loopback address.
-fn check_next_server(command: &HealthCommand, context: &mut RuleContext) {
+fn check_next_server(command: &HealthCommand, assumption: Assumption, context: &mut RuleContext) {
     // The address is often inside JavaScript, as in `node -e "fetch('http://localhost:3000')"`.
     let loopback = ["localhost", "127.0.0.1", "0.0.0.0", "[::1]"]
         .into_iter()
@@ -126,7 +137,7 @@ fn check_next_server(command: &HealthCommand, context: &mut RuleContext) {
     let second_step = if may_use_ipv6 { "\nuse `127.0.0.1` in the health check" } else { "" };
     context
         .draft()
-        .assuming(Assumption::Likely)
+        .assuming(assumption)
         .report(command.place_of(host), format!("the health check connects to `{host}`, but Next.js does not listen there"))
         .note("Its standalone server listens on `HOSTNAME`, which Docker sets to the name of the container.")
         .help(format!("add `HOSTNAME: 0.0.0.0` under `environment`{second_step}"));

@@ -58,8 +58,9 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
 
 /// Returns the host of the only controller, as in `1@broker:9093`, if the health check needs a working broker.
 fn controller<'a>(service: &'a Named<Service>, stack: &Stack) -> Option<NeededHost<'a>> {
-    let voters =
-        known_setting(service, "CONTROLLER_QUORUM_VOTERS").filter(|it| !it.contains(','))?;
+    let voters = known_setting(service, "CONTROLLER_QUORUM_VOTERS")
+        .or_else(|| known_setting(service, "CONTROLLER_QUORUM_BOOTSTRAP_SERVERS"))
+        .filter(|it| !it.contains(','))?;
     let (host, controller_port) = host_and_port(voters)?;
     let command = HealthCommand::for_service(service, stack).filter(|it| !it.has_alternative())?;
 
