@@ -48,13 +48,14 @@
 
 use swarm_plan_core::image::{RecognizedImage, is_open, parse_tag_version};
 use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::execution::commands;
 use crate::models::files::may_exist;
 use crate::models::services::{
-    has_unknown_option, has_unknown_variable, published_port_location, recognized_image,
-    resolved_image_text,
+    command_line, has_unknown_option, has_unknown_variable, published_port_location,
+    recognized_image, resolved_image_text,
 };
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
@@ -96,13 +97,14 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         return;
     }
 
+    let advice = password_advice(service, &known, context);
     let serves = |it: u32| known.program().serves_data_on(it);
     for port in
         service.ports.iter().filter(|port| port.target.as_ref().is_some_and(|it| serves(it.value)))
     {
         let help = SuggestedAction::ClosePort(port, context)
             .help_with_caveats("remove the port")
-            .or(&password_advice(&known));
+            .or(&advice);
         let message = format!(
             "anyone who can reach a node can read and delete the data of {}",
             known.product.speaks
@@ -133,11 +135,17 @@ fn is_in_protected_mode(service: &Service, known: &RecognizedImage) -> bool {
 }
 
 /// Says how to give a database a password. Redis ignores variables such as `REDIS_PASSWORD`, which people try first.
-fn password_advice(known: &RecognizedImage) -> String {
+fn password_advice(service: &Service, known: &RecognizedImage, context: &RuleContext) -> String {
     let with_option = |server: &str| {
+        // Without an option such as `--appendonly yes`, Redis would start without its data.
+        let (options, reminder) = match plain_options(service, context) {
+            Some(options) => (options, ""),
+            None => (vec!["OPTIONS"], ", with your current options in place of `OPTIONS`"),
+        };
+        let start = [&[server], options.as_slice()].concat().join(" ");
         format!(
-            "read a password from a Docker secret with `command: sh -c 'exec docker-entrypoint.sh {server} \
-             --requirepass \"$$(cat /run/secrets/NAME)\"'`"
+            "read a password from a Docker secret with `command: sh -c 'exec docker-entrypoint.sh {start} \
+             --requirepass \"$$(cat /run/secrets/NAME)\"'`{reminder}"
         )
     };
     match (known.name(), known.program().origin()) {
@@ -148,4 +156,20 @@ fn password_advice(known: &RecognizedImage) -> String {
         }
         _ => "set a password from a Docker secret".to_owned(),
     }
+}
+
+/// Returns the options that a service gives to Redis, or `None` if they can't be copied into a shell command, because
+/// they need quotes, come from a variable or can hold a password.
+fn plain_options<'a>(service: &'a Service, context: &RuleContext) -> Option<Vec<&'a str>> {
+    let is_plain = |word: &Text| {
+        !word.is_empty()
+            && word.chars().all(|it| it.is_ascii_alphanumeric() || "-_./".contains(it))
+            && !["auth", "pass"].iter().any(|it| word.contains(it))
+            && !context.text(word.span()).contains('$')
+    };
+    let words = command_line(service).map(|it| it.value.as_str());
+    let options: Vec<_> = words.skip_while(|it| it.ends_with("-server")).collect();
+
+    let has_only_options = options.first().is_none_or(|it| it.starts_with("--"));
+    (has_only_options && command_line(service).all(is_plain)).then_some(options)
 }
