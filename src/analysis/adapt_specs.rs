@@ -25,9 +25,11 @@ pub(super) fn adapt(
 ) {
     images::apply(stack, specs, facts);
 
+    // The remaining steps only matter if there is an earlier state to compare with.
     let Some(running) = context.running() else { return };
     if context.is_export {
-        // A stack file cannot express all that a service can have, such as the order of its variables.
+        // The file was exported from the swarm, and nothing is deployed. It cannot express all that a service can have,
+        // such as the order of its variables, so the running specs replace its own.
         for spec in specs.services.values_mut() {
             if let Some(service) = running.services.get(&spec.name) {
                 spec.clone_from(&service.spec);
@@ -36,15 +38,18 @@ pub(super) fn adapt(
         return;
     }
 
-    // Earlier stack files have none of the things that a tool adds, so what they lose is a change.
+    // `is_whole` holds for a real swarm. A state that comes from earlier stack files has none of the things that a tool
+    // adds, so whatever the new files lack is a real change.
     if running.is_whole {
         context.method.keep_additions(specs, stack, running, context.request.stack_name);
     }
+    // Unless `--resolve-image` is `always`, Docker keeps the running image if the file's image is unchanged.
     if !context.flags.resolves_all_images() {
         keep_images(specs, running);
     }
 
-    // If a switch in the tool decides whether images are resolved, a guess could invent a restart.
+    // In some tools, a switch in the web interface decides whether images are resolved. We cannot see it, and a guess
+    // could invent a restart.
     let is_resolution_known =
         context.flags.resolve_image.is_some() || !context.method.tool().has_switches();
     if is_resolution_known {

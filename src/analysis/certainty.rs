@@ -33,8 +33,10 @@ pub(super) struct Uncertainty<'a> {
 }
 
 impl<'a> Uncertainty<'a> {
-    /// Indexes the variables of a stack whose values are uncertain, and the problems that remain whatever the unknown
-    /// inputs are.
+    /// Indexes the uncertain parts of a stack, so that `add_assumptions` can look up the span of each finding.
+    ///
+    /// A variable is uncertain if the deploy might give it another value than we have. A problem is certain if neither
+    /// another stack file nor a step before the deploy, such as `sed`, is likely to remove it.
     pub(super) fn new(stack: &'a Stack, sources: &'a Sources) -> Self {
         // The deploy might set the variable of `${PORT:-80}`, or not load the `.env` that we assume.
         let is_unset_or_assumed = |it: &VariableUse| !it.is_set || stack.assumed.contains(&it.name);
@@ -47,9 +49,11 @@ impl<'a> Uncertainty<'a> {
         // `uses_at` does a binary search.
         uses.sort_by_key(|it| it.place.span);
 
+        // For the span of each problem, record whether Docker rejects that one file before it merges any others.
         let mut problems = FxHashMap::default();
         for problem in &stack.problems {
-            // The tool that merges the files may be Compose, which understands more keys.
+            // `Step::Image` is the first step after the merge. A key that only Compose understands does not count,
+            // because Compose may be the tool that merges the files.
             let fails_before_merge =
                 problem.refusal.as_ref().is_some_and(|it| it.step < Step::Image)
                     && !rules::is_compose_only(problem);
@@ -60,7 +64,8 @@ impl<'a> Uncertainty<'a> {
         let mut typos = FxHashSet::default();
         if stack.unknown.may_be_repaired() {
             typos.extend(stack.problems.iter().filter(|it| rules::is_typo(it)).map(|it| it.span));
-            // A program that is known to get the file can still add a declaration.
+            // An undeclared network or volume counts as a typo too, unless a deploy is known to pass the file through a
+            // program, which could add the declaration.
             if stack.unknown.steps.is_empty() || stack.unknown.is_undeployed {
                 let forgotten =
                     stack.problems.iter().filter(|it| is_forgotten_declaration(it, stack));
@@ -76,7 +81,8 @@ impl<'a> Uncertainty<'a> {
     /// For example, an error about `${PORT:-99999}` assumes that the deploy leaves `PORT` unset. No severity changes
     /// here: `assumption::decide` later lowers or hides the finding.
     pub(super) fn add_assumptions(&self, findings: &mut Vec<Finding>) {
-        // These two assumptions can apply even if all variables and files are known.
+        // These two can apply even if all variables and files are known: that the stack runs where the finding matters,
+        // and that no step of the deploy, such as `sed`, repairs the file.
         for finding in findings.iter_mut() {
             let assumption = self.about_role(finding).or_else(|| self.about_steps(finding));
             finding.assumptions.extend(assumption);
@@ -92,6 +98,8 @@ impl<'a> Uncertainty<'a> {
 
         for finding in findings {
             let Some(rule) = rules::lookup(finding.rule) else {
+                // There is no built-in rule to consult. Hide the finding if it points at an unknown value, for which
+                // the model only holds a stand-in.
                 if self.stack.is_unknown(finding.span) {
                     finding.assumptions.push(Assumption::StandIn);
                 }
@@ -190,6 +198,9 @@ impl<'a> Uncertainty<'a> {
     ///
     /// It can assume that a default such as `${PORT:-80}` applies. In a *partial* stack, which seems to be merged
     /// with further files, it can also assume that those do not resolve it, as by supplying a missing `image`.
+    ///
+    /// The kind of assumption decides what happens to the finding. `NotInOtherFiles` lowers it to info. `WholeStack`
+    /// lowers it to a warning, and with `is_unseen` can hide it. `level` is the severity that the rule reported.
     fn about_unknown_inputs(&self, rule: &Rule, span: Span, level: Severity) -> Option<Assumption> {
         if rules::is_about_written_text(rule) {
             return None;
@@ -199,15 +210,18 @@ impl<'a> Uncertainty<'a> {
         }
 
         let partial = self.stack.unknown.partial.as_ref()?;
+        // Docker rejects this file before it merges any, so no other file can help.
         if self.is_fault_of_file(span) {
             return None;
         }
 
-        // Without a deploy command, the other file may just as well be a stack of its own, so warnings stay.
+        // Whether to assume that a file which we have not seen can supply anything. With `SuppliedBy`, no deploy
+        // command merges the files, and they may just as well be separate stacks. Warnings then stay, and so does the
+        // error about a network that was probably just left out of `networks`.
         let is_unseen = level == Severity::Error && !self.is_forgotten_network(span)
             || !matches!(partial, PartialStack::SuppliedBy(_));
 
-        // These would stay warnings, although the rest of the stack probably resolves them.
+        // `WholeStack` would leave these as warnings, although the rest of the stack probably resolves them.
         let is_probably_resolved = if rule.reports_absence() {
             !is_unseen && level == Severity::Warning
         } else {

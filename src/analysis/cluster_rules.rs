@@ -33,8 +33,14 @@ use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::rule::{FailureScope, Group};
 use crate::rules::framework::rule::{Rule, SimulationView, StackOnCluster, Subjects};
 
-/// Runs the placement rules on the simulation of the swarm, then the rules about changes if the running
-/// state is known. `diff` is `None` if Docker refuses the files.
+/// Runs the rules that need the nodes or the running services, and adds their findings to `found`. Does nothing if the
+/// swarm is unknown.
+///
+/// The placement rules come first: they report, for example, a constraint that no node matches. The rules about changes
+/// follow if the earlier state is known.
+///
+/// `diff` is `None` without such a state, or if Docker refuses the files. `observer` supplies what the change does
+/// beyond its specs, such as edits of mounted files. Services that have `unparsed` lines are not scheduled.
 pub(super) fn run(
     prepared: &PreparedDeploy,
     diff: Option<&Diff>,
@@ -48,6 +54,7 @@ pub(super) fn run(
     let Some(cluster) = prepared.swarm.as_deref() else { return };
     let runner = Runner { prepared, sources, scope, unparsed, refused: refused_services(stack) };
 
+    // This is `None` if the nodes are only assumed, and then nothing is simulated.
     let in_swarm = prepared.in_swarm(sources);
     let deployment = StackOnCluster {
         cluster,
@@ -69,6 +76,7 @@ pub(super) fn run(
     // An error elsewhere in the file must not hide what the rest of it changes.
     let partial_diff = if diff.is_none() { runner.diff_of_rest() } else { None };
     if let Some(diff) = diff.or(partial_diff.as_ref()) {
+        // The Git history shows which running values were changed by hand.
         let histories = manual_changes::search(prepared, diff, scope);
         found.change =
             Some(ChangeFacts { histories, ..change_facts(diff, stack, observer) }.into());
@@ -78,8 +86,10 @@ pub(super) fn run(
 
     // Whether tasks stay pending also depends on the other stacks, and on the order of the deploys.
     if let Some(in_swarm) = in_swarm {
+        // A task that only waits until an old one is replaced is not a problem.
         drop_passing_waits(in_swarm, in_swarm.simulation(), found);
         for finding in found.listed.iter_mut().filter(|it| is_of_pending(it)) {
+            // Add a note about the other stacks that take up the room.
             name_rivals(finding, in_swarm, in_swarm.simulation());
         }
         runner.check_as_last(in_swarm, deployment, found);
@@ -220,6 +230,7 @@ impl Runner<'_> {
         found: &mut CollectedFindings,
     ) {
         let context = &self.prepared.context;
+        // Skip the extra simulation if the nodes are not fully known, or if pending tasks are already reported.
         if context.is_inventory_half_read || found.listed.iter().any(is_of_pending) {
             return;
         }

@@ -13,6 +13,9 @@ use crate::analysis::DeployContext;
 /// absolute paths of those that the deploy loads.
 ///
 /// An `env_file` of a service needs no search, because Docker refuses the markers there.
+///
+/// If a commit leaves a conflict in a file such as `nginx.conf`, Docker deploys it without complaint. Files other than
+/// stack files are added to `sources`, so that the returned spans can point into them.
 pub(super) fn find(
     stack: &Stack,
     context: &DeployContext,
@@ -26,7 +29,7 @@ pub(super) fn find(
         marker_line_by_path.extend(first_line(text).map(|line| (path.into(), line)));
     }
 
-    // These have a hash because they are readable and small.
+    // These are the files of the other configs. Having a hash shows that they are readable and small.
     let configs = stack.beside.hashes.keys().filter(|it| !contents.contains_key(*it));
     for path in configs.map(Path::new).chain(env_files.iter().map(PathBuf::as_path)) {
         let Ok(Ok(text)) = context.request.disk.read(path).map(decode) else { continue };

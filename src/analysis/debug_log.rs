@@ -18,7 +18,7 @@ pub(crate) fn rule_and_location(finding: &Finding, sources: &Sources) -> String 
 }
 
 /// Logs why a finding was hidden, or has a lower severity than the one that its rule `reported`.
-pub(super) fn severity(
+pub(super) fn lowered_severity(
     finding: &JudgedFinding,
     reported: Severity,
     decision: FindingVisibility,

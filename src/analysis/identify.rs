@@ -28,16 +28,18 @@ pub(super) fn identify(
         return Vec::new();
     }
 
-    // A covered finding reappears once the one that covers it is fixed, and must not look new then.
+    // A *covered* finding is one that another makes redundant. It reappears once the other is fixed, and must not look
+    // new then, so it needs identities too.
     let covered = findings.iter().flat_map(|it| &it.covered);
     let mut paths =
         SpanPaths::new(stack, sources, findings.iter().chain(covered).map(|it| it.span));
-    let values = value_hashes(stack, environment);
+    let hashes_of_values = value_hashes(stack, environment);
     let images = image_hashes(stack);
     let mounted_files = mounted_file_hashes(stack);
 
     let mut identities_of = |finding: &mut JudgedFinding| -> Vec<FindingIdentity> {
         let span = finding.span;
+        // `marked` describes the value that the span points at, which becomes part of the identity.
         let (path, marked) = paths.locate(span, finding.service.as_deref());
         if finding.subjects.is_empty() {
             let subject = if rules::ONE_CAUSE.contains(&finding.rule) {
@@ -61,7 +63,7 @@ pub(super) fn identify(
         let identities = identities_of(&mut finding);
         TrackedFinding {
             covered_identities: finding.covered.iter_mut().map(&mut identities_of).collect(),
-            values: values_behind(&finding, &values),
+            values: values_behind(&finding, &hashes_of_values),
             ..TrackedFinding::new(finding, identities)
         }
     });

@@ -143,8 +143,10 @@ pub fn knows_tasks(cluster: &Cluster, running: &DeployedState) -> bool {
 }
 
 impl PreparedDeploy<'_> {
-    /// Returns the stack's rows in the plan of its swarm, if the swarm is known well enough. For an
-    /// assumed change, only a plan that fails is of interest.
+    /// Simulates the deploy on its swarm, and returns the part of the plan that is about this stack's services.
+    ///
+    /// Returns `None` if `scope` asks for no simulation, or if there can be no useful one: the nodes are only assumed,
+    /// Docker refuses the files, or the swarm is too large.
     fn plan(&self, sources: &Sources, scope: JudgmentScope) -> Option<Plan<'_>> {
         let PlanRequest { assumptions, is_brief } = scope.simulation?;
         let in_swarm = self.in_swarm(sources)?;
@@ -154,14 +156,18 @@ impl PreparedDeploy<'_> {
 
         let simulation = in_swarm.simulation();
         let cluster = simulation.cluster();
+        // Placement cannot be predicted if the manager forbids listing its nodes or tasks.
         if cluster.running.as_ref().is_some_and(|it| !knows_tasks(cluster, it)) {
             return None;
         }
 
+        // A brief plan simulates only the deploy itself, and has a lower size limit. `excess` is the limit for any
+        // plan.
         let is_too_slow = is_brief && simulation.size() > MAX_PLACED_IN_EDITOR;
         if is_too_slow || simulation.excess().is_some() {
             return None;
         }
+        // If we only assume that the old files are what runs, only a plan that fails is of interest.
         if scope.rules == RulesToRun::AssumedChange && simulation.ending().succeeds {
             return None;
         }
@@ -218,11 +224,14 @@ impl<'a> Trial<'a, '_> {
         DeployAnalysis { diff, plan, report }
     }
 
-    /// Runs the cluster rules and policies, decides the level of each finding, drops the redundant ones, and
-    /// applies the suppression comments.
+    /// Turns the raw findings in `self.found` into the final report of one deploy.
     ///
-    /// The order matters: assumptions decide the severities, and an ignore comment can only be called unused once all
-    /// findings are known.
+    /// It adds the findings of the cluster rules and policies, decides each severity, joins findings that have one
+    /// cause, applies the ignore comments, and gives each finding an identity. The order matters: assumptions decide
+    /// the severities, and an ignore comment can only be called unused once all findings are known.
+    ///
+    /// `diff` compares the deploy with the earlier state, if there is one. `observer` supplies what the change does
+    /// beyond its specs.
     fn report(mut self, diff: Option<&Diff>, observer: Option<ChangeObserver>) -> DeployFindings {
         let Self { prepared, sources, scope, .. } = self;
         let Request { levels, environment, stack_name, .. } = prepared.context.request;
@@ -236,6 +245,7 @@ impl<'a> Trial<'a, '_> {
         super::engine::run_on_assumed(prepared, sources, scope, &mut found);
 
         let mut findings = found.into_vec();
+        // Drop the findings and fixes that are wrong if a tool such as Compose reads the files too, or before Docker.
         super::tool_findings::adjust_findings(&mut findings, stack);
         super::tool_findings::name_deploy_command(&mut findings, prepared.context.command_location);
         let missing_objects =
@@ -248,6 +258,7 @@ impl<'a> Trial<'a, '_> {
 
         let mut findings = explain_and_decide(findings, stack, sources, levels);
         join_by_cause(&mut findings, stack_name, change.as_deref());
+        // Say where the variables behind a finding are set.
         if let Some(origins) = prepared.context.variable_origins {
             super::value_origin::add_notes(&mut findings, stack, sources, origins);
         }
@@ -263,6 +274,9 @@ impl<'a> Trial<'a, '_> {
     }
 
     /// Records what each finding assumes about broken lines, other files, unknown inputs and the old state.
+    ///
+    /// An *assumption* is something that the files do not prove, such as that `PORT` is unset in `${PORT:-99999}`. A
+    /// later step lowers or hides each finding according to its assumptions.
     fn add_assumptions(
         &self,
         findings: &mut Vec<Finding>,
@@ -281,11 +295,13 @@ impl<'a> Trial<'a, '_> {
         }
 
         uncertainty.add_assumptions(findings);
+        // An error that holds for any value of its variables loses the assumption about a default again.
         confirm_errors(findings, uncertainty, self.sources, &self.prepared.context);
 
         // Without a running swarm, we only assume that the base commit is what is deployed.
         if self.scope.rules == RulesToRun::AssumedChange {
             for finding in findings {
+                // A rule that only compares two versions of the repository is right whatever runs.
                 if !rules::definition(finding.rule).is_of_repository {
                     finding.assumptions.push(Assumption::BaseRuns);
                 }
@@ -293,7 +309,11 @@ impl<'a> Trial<'a, '_> {
         }
     }
 
-    /// Takes out the findings that suppression comments silence, and adds those about the comments themselves.
+    /// Applies the `# swarm-plan: ignore[…]` comments: removes and returns the `findings` that they silence, and adds
+    /// findings about the comments themselves, such as `unused-ignore`.
+    ///
+    /// A comment is not called unused if it covers `unparsed` lines, or if the `uncertainty` about the inputs might
+    /// hide the finding that it is for.
     fn apply_comments(
         &self,
         findings: &mut Vec<JudgedFinding>,
@@ -303,11 +323,13 @@ impl<'a> Trial<'a, '_> {
         let Self { prepared, sources, .. } = *self;
         let request = &prepared.context.request;
         let line_of = |span: Span| sources.get(span.source).line_of(span.start());
+        // For the effects that a change can have on purpose, add a note with the comment that would accept them.
         suppressions::offer_comments(findings, request);
 
         let mut directives = directives(sources, &prepared.stack);
         if !directives.is_empty() {
-            // A comment for a covered finding is needed again once the finding that covers it is fixed.
+            // A *covered* finding is one that another makes redundant. Its comment is needed again once the other is
+            // fixed, so this pass over a copy marks that comment as used.
             let mut covered = findings.iter().flat_map(|it| it.covered.clone()).collect();
             suppressions::apply(&mut directives, request.stack_name, line_of, &mut covered);
         }
@@ -393,7 +415,7 @@ pub(super) fn decide_all(
             assumption::decide(finding, rules::lookup(rule), |usual, level| {
                 levels.severity(rule, usual, level)
             });
-        debug_log::severity(&judged, reported, visibility, sources);
+        debug_log::lowered_severity(&judged, reported, visibility, sources);
         (visibility == FindingVisibility::Shown).then_some(judged)
     });
     shown.collect()

@@ -93,8 +93,11 @@ impl Likeness {
         !matches!(self, Self::Moved) || images.is_none_or(|(old, new)| old == new)
     }
 
-    /// Removes the pairs that are alike from both lists. Each `later` entry has the index of its finding in `are_new`,
-    /// which is set if its level has risen.
+    /// Pairs `later` findings with `earlier` ones that are the same by this kind of likeness, and removes each pair
+    /// from both lists. The caller repeats this with ever looser kinds, and what then remains in `later` is new.
+    ///
+    /// Each `later` entry comes with the index of its finding in `are_new`. That flag is set if the partner had a lower
+    /// severity, as when a warning becomes an error.
     fn remove_pairs<'a>(
         self,
         earlier: &mut Vec<TallyEntry<'a>>,
@@ -118,17 +121,19 @@ impl Likeness {
             Some(alike.remove(position))
         };
 
-        let mut taken = FxHashSet::default();
-        later.retain(|(finding, entry)| {
+        let mut paired_indexes = FxHashSet::default();
+        later.retain(|(finding_index, entry)| {
             let Some(partner) = take_partner(entry) else { return true };
-            are_new[*finding] |= earlier[partner].severity < entry.severity;
-            taken.insert(partner);
+            are_new[*finding_index] |= earlier[partner].severity < entry.severity;
+            paired_indexes.insert(partner);
             false
         });
 
-        let left =
-            std::mem::take(earlier).into_iter().enumerate().filter(|(at, _)| !taken.contains(at));
-        *earlier = left.map(|(_, entry)| entry).collect();
+        let unpaired = std::mem::take(earlier)
+            .into_iter()
+            .enumerate()
+            .filter(|(at, _)| !paired_indexes.contains(at));
+        *earlier = unpaired.map(|(_, entry)| entry).collect();
     }
 }
 
@@ -179,10 +184,12 @@ impl<'a> FindingTally<'a> {
         }
     }
 
-    /// Matches later findings, each with its home. An earlier finding stands for at most one of them.
+    /// Compares the `findings` after a change with this tally of the earlier ones. Returns which are new, and which
+    /// earlier ones are gone. An earlier finding stands for at most one later finding.
     ///
-    /// A *home* is a number for the finding's stack or file. A finding has one entry for each of its identities, and
-    /// is new if any entry finds no partner. So widening a conflicting range of ports makes the conflict new.
+    /// Each finding comes with its *home*, a number for its stack or file that is the same in both states. A finding
+    /// has one entry for each of its identities, and is new if any entry finds no partner. So widening a conflicting
+    /// range of ports makes the conflict new.
     pub(crate) fn matches<'f>(
         &self,
         findings: impl Iterator<Item = (u64, &'f TrackedFinding)>,
@@ -200,10 +207,12 @@ impl<'a> FindingTally<'a> {
             );
         }
 
-        // The highest levels of both states meet first.
+        // Pair the highest severities of both states first, so that an old error is not paired with an old warning and
+        // taken for new. `remove_pairs` takes `earlier` from the end.
         later.sort_by_key(|(_, entry)| Reverse(entry.severity));
         let mut earlier = self.0.clone();
         earlier.sort_by_key(|it| it.severity);
+        // These go from strict to loose, so that a new finding cannot take the partner of an unchanged one.
         for likeness in Likeness::ALL {
             likeness.remove_pairs(&mut earlier, &mut later, &mut are_new);
         }
@@ -211,6 +220,7 @@ impl<'a> FindingTally<'a> {
         // A fault that only got another value is not gone.
         let place = |it: &TallyEntry<'a>| (it.rule, it.home, it.identity.subject);
         let replaced: FxHashSet<_> = later.iter().map(|(_, entry)| place(entry)).collect();
+        // Only an entry that `can_leave` counts as gone. For the others, we may not have seen all later findings.
         earlier.retain(|it| it.can_leave && !replaced.contains(&place(it)));
 
         // The remaining entries have found no partner.

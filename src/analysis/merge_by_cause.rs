@@ -35,16 +35,16 @@ pub(super) fn join_port_ranges(findings: &mut Vec<JudgedFinding>) {
         findings_by_range.entry(key).or_default().push(finding);
     }
 
-    for mut others in findings_by_range.into_values() {
-        let mut first = others.remove(0);
-        if !others.is_empty() {
+    for mut same_range in findings_by_range.into_values() {
+        let mut first = same_range.remove(0);
+        if !same_range.is_empty() {
             first.add_effect(format!(
                 "this also applies to {} of this range",
-                format_count(others.len(), "more port")
+                format_count(same_range.len(), "more port")
             ));
         }
         // With the subject of each port, a wider range is a new finding.
-        first.subjects.extend(others.into_iter().flat_map(|it| it.stated.subjects));
+        first.subjects.extend(same_range.into_iter().flat_map(|it| it.stated.subjects));
         findings.push(first);
     }
 }

@@ -71,7 +71,8 @@ pub(crate) enum GapKind {
 }
 
 impl GapKind {
-    /// Returns advice on how to make the check.
+    /// Returns the advice that a report prints for this kind of entry under "Not checked", which lists what could not
+    /// be verified. It usually names the option or the file that would make the check possible.
     pub(crate) fn remedy(self) -> &'static str {
         match self {
             Self::ExternalNetworks => {

@@ -336,8 +336,12 @@ impl DeployStatus {
 ///
 /// A deploy is judged by what it adds or runs into. For example, a certain error that keeps tasks from starting fails
 /// a deploy that restarts the service. If the error is old and the tasks are left alone, it is only a risk.
+///
+/// `fate` says whether the deploy leaves the service's tasks alone, may start some, or replaces them. `finding.stops`
+/// says what fails if the finding holds: the deploy command, the tasks, or neither.
 fn status_of_finding(finding: &TrackedFinding, fate: Fate) -> DeployStatus {
-    // Whether a restart can move a task depends on the nodes, and not on this change.
+    // Some info-level findings only say that the effect of the change is unknown. That does not count if any restart
+    // would bring the finding, because it then depends on the nodes and not on this change.
     let is_of_any_restart = finding.origin == FindingOrigin::Restart;
     if rules::is_unchecked_input(finding.rule, finding.severity)
         || rules::is_doubt(finding.rule, finding.severity) && !is_of_any_restart
@@ -353,6 +357,7 @@ fn status_of_finding(finding: &TrackedFinding, fate: Fate) -> DeployStatus {
     let lacks_capacity = rule.is_some_and(|it| it.depends_on_capacity);
     let is_certain_error = finding.is_certain && finding.severity == Severity::Error;
     let is_old_and_untouched = fate == Fate::Stays && !finding.is_new();
+    // `outages` are the addresses that worked before the change, and that it takes down.
     let adds_outage = finding.is_new() && !finding.outages.is_empty();
 
     match finding.stops {

@@ -7,8 +7,11 @@ use swarm_plan_core::plan::{self, Assumptions, Plan, Policy, Reason, WhatIf};
 use swarm_plan_core::scheduler::{self, Options, Schedule, TaskDisposition};
 use swarm_plan_core::swarm::spec::Specs;
 
-/// Finds why the nodes refuse another task of each of the services, and passes the reasons to `describe`.
-/// A service is left out if the scheduler finds a node for it, because the swarm then knows more.
+/// Explains why tasks are pending in a running swarm, for the report of `watch`. For each of the named `services`, it
+/// finds why the nodes refuse another task, and returns what `describe` makes of those reasons.
+///
+/// A service is left out if our scheduler finds a node for it, because the swarm then knows something that we do not.
+/// The result is empty if the tasks are unknown or too many to simulate.
 pub(crate) fn explain<T>(
     cluster: &Cluster,
     services: &[&str],

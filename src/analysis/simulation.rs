@@ -99,7 +99,12 @@ impl fmt::Debug for Simulation {
 const NO_FAILURE: &WhatIf = &WhatIf { down: Vec::new(), drain: Vec::new() };
 
 impl Simulation {
-    /// Takes the stacks in the order of their deploys, and the swarm before the first.
+    /// Sets up the simulation of one swarm. `parts` are its stacks in the order of their deploys, and `before` is the
+    /// swarm before the first.
+    ///
+    /// All stacks are scheduled together, because they compete for the same nodes. The simulation starts without the
+    /// services that the deploys remove, and without the finished tasks of jobs that run again. Nothing is scheduled
+    /// yet: each result is computed on first use.
     pub(super) fn new(parts: Vec<SimulatedStack>, before: &Cluster) -> Self {
         let mut facts = SpecFacts::default();
         let mut removed = BTreeSet::new();
@@ -220,7 +225,9 @@ impl Simulation {
         self.plan_with(None, Assumptions::default(), &|_| {})
     }
 
-    /// The plan with the remedies for a shortage, or `None` if the swarm is too large to try any.
+    /// Returns a plan that also has the remedies for tasks that find no node, so that a finding can suggest one that
+    /// was tried. `shortage` says when they find none: after the deploy, during a `start-first` update, or in an
+    /// unlucky order. Returns `None` if the swarm is too large to try any remedy.
     pub(super) fn remedies(&self, shortage: plan::Shortage) -> Option<Plan<'_>> {
         /// The most nodes and tasks together. Each remedy that is tried places all tasks again.
         const MAX_SIZE: usize = 2_000;
@@ -230,7 +237,7 @@ impl Simulation {
             return None;
         }
 
-        let plan = || {
+        let build_plan = || {
             OwnedPlan::new(Arc::clone(&self.input), |input| {
                 let shown = input.shown_services();
                 let request = input.request(NO_FAILURE, Assumptions::default());
@@ -247,7 +254,11 @@ impl Simulation {
             })
         };
         // One plan is cached for each kind of shortage. A plan borrows from its input, so `OwnedPlan` holds both.
-        Some(self.remedies[shortage as usize].get_or_init(plan).with_dependent(|_, plan| plan()))
+        Some(
+            self.remedies[shortage as usize]
+                .get_or_init(build_plan)
+                .with_dependent(|_, plan| plan()),
+        )
     }
 
     /// Returns why the update that the deploy starts for a service waits forever, although all its old tasks run.

@@ -121,10 +121,12 @@ pub(super) fn take_refused(findings: &mut Vec<JudgedFinding>) -> Vec<JudgedFindi
     findings.extract_if(.., |it| rules::is_refusal(it.rule, it.severity)).collect()
 }
 
-/// Records for each unused rule name in the directives why it silenced nothing.
+/// Records why each rule name in an ignore comment silenced nothing, so that only a comment that is really needless
+/// gets reported as unused.
 ///
-/// `refused` holds the findings that cannot be silenced. A directive for which `is_uncertain`
-/// returns true is not marked as unused, because it may apply to unparsed lines or unknown values.
+/// `refused` holds Docker's own errors, which no comment can silence. A name for one of those becomes `Powerless`. A
+/// directive for which `is_uncertain` returns true is not marked as unused, because it may apply to unparsed lines or
+/// unknown values.
 pub(super) fn classify_unused(
     directives: &mut [Directive],
     prepared: &PreparedDeploy,
@@ -132,7 +134,7 @@ pub(super) fn classify_unused(
     line_of: impl Fn(Span) -> usize,
     is_uncertain: impl Fn(&Directive) -> bool,
 ) {
-    let places: BTreeSet<_> =
+    let refused_lines: BTreeSet<_> =
         refused.iter().map(|it| (it.span.source, it.rule, line_of(it.span))).collect();
 
     for directive in directives.iter_mut().filter(|it| it.malformed.is_none()) {
@@ -142,8 +144,9 @@ pub(super) fn classify_unused(
 
         for name in directive.names.iter_mut().filter(|it| it.standing != SuppressionUsage::Used) {
             let (id, _) = name.rule_and_losses();
-            let covered = (source, id, lines.start)..(source, id, lines.end);
-            let is_refused = lines.start < lines.end && places.range(covered).next().is_some();
+            let lines_of_comment = (source, id, lines.start)..(source, id, lines.end);
+            let is_refused =
+                lines.start < lines.end && refused_lines.range(lines_of_comment).next().is_some();
             name.standing = if is_refused {
                 SuppressionUsage::Powerless
             } else {

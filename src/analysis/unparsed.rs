@@ -144,6 +144,8 @@ impl<'a> UnparsedLines<'a> {
 
 /// Returns the services and other objects that have a line indented with a tab, in a file that otherwise uses
 /// spaces. The parser has guessed how deep such a line is, which also decides where the lines after it belong.
+///
+/// The findings within these spans may be due to a wrong guess, so the caller treats their lines as unparsed.
 fn objects_with_tabs(document: &Document, text: &str) -> Vec<Span> {
     let has_tab = |line: &str| line.trim_start_matches(' ').starts_with('\t');
     let line_start = |offset: usize| text[..offset].rfind('\n').map_or(0, |it| it + 1);

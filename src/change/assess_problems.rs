@@ -86,7 +86,8 @@ impl Scale {
     /// reports, as when its rule is turned off, is returned as `unexplained`, so that it still counts.
     pub(crate) fn weigh<'a>(self, outcome: &'a DeployAnalysis, diff: &Diff) -> WeighedDeploy<'a> {
         let is_against_swarm = matches!(self.old_side, OldSide::Swarm { .. });
-        // If the user excuses existing outages, services that are already down are blamed on the past.
+        // With `diff --live --new`, services that are already down are blamed on the past. That needs the state of a
+        // real swarm, which `is_whole` indicates.
         let outage = if self.old_side == (OldSide::Swarm { excuses_outage: true })
             && diff.running.is_whole
         {
@@ -94,6 +95,7 @@ impl Scale {
         } else {
             ExistingOutage::default()
         };
+        // Whether the deploy fails only for reasons that were there before, which `diff --new` lets pass.
         let failed_before = if is_against_swarm {
             outage.is_only_failure(outcome)
         } else {
@@ -123,7 +125,8 @@ impl Scale {
         }
 
         let mut failure = unexplained_failure(outcome, diff, &findings);
-        // A service that the deploy leaves alone still makes it fail if its tasks find no node.
+        // A service that the deploy leaves alone still makes it fail if its tasks find no node. Its finding only
+        // counted as a risk above, so promote it to the first problem instead of leaving the failure unexplained.
         let mut all_findings = outcome.report.findings.iter();
         if failure == Some(Effect::Breaks)
             && let Some(cause) =
@@ -143,6 +146,10 @@ impl Scale {
     }
 
     /// Lists the problems of a stack whose files Docker cannot load: the new findings, and the first old mistake.
+    ///
+    /// Each problem is weighed by its effect and by whether the change is to blame, so that `diff --new` can pass an
+    /// edit of a file that was already rejected. If no finding says why Docker rejects the files, the rejection is
+    /// returned as `unexplained`.
     pub(crate) fn weigh_rejected<'a>(self, outcome: &'a DeployAnalysis) -> WeighedDeploy<'a> {
         let candidates = self.candidates(outcome);
         // If a change to the files adds no reason to fail, the earlier revision must have been rejected too.

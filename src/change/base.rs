@@ -148,12 +148,16 @@ impl ChangeBase {
 
     /// Decides how the change affects today's stack `new` with this index, by comparing how the two versions are
     /// deployed: their file names, variables, flags and scripts. Edits inside the files are detected elsewhere.
+    ///
+    /// The result decides how much is checked again. `Touched` means that the specs can differ, `Reconfigured` that
+    /// only the settings or the script do, and `Bystander` that only findings can. `tree` has today's files.
     pub(super) fn relation(
         &self,
         index: usize,
         new: &StackDeploy,
         tree: &dyn Files,
     ) -> ChangeProximity {
+        // The base does not have this stack.
         let Some(old) = self.version(index) else { return ChangeProximity::Touched };
 
         let inputs = self.compare_inputs(index, old, new, tree);
@@ -178,6 +182,9 @@ impl ChangeBase {
     }
 
     /// Compares the file names, variables and flags of the `old` and `new` versions of today's stack with this index.
+    ///
+    /// Variables that the stack never uses are told apart, so that adding `BLOG_TAG` to a shared script does not count
+    /// as an edit of `shop`. `tree` has today's files.
     fn compare_inputs(
         &self,
         index: usize,
@@ -259,6 +266,9 @@ fn find_predecessors(
 
 /// Prepares the `deploys` of a commit for a report on those with the `wanted` indexes. Applies the options of the
 /// command line, drops the inventories that the commit lacks, and loads the commit's baselines.
+///
+/// `files` is the commit's tree. The wanted stacks become `chosen`, and the rest `others`, which can still conflict
+/// with them. A *baseline* is a file of findings that the user has accepted.
 fn stacks_of_commit(
     deploys: Vec<StackDeploy>,
     wanted: &BTreeSet<usize>,
@@ -342,7 +352,10 @@ fn has_known_name(deploy: &StackDeploy) -> bool {
     deploy.source.name.is_some() && !deploy.source.unknown.name
 }
 
-/// Looks for the name of the `old` stack among today's. We must not suggest `docker stack rm` for a name that is in use.
+/// Says whether one of `today`'s stacks has, or might have, the name of the `old` stack whose files are gone. We must
+/// not suggest `docker stack rm` for a name that is in use.
+///
+/// `predecessors` has the counterpart in the base for each of today's chosen stacks.
 fn name_reuse(
     old: &StackDeploy,
     today: &StacksToCheck,

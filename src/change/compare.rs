@@ -131,6 +131,9 @@ fn replace_findings(findings: &mut Vec<TrackedFinding>, replacements: Vec<Tracke
 /// `rules` and also in [`RulesToRun::Verdict`], the rules that decide a deploy's status.
 ///
 /// Returns `None` if Docker rejects the `new` version.
+///
+/// The search of the Git history uses this to ask whether an earlier commit would have failed, so it skips the
+/// simulation and any work that only a report needs.
 pub(super) fn judge_versions<T>(
     old: &OldState,
     new: &LoadedStack,
@@ -188,7 +191,7 @@ fn context_after<'a>(
         in_swarm: in_swarm.or(inputs.deploy.swarm.in_swarm.as_ref()),
         can_reuse_simulation,
         depth,
-        ..inputs.context_on(old.on(inputs))
+        ..inputs.context_on(old.swarm_before(inputs))
     }
 }
 
@@ -225,7 +228,7 @@ pub(crate) fn judge_refused<T>(
         return None;
     }
 
-    let swarm_before = old.on(inputs);
+    let swarm_before = old.swarm_before(inputs);
     let trial = TrialDeploy {
         inputs,
         parsed: None,

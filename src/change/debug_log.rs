@@ -139,6 +139,7 @@ pub(super) fn deploy_outcome(deploy: &StackDeploy, outcome: &DeployAnalysis, sou
         stack(deploy, format!("{finding} gives the status {status}; it is {age}"));
     }
 
+    // Docker can stop, or a task can lack a node, even if the rule that would report it is turned off.
     let no_findings = [];
     let status_without_findings =
         status_of_deploy(outcome.diff.as_ref(), outcome.plan.as_ref(), no_findings);

@@ -228,7 +228,11 @@ impl ChangeBase {
         by_stack.collect()
     }
 
-    /// Returns an entry for each stack of the base that has lost a service, or might have.
+    /// Returns an entry for each stack of the base that has lost a service, or might have. `earlier` and `report` are
+    /// the results of checking the base and today's `new_files`.
+    ///
+    /// If `db` moves from the stack `shop` to the stack `data`, its volume gets another name, and its data stays
+    /// behind. The rules can only see that if they know which services have left the neighboring stacks.
     fn possible_departures<'a>(
         &'a self,
         earlier: &'a RepositoryReport,
@@ -258,6 +262,7 @@ impl ChangeBase {
             let no_services = BTreeSet::new();
             departures.push(departure_from(&self.stacks.chosen[removed.index], Some(no_services)));
         }
+        // Without both reports, the services are unknown, so any edit of a stack file might have removed one.
         for old_deploy in self.stacks_lacking_report(earlier, report) {
             if DepartedServices::has_edit(old_deploy, old_files, new_files) {
                 // With `None`, the kept services are read from today's files on first use.
@@ -335,7 +340,7 @@ fn record_deploy_facts(
     old_files: &dyn Files,
     facts: &mut ChangeFacts,
 ) {
-    facts.lost = lost_inputs::inputs(old, new, current_files, old_files);
+    facts.lost = lost_inputs::find_lost_inputs(old, new, current_files, old_files);
     // A missing `prod.env` could be in both lists, so unread env files are listed only if no input at all is lost.
     if facts.lost.is_empty() {
         facts.unread_env_files = lost_inputs::unread_env_files(old, new);

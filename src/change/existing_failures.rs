@@ -56,6 +56,7 @@ impl<'a> ExistingOutage<'a> {
             |it: &&Change| it.fields.is_empty() && !it.remarks.iter().any(resumes_update);
         let is_down = |change: &&Change| {
             diff.running.services.get(&change.name).is_some_and(|service| {
+                // It has too few working tasks, is a server that has exited, or is a script waiting for its next run.
                 service.shortfall_among(None, Some(diff.running)).is_some()
                     || change.remarks.iter().any(|it| matches!(it, Remark::NotRunning { .. }))
                     || rules::ended_server(service, diff).is_some()
@@ -65,10 +66,12 @@ impl<'a> ExistingOutage<'a> {
 
         let services = diff.changes().filter(|it| it.object == diff::Object::Service);
         let down: Vec<&Change> = services.filter(is_left_alone).filter(is_down).collect();
+        // These have a pending task that Swarm would start as soon as a node has room, even without a deploy.
         let waiting = down.iter().filter(|change| {
             let tasks = diff.running.services.get(&change.name).and_then(|it| it.tasks.as_ref());
             tasks.is_some_and(|it| it.wanted().any(|it| it.lacks_node() && !it.may_be_forgotten()))
         });
+        // These are crashing, and the deploy scales them to zero.
         let stopped = diff.specs.services.iter().filter(|(_, spec)| {
             let running = diff.running.services.get(&spec.name);
             matches!(&spec.mode, Mode::Replicated(it) if it.replicas == Some(0))

@@ -166,8 +166,12 @@ impl Draft {
         Self { finding, stack: stack.clone(), file: script.into(), line: *line }
     }
 
-    /// Places the finding on its line, and applies the settings and ignore comments of its file. Returns `None` if
-    /// they silence the finding. The report keeps no text of the file except a deploy command on that line.
+    /// Completes a finding that belongs to no current stack, such as one about a script that deploys a removed file,
+    /// and gives it a report of its own.
+    ///
+    /// The finding gets the span of its line, and the settings and ignore comments of its file apply. Returns `None` if
+    /// they silence it. The file has not been searched for secrets, so the report keeps none of its text except a
+    /// deploy command on that line.
     fn into_finding(
         mut self,
         request: &ChangeRequest,

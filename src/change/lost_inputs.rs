@@ -89,6 +89,9 @@ pub(super) fn broken_commands(
 
 /// Describes the command that deploys an `absent` stack file, if the change removes that file or starts to name it.
 /// `before` and `today` are the results of discovery in the `base` and in today's files.
+///
+/// For example, a commit renames `stack.yml`, and `deploy.sh` still has `-c stack.yml`. Returns `None` if the change is
+/// not to blame, or if the file is expected to be absent.
 fn broken_command(
     absent: &AbsentFile,
     before: &Project,
@@ -229,9 +232,12 @@ impl ReportedVersion<'_> {
     }
 }
 
-/// Returns what the deploy of a stack had and lacks today: its files, or else its command, or else its variables. Each
-/// kind of loss can cause the next, so only the first is reported. `base` has the files before the change.
-pub(super) fn inputs(
+/// Returns the inputs that the deploy of a stack had before the change and lacks today, as when a commit deletes the
+/// `prod.env` that the script loads.
+///
+/// It looks for lost files, or else a lost deploy command, or else lost variables. Each kind of loss can cause the
+/// next, so only the first is reported. `base` has the files before the change.
+pub(super) fn find_lost_inputs(
     old: ReportedVersion,
     new: ReportedVersion,
     current_files: &ReadAhead,
@@ -272,6 +278,9 @@ fn script_that_stops_deploying(old: &StackDeploy, new: &StackDeploy) -> Option<P
 
 /// Returns the files that the `new` deploy still refers to, and that are missing because of the change. An env file
 /// without which the script certainly fails is a [`LostInput::RequiredFile`].
+///
+/// `is_only_documented` says that the deploy command is just an example in a document such as a README. `base` has the
+/// files before the change.
 fn lost_files(
     old: ReportedVersion,
     new: ReportedVersion,

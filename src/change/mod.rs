@@ -206,8 +206,12 @@ impl RepositoryChange {
         self.loose = self.loose_findings(request, today, project);
     }
 
-    /// Starts the analysis by finding the paths that differ from `base`.
-    /// Changed files that might affect a deploy without a known stack are listed under "Not checked".
+    /// Starts the analysis of a change by finding the paths that differ from `base`. The fields about stacks stay empty
+    /// until `open` fills them.
+    ///
+    /// A changed file can affect a deploy whose stack file discovery did not find, as in
+    /// `render | docker stack deploy -c - shop`. Such files go into `gaps`, which reports list under "Not checked", and
+    /// `reasons` says why each might matter.
     fn of_paths(
         request: &ChangeRequest,
         base: Option<Arc<Revision>>,

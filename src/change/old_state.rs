@@ -166,7 +166,7 @@ impl OldState {
         unversioned: &BTreeSet<PathBuf>,
     ) -> Result<Self, Box<RejectedFiles>> {
         let (state, refused) =
-            Self::prepared(inputs, None, name, unversioned, PreparationDepth::Secrets);
+            Self::of_earlier_files(inputs, None, name, unversioned, PreparationDepth::Secrets);
         refused.map_or(Ok(state), Err)
     }
 
@@ -174,7 +174,7 @@ impl OldState {
     /// load them. Reports call the state `name`. `loaded` saves parsing the files again. `unversioned` has the paths of
     /// the configs and secrets whose earlier content is unknown, for example because Git ignores them. `depth` says
     /// whether to build only the specs, or also to read the files that the stack names and find the secrets to mask.
-    fn prepared(
+    fn of_earlier_files(
         inputs: &DeployInputs,
         loaded: Option<(Sources, Stack)>,
         name: &str,
@@ -239,7 +239,7 @@ impl OldState {
         if inputs.in_editor {
             inputs = inputs.with_unknown_variables();
         }
-        let (state, _) = Self::prepared(&inputs, loaded, name, &unversioned, depth);
+        let (state, _) = Self::of_earlier_files(&inputs, loaded, name, &unversioned, depth);
         state
     }
 
@@ -304,7 +304,7 @@ impl OldState {
 
     /// Returns the swarm before the deploy of `inputs`: the nodes, if they are known, with the services and tasks of
     /// this state. The result of the first call is cached.
-    pub(super) fn on(&self, inputs: &DeployInputs) -> &Cluster {
+    pub(super) fn swarm_before(&self, inputs: &DeployInputs) -> &Cluster {
         self.swarm.get_or_init(|| {
             let mut cluster = inputs.cluster.as_deref().cloned().unwrap_or_default();
             // Stack files do not say where their tasks run, so that comes from a simulation.

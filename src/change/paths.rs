@@ -70,6 +70,9 @@ fn is_prose_edit(path: &Path, root: &Path, base: &Revision) -> bool {
 impl ChangedPaths {
     /// Takes the list of changed files that the hook was given, adds those that pre-commit omits, and notes the documents
     /// in which only prose was edited. Without a list, each file is compared with the `base` on demand.
+    ///
+    /// The pre-commit framework passes the changed files as arguments, which arrive in `request.given`. It leaves out
+    /// some that can matter to a stack, such as a deleted env file.
     pub(super) fn new(request: &ChangeRequest, root: &Path, base: Option<Arc<Revision>>) -> Self {
         let mut given = request.given.clone();
         let is_merge = request.bases.len() > 1;
@@ -234,7 +237,12 @@ impl ChangedPaths {
         }
     }
 
-    /// Looks for a changed path among the stack files and the script, and then among the other inputs of a deploy.
+    /// Decides from the changed paths how closely the change affects one stack, which says how much has to be checked
+    /// again.
+    ///
+    /// An edit of a stack file touches it, and so can an edit of its script. Otherwise the stack is loaded to see
+    /// whether it reads a changed file, such as an env file. An edit of its settings or inventory makes it at least
+    /// `Reconfigured`.
     fn closest_relation(
         &self,
         deploy: &StackDeploy,
@@ -279,6 +287,7 @@ impl ChangedPaths {
         context: &ChangeContext,
         reads: &StackReads,
     ) -> ChangeProximity {
+        // Besides reading files, loading can list a directory or ask whether Git ignores a path.
         let accesses = reads.record.questions();
         let relations = accesses.filter_map(|(access, path)| {
             let relation = self.relation_by_access(access, path)?;

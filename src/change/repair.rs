@@ -47,7 +47,7 @@ pub(super) fn add_warnings_after_rejected_base(
 /// Returns a simulated deploy of the new files, `inputs`, to a swarm in the `assumed_state`. The trial uses only the
 /// rules that depend on what is running, and continues even if Docker rejects the new files too.
 fn trial_after<'a>(assumed_state: &'a OldState, inputs: &'a DeployInputs) -> TrialDeploy<'a> {
-    let swarm_before_deploy = assumed_state.on(inputs);
+    let swarm_before_deploy = assumed_state.swarm_before(inputs);
     TrialDeploy {
         inputs,
         parsed: None,

@@ -107,17 +107,18 @@ impl ChangeBase {
         Some(Edited { name: deploy.stack_name(), deploy, report, earlier })
     }
 
-    /// Compares the old and the new routing table of the swarm that `stack` is on. The comparison also covers the
-    /// `pending` stacks that share the table, and removes those from `pending`.
+    /// Finds the Traefik routes that a change adds, alters or takes down, by comparing the old and the new routing
+    /// table of the swarm that `stack` is on.
     ///
-    /// Adds each difference to `out`, under the compared stack that causes the difference or else owns the route.
-    /// Secrets in lost routes are masked.
+    /// `pending` has the edited stacks that are still to be compared. Those that share the table are covered here too,
+    /// and removed from it. Each difference is added to `changes_by_stack`, under the compared stack that causes it or
+    /// else owns the route. Secrets in lost routes are masked.
     fn compare_swarm<'a>(
         &self,
         stack: &Edited<'a>,
         pending: &mut Vec<Edited<'a>>,
         new_workspace: &Workspace,
-        out: &mut Changes,
+        changes_by_stack: &mut Changes,
     ) {
         let Some((files, neighbors)) = load(stack.deploy, new_workspace) else { return };
         let old_workspace = &self.stacks.workspace;
@@ -136,6 +137,7 @@ impl ChangeBase {
         };
         let compared: BTreeMap<&str, &Edited> =
             with_same_table.iter().chain([stack]).map(|it| (it.name.as_str(), it)).collect();
+        // Without `--prune`, a service that is removed from its file keeps running, and so keeps its routes.
         let is_pruned =
             |name: &str| compared.get(name).is_some_and(|it| it.deploy.removes_left_services());
 
@@ -149,8 +151,10 @@ impl ChangeBase {
             } else {
                 // The cause is outside this comparison, as when an edit of `proxy` breaks a route of `shop`.
                 let will_be_reported = pending.iter().any(|it| it.name == *causing_name);
-                let was_reported =
-                    out.values().flatten().any(|reported| reported.cause == change.cause);
+                let was_reported = changes_by_stack
+                    .values()
+                    .flatten()
+                    .any(|reported| reported.cause == change.cause);
                 if will_be_reported || was_reported {
                     continue;
                 }
@@ -165,7 +169,7 @@ impl ChangeBase {
                     change.hide(old_report.hidden());
                 }
             }
-            out.entry(reporter.report.index).or_default().push(change);
+            changes_by_stack.entry(reporter.report.index).or_default().push(change);
         }
     }
 }

@@ -55,6 +55,8 @@ impl ChangedDeploy<'_> {
     ///
     /// - `facts.stale_configs` gets the bind-mounted configs whose old settings a service keeps until it restarts.
     /// - `facts.unfollowed` gets the other mounted files and inputs of the deploy whose effect is unknown.
+    ///
+    /// For example, editing a bind-mounted `nginx.conf` changes no spec, so the deploy does not restart nginx.
     pub(crate) fn add_unfollowed(
         &self,
         stack: &Stack,
@@ -121,7 +123,22 @@ impl ChangedDeploy<'_> {
             }
         }
 
-        // Add changed inputs such as `VERSION`. Skip the files of new configs and secrets, which the diff shows.
+        self.record_unfollowed_files(services_by_edited_file, stack, old, diff, facts);
+    }
+
+    /// Fills `facts.unfollowed` with the changed files whose effect on the deploy is unknown, each with the reason.
+    ///
+    /// These are the edited files that services mount, as listed in `services_by_edited_file`, and the files that the
+    /// deploy depends on indirectly, such as `VERSION` in `TAG=$(cat VERSION)`. `facts.stale_configs` must be complete.
+    fn record_unfollowed_files(
+        &self,
+        services_by_edited_file: IndexMap<String, IndexSet<&str>>,
+        stack: &Stack,
+        old: &dyn Files,
+        diff: &Diff,
+        facts: &mut ChangeFacts,
+    ) {
+        // The diff already shows the files of new configs and secrets.
         let already_shown = self.files_of_new_objects(stack, diff);
         let mounted = services_by_edited_file.into_iter().map(|(path, services)| {
             let verb = if services.len() == 1 { "mounts" } else { "mount" };

@@ -22,6 +22,7 @@ impl DeployInputs {
     /// - An edit to a line that we cannot interpret, such as `{% if prod %}` in a template.
     /// - An edit that only matters once a variable is set, such as from `web:1` to `web:${TAG:-1}`.
     pub(super) fn unshown_edits(&self, stack: &Stack, old: &Self, diff: &Diff) -> Vec<UnshownEdit> {
+        // Only a file that passes through a tool such as a template engine can have edits of the first kind.
         let is_preprocessed = may_be_preprocessed(stack);
         let old_stack = LazyCell::new(|| {
             prepare(

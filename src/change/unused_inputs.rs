@@ -38,6 +38,9 @@ impl StackText {
 }
 
 /// Whether `file` is an env file of a deploy, and the change only edits variables that the stack does not use.
+///
+/// If `shop` and `blog` share a `.env`, this keeps an edit of `BLOG_TAG` from counting as a change of `shop`. `old` and
+/// `new` are the repository before and after the change. In case of doubt, the result is `false`.
 pub(super) fn edits_only_unused_variables(
     file: &Path,
     deploy: &StackDeploy,

@@ -74,6 +74,9 @@ impl PortGain {
 
 /// Returns both stacks of each port conflict that starts because an existing stack gains a port. The results are
 /// indexes into `today.chosen` followed by `today.others`, and can repeat.
+///
+/// `check` normally takes two stacks with the same port to be on different swarms. That is a bad guess if one of them
+/// has only just been given the port, so the caller withdraws it for these stacks.
 fn stacks_with_disputed_ports(
     base: &ChangeBase,
     today: &StacksToCheck,

@@ -62,6 +62,9 @@ fn have_same_tree(old: YamlText, new: YamlText) -> bool {
 impl YamlText<'_> {
     /// Returns the lines that the `other` version lacks, with their secrets masked. Each comes with its path of keys, such
     /// as `services`, `web`, `image`.
+    ///
+    /// Calling it in both directions gives the removed and the added lines. `diff` shows those for edits that the specs
+    /// do not reflect, as in a template. Lines are matched regardless of their order.
     fn lines_missing_from(self, other: YamlText) -> Vec<(Vec<String>, WrittenLine)> {
         // Equal lines are counted, so that each line of the other version matches only one of ours.
         let mut unmatched: FxHashMap<String, usize> = FxHashMap::default();
@@ -96,23 +99,27 @@ impl YamlText<'_> {
         missing
     }
 
-    /// Returns the lines that have a value, and the keys that have nothing below them.
+    /// Splits the text into the lines that `diff` can compare, each with the keys above it. It returns the lines that
+    /// have a value, and the keys that have nothing below them. All ranges are byte offsets into the text.
+    ///
+    /// The structure comes from the indentation alone, because a template with lines such as `{% if prod %}` is not
+    /// valid YAML.
     fn lines(self) -> Vec<KeyedLine> {
         let mut lines: Vec<KeyedLine> = Vec::new();
         // The keys above the current line, each with its indentation.
         let mut open_keys: Vec<(usize, Range<usize>)> = Vec::new();
         let mut offset = 0;
-        for whole in self.text.split_inclusive('\n') {
-            let unindented = whole.trim_start_matches([' ', '\t', '\u{feff}']);
-            let start = offset + whole.len() - unindented.len();
-            offset += whole.len();
+        for raw_line in self.text.split_inclusive('\n') {
+            let unindented = raw_line.trim_start_matches([' ', '\t', '\u{feff}']);
+            let start = offset + raw_line.len() - unindented.len();
+            offset += raw_line.len();
             let content = without_comment(unindented).trim_end();
             if content.is_empty() || content == "---" {
                 continue;
             }
 
             // `- 80:80` can be indented like its key `ports:`, so a list item counts as one column deeper.
-            let indentation = whole.len() - whole.trim_start().len();
+            let indentation = raw_line.len() - raw_line.trim_start().len();
             let is_list_item = content.starts_with('-');
             let depth = indentation + usize::from(is_list_item);
             let (key, value) = split_key(content);

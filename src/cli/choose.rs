@@ -262,11 +262,12 @@ fn of_file(
 /// For example, if a script deploys `-c base.yml -c prod.yml`, naming `prod.yml` selects the stack with both files.
 pub(super) fn using_file(
     path: &Path,
-    reach: SearchDepth,
+    search_depth: SearchDepth,
     projects: &mut OpenProjects,
 ) -> Result<Vec<StackDeploy>, Error> {
     let absolute = disk::absolute(path)?;
-    let project = projects.project_containing(absolute.parent().unwrap_or(&absolute), reach)?;
+    let project =
+        projects.project_containing(absolute.parent().unwrap_or(&absolute), search_depth)?;
     let root = project.root.clone();
 
     let indexes: Vec<_> =
@@ -281,7 +282,8 @@ pub(super) fn using_file(
     let mut deploys = Vec::new();
     for deploy in found {
         let mut deploy = deploy?;
-        // A deploy command or the settings say what the stack is, whatever the user names.
+        // `Look` means that no command or setting deploys the file. The user has named it, so check it as Docker would
+        // read it here: a variable that this process lacks is unset, and an absent file is missing.
         if deploy.source.origin == Some(Origin::Look) {
             deploy = deploy.with_known_inputs();
             deploy.options.is_named = true;
@@ -301,6 +303,9 @@ pub(super) fn using_file(
 
 /// Returns the deploy of the `-c` files. If the repository deploys exactly these files, its name,
 /// env files and flags apply.
+///
+/// For example, if a script runs `docker stack deploy --prune -c stack.yml shop`, then `-c stack.yml` gets the name
+/// `shop` and `--prune`. If several stacks have these files, `-s` chooses among them, or else the first is used.
 pub(super) fn of_files(
     args: &StackArgs,
     projects: &mut OpenProjects,
@@ -315,15 +320,15 @@ pub(super) fn of_files(
         files.push(project.relative(&std::path::absolute(file)?));
     }
 
-    let same: Vec<_> = project.stacks.iter().filter(|it| it.files == files).collect();
-    let named = same.iter().find(|it| args.name.is_some() && it.name == args.name);
-    let known = named.or(same.first()).and_then(|it| project.index_of(it));
-    let mut deploy = match known {
+    let with_same_files: Vec<_> = project.stacks.iter().filter(|it| it.files == files).collect();
+    let named = with_same_files.iter().find(|it| args.name.is_some() && it.name == args.name);
+    let known_index = named.or(with_same_files.first()).and_then(|it| project.index_of(it));
+    let mut deploy = match known_index {
         Some(index) => projects.deploy_at(&root, index)?,
         None => projects.deploy(&root, &StackDefinition { files, ..StackDefinition::default() })?,
     };
 
-    deploy.options.is_unrelated_to_repository = known.is_none();
+    deploy.options.is_unrelated_to_repository = known_index.is_none();
     Ok(deploy.with_given_files(given))
 }
 
@@ -372,14 +377,19 @@ pub(super) fn none(args: &StackArgs) -> Error {
 
 /// Returns the error for a name that selects no stack.
 pub(super) fn unknown(name: &str, projects: &mut OpenProjects) -> Error {
-    match instead_of(name, projects) {
+    match advice_for_unknown_name(name, projects) {
         Ok(help) => Error::usage(format!("no stack `{name}` found; {help}")),
         Err(error) => error,
     }
 }
 
-/// Says what to type instead of a name that selects no stack. Fails if the repository cannot be searched.
-pub(super) fn instead_of(name: &str, projects: &mut OpenProjects) -> Result<String, Error> {
+/// Returns the advice for an argument `name` that selects no stack, to follow the error message. It can be a stack
+/// outside the current directory, a Git revision, or a typo. Otherwise, the advice lists the stacks that exist. Fails
+/// if the repository cannot be searched.
+pub(super) fn advice_for_unknown_name(
+    name: &str,
+    projects: &mut OpenProjects,
+) -> Result<String, Error> {
     let here = projects.current_dir.clone();
     let project = &*projects.project_containing(&here, SearchDepth::Whole)?;
     let root = &project.root;

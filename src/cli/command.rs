@@ -35,7 +35,10 @@ pub(super) struct Arguments {
 }
 
 impl Arguments {
-    /// Returns the arguments that the suggested commands of swarm-plan repeat.
+    /// Returns the arguments of this run that a suggested `swarm-plan` command must repeat to see the same inputs.
+    ///
+    /// For example, after `plan -c prod.yml --settings ci.toml`, a hint to run another command needs both options too.
+    /// `stack_options` and `stacks` select the stacks, and are only recorded for `plan`, `ports` and `diff`.
     pub(super) fn invocation(&self) -> Invocation {
         let GlobalArgs { settings, docker, strict, .. } = &self.global;
         let mut global = Vec::new();

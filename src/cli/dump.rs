@@ -26,11 +26,14 @@ pub(super) enum Stage {
     Project,
 }
 
+/// Runs `dump`, a debugging aid that prints an internal value in Rust's `Debug` format: the YAML tree of a file, the
+/// loaded stack, or the stacks that discovery finds in a directory.
 pub(super) fn run(
     args: &Arguments,
     _: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
+    // For this stage, `file` is a directory.
     if let Stage::Project = args.stage {
         let root = std::path::absolute(&args.file)?;
         let (files, _) = disk::walk::files(&root);

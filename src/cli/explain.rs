@@ -40,7 +40,10 @@ struct Row<'a> {
     other_rules: &'a [String],
 }
 
-/// Prints each explanation that matches the text, or the page of a rule. Fails if nothing matches.
+/// Runs `explain`: recognizes an error message of Docker, such as `no suitable node`, and prints what it means and what
+/// to do. The text comes from the arguments, or from standard input for `-`. Fails if nothing matches.
+///
+/// If the text is the id of a rule, including one of an earlier release, this acts like `rules ID`.
 pub(super) fn run(
     args: &Arguments,
     global: &GlobalArgs,
@@ -71,7 +74,7 @@ pub(super) fn run(
                 if index > 0 {
                     writeln!(out)?;
                 }
-                print(explanation, width, out)?;
+                print_explanation(explanation, width, out)?;
             }
         }
     }
@@ -85,8 +88,13 @@ fn standard_input() -> Result<String, Error> {
     Ok(source::decode(bytes).unwrap_or_default())
 }
 
-/// Prints a message, what it means, its causes, what to do, and the rule that finds it.
-fn print(found: &ExplanationMatch, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
+/// Prints the explanation of one of Docker's error messages: what it means, its causes, what to do, and the rule of
+/// `check` that finds the problem before a deploy. Lines are wrapped at `width`.
+fn print_explanation(
+    found: &ExplanationMatch,
+    width: usize,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
     let Explanation { text, means, why, todo, rule } = &found.explanation;
     terminal::bold(out, &escape_control_chars(text))?;
     writeln!(out, "\n")?;

@@ -32,7 +32,8 @@ pub(super) struct Arguments {
     pub engine: EngineArgs,
 }
 
-/// Prints the file of one running stack, or with `--output` writes one for each stack.
+/// Runs `export`, which reconstructs stack files from the running services. It prints the file of one stack, or with
+/// `--output` writes one for each stack.
 pub(super) fn run(
     args: &Arguments,
     global: &GlobalArgs,
@@ -48,6 +49,7 @@ pub(super) fn run(
     let names: Vec<String> = exporter.stacks().into_iter().map(str::to_owned).collect();
     let stacks = choose_stacks(args, names.iter().map(String::as_str).collect(), source)?;
 
+    // During an update, a service has two versions, so the exporter has to choose one.
     let unfinished = exporter.use_running_versions(&stacks);
     if !unfinished.is_empty() && !global.quiet {
         let names: Vec<&str> = unfinished.iter().map(String::as_str).collect();
@@ -58,6 +60,7 @@ pub(super) fn run(
     }
 
     let Some(directory) = &args.output else {
+        // Without `--output`, `choose_stacks` returns exactly one stack.
         terminal.out().write_all(exporter.export(stacks[0], args.show_secrets).as_bytes())?;
         return Ok(Outcome::Clean);
     };

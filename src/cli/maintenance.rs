@@ -7,7 +7,8 @@ use crate::cli::swarm_args::LiveArgs;
 use crate::output::{ManagerFacts, PlanFormat, SwarmMaintenance, SwarmPlan};
 use crate::remote::engine::Session;
 
-/// Describes the maintenance of the swarm of a plan.
+/// Plans `plan --maintenance`: the order in which to take each node of the swarm out of service, and what each step
+/// does to the services. `planned` is the swarm after the deploy.
 ///
 /// # Errors
 ///
@@ -28,6 +29,7 @@ pub(super) fn simulate<'a>(
         return Err(Error::usage("`--maintenance` needs your nodes: add `--live` or `-n FILE`"));
     }
 
+    // Only a running swarm shows which manager leads, and whether a restarted manager has to be unlocked.
     let (leader, has_autolock) = if live.live {
         let target = live.engine.target()?;
         let mut session = Session::open(&target)?;

@@ -114,6 +114,9 @@ fn export(
 }
 
 /// Returns the inventories to check: the one that the user names, or those of the stacks below `folder`.
+///
+/// An *inventory* is a file such as `nodes.yml` that describes a swarm. Fails if there is none, or if `--live` leaves
+/// open which of several describes the running swarm.
 fn inventories(
     args: &NodesCheck,
     folder: &Path,
@@ -135,6 +138,7 @@ fn inventories(
     // If no inventory is in use, look for a file that was skipped, and say why it was.
     match projects.search_nodes(folder)? {
         _ if !all.is_empty() => Ok(all),
+        // `init` has written this file with guessed nodes. Other commands skip it, but it can still be checked.
         Some(Err(SkippedInventory::Assumed(path))) => {
             terminal::complain(&format!(
                 "the nodes in {} are assumed; correct them, or confirm them by removing its first line",
@@ -200,8 +204,10 @@ fn check(
 }
 
 impl CheckedInventory {
-    /// Reads and checks an inventory, and compares it with the running `swarm` if there is one.
+    /// Checks one inventory such as `nodes.yml` for `nodes check`, with the severities in `levels`. With a running
+    /// `swarm`, the differences between the two become findings too.
     fn read(file: PathBuf, levels: Levels, swarm: Option<&LiveSwarm>) -> Result<Self, Error> {
+        // The rules run on deploys, so the inventory is wrapped in one without stack files.
         let mut deploy = StackDeploy::of_nodes(Some(file), None);
         deploy.options.levels = levels;
         let mut inputs = deploy.read()?;
@@ -214,6 +220,7 @@ impl CheckedInventory {
         {
             let live = swarm.cluster(&mut Sources::default());
             inputs.inventory.extend(drift(cluster, source, &live));
+            // Suggested commands must reach the same swarm.
             inputs.deploy.swarm.selection = Some(Arc::clone(&swarm.selection));
         }
 

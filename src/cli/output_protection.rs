@@ -21,6 +21,9 @@ const PROJECT_OPTIONS: [&str; 2] = ["files", "settings"];
 
 /// Turns on the masking of secrets and the protection of files outside the repository, and returns standard output
 /// for the command. The language server and the commands that print only built-in text skip this setup.
+///
+/// A stack file from a pull request could name any file as an `env_file`, and reports can end up in public logs. A
+/// `verbatim` terminal prints without masking.
 pub(super) fn start(arguments: &Arguments) -> Terminal {
     let color = arguments.global.color;
     let mut terminal = match arguments.command {
@@ -34,13 +37,15 @@ pub(super) fn start(arguments: &Arguments) -> Terminal {
         CliCommand::Config(_) | CliCommand::Specs(_) if !io::stdout().is_terminal() => {
             Terminal::verbatim(color)
         }
-        // It replaces secrets with variables, and escapes workflow commands without changing a value.
+        // `export` protects its own output: it replaces secrets with variables, and escapes text that a CI runner would
+        // take for a workflow command.
         CliCommand::Export(_) => Terminal::verbatim(color),
         _ => Terminal::new(color),
     };
 
     let text = |it: OsString| it.to_string_lossy().into_owned();
     let variables = env::vars_os().map(|(name, value)| (text(name), text(value)));
+    // The command line and the current directory are public, so their words are never masked.
     let words: Vec<_> =
         env::args_os().chain(env::current_dir().map(Into::into)).map(text).collect();
     stream::enable(variables, &words.join(" "), &VOCABULARY, || COMMAND_LINE.shows_secrets);

@@ -207,8 +207,11 @@ impl Published {
         self.problem().is_none() && self.source.assumed().is_none() && Peers::of(cluster).is_ok()
     }
 
-    /// Describes the swarm for a report. `running` has the ports of other stacks that `check` objects to, and `skipped`
-    /// the files that might have more stacks.
+    /// Returns this swarm's section in the report of `ports`. Its core is a matrix of the connections that the nodes
+    /// and the published ports need.
+    ///
+    /// The report flags the ports about which `check` has a finding, such as a published database. `running` has those
+    /// of the running stacks that were not chosen. `skipped` has the files that might hold more stacks.
     fn describe(
         &self,
         running: &[ExposedPort],
@@ -225,6 +228,7 @@ impl Published {
             &schedules,
         );
         let objections = PortFindings([&self.exposed[..], running].concat());
+        // Consecutive ports share a row, unless their findings differ.
         objections.join_ranges(&mut matrix);
 
         let ports = SwarmPorts {
@@ -303,6 +307,7 @@ fn judge_published_ports(
         terminal::complain("no stack found, so no published port is included; add `-c FILE`");
     }
 
+    // Only the chosen stacks matter here, and the slow search of Git for manual changes is not needed.
     deploys.all.retain(|(_, is_chosen)| *is_chosen);
     deploys.needs_history = false;
     deploys.accepts_missing_objects = args.prints_report();
@@ -326,6 +331,7 @@ fn judge_published_ports(
     }
 
     let mut specs = Specs::default();
+    // These are the unknown values, such as `${PORT}`, that keep further ports out of `specs`.
     let unknown = planned.add_published(&mut specs);
     Ok(Published {
         name,
@@ -341,7 +347,10 @@ fn judge_published_ports(
     })
 }
 
-/// Writes one report on the ports of all swarms, and returns whether all ports are known to be usable.
+/// Prints the report of `ports`, which lists the connections that each of the `swarms` needs. `running` has the ports
+/// of other running stacks about which `check` has a finding.
+///
+/// Returns `false` if the command should fail, as when two services publish the same port.
 fn write_ports_report(
     swarms: Vec<SwarmDeploys>,
     running: &[ExposedPort],
@@ -350,7 +359,7 @@ fn write_ports_report(
     projects: &mut OpenProjects,
     terminal: &mut Terminal,
 ) -> Result<bool, Error> {
-    // Rules are for one swarm.
+    // The report suggests the command for firewall rules only if it would work, and those are for one swarm.
     let has_one_inventory = inventories(&swarms).len() <= 1;
     let all = swarms.into_iter().map(|it| judge_published_ports(it, args, global, projects));
     let all = all.collect::<Result<Vec<_>, _>>()?;
@@ -373,8 +382,8 @@ fn write_ports_report(
     Ok(succeeds)
 }
 
-/// Writes the rules of a firewall for all stacks that may run on the nodes, alternatives included.
-/// `exposed` has the ports of other running stacks that `check` objects to.
+/// Prints the firewall rules for `ports --as`. They cover all stacks that may run on the nodes, even alternatives that
+/// never run together. `exposed` has the ports of other running stacks about which `check` has a finding.
 ///
 /// Returns `false`, and writes no rules, if Docker rejects a stack or there is a problem with its ports.
 fn write_rules(
@@ -386,28 +395,30 @@ fn write_rules(
     projects: &mut OpenProjects,
     terminal: &mut Terminal,
 ) -> Result<bool, Error> {
-    let all = published_on_nodes(swarms, args, global, projects)?;
-    if all.iter().any(|it| it.problem().is_some() || !it.rejections.is_empty()) {
+    let published = published_on_nodes(swarms, args, global, projects)?;
+    if published.iter().any(|it| it.problem().is_some() || !it.rejections.is_empty()) {
         // A firewall without the ports of one stack would cut that stack off.
         return Ok(false);
     }
 
-    let with_real_nodes: Vec<_> = all.iter().filter(|it| it.source.assumed().is_none()).collect();
+    let with_real_nodes: Vec<_> =
+        published.iter().filter(|it| it.source.assumed().is_none()).collect();
     let Some(first) = with_real_nodes.first() else {
         return Err(Error::usage(
             "firewall rules need your real nodes: write them with `swarm-plan nodes export -o nodes.yml`, or add `--live`",
         ));
     };
 
-    let specs = joint_specs(&all)?;
-    let stack = if all.len() == 1 { first.only_stack() } else { None };
+    let specs = joint_specs(&published)?;
+    let stack = if published.len() == 1 { first.only_stack() } else { None };
+    // The stacks have at most one inventory between them, so the first has the nodes of all.
     let cluster = first.planned.swarm.whole().cluster();
     let schedules: Vec<_> =
         with_real_nodes.iter().map(|it| it.planned.swarm.whole().schedule()).collect();
     let services: Vec<_> = specs.services.values().collect();
     let mut matrix = ports::matrix_of(stack, &specs, cluster, &services, &schedules);
 
-    exposed.extend(all.iter().flat_map(|it| it.exposed.iter().cloned()));
+    exposed.extend(published.iter().flat_map(|it| it.exposed.iter().cloned()));
     let objections = PortFindings(exposed);
     objections.join_ranges(&mut matrix);
 
@@ -415,7 +426,9 @@ fn write_rules(
     Ok(true)
 }
 
-/// Judges all stacks that share the nodes, also those that are not chosen. Fails if there are several inventories.
+/// Collects the published ports for firewall rules. Unlike a report, these need all stacks that share the nodes,
+/// including those that the user did not choose. Fails if the stacks have several inventories, because one set of rules
+/// is for one swarm.
 fn published_on_nodes(
     mut swarms: Vec<SwarmDeploys>,
     args: &Arguments,
@@ -431,6 +444,7 @@ fn published_on_nodes(
         )));
     }
 
+    // If `-c` names files that are not a stack of the repository, its stacks are not taken to share their nodes.
     if swarms.iter().flat_map(SwarmDeploys::chosen).any(|it| it.options.is_unrelated_to_repository)
         && !args.live.live
     {
@@ -459,7 +473,8 @@ fn joint_specs(all: &[Published]) -> Result<Specs, Error> {
     Ok(specs)
 }
 
-/// Prints the rules and their remarks. Fails if an address of a client or a node is invalid or missing.
+/// Prints the rules of a `firewall` for the connections in `matrix`, and its remarks on standard error. `objections`
+/// has the findings of `check` about published ports. Fails if an address of a client or a node is invalid or missing.
 fn print_rules(
     firewall: output::Firewall,
     matrix: &ports::Matrix,
@@ -475,6 +490,7 @@ fn print_rules(
 
     let peers = match Peers::of(matrix.cluster) {
         Ok(it) => it,
+        // Some formats, such as AWS security groups, do not contain the addresses of the nodes.
         Err(_) if !firewall.needs_addresses() => Peers::default(),
         Err(without) => {
             return Err(Error::usage(format!(

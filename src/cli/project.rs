@@ -270,13 +270,16 @@ impl<'a> OpenProjects<'a> {
         Ok(self.complete(deploy, &directory))
     }
 
-    /// Returns the stacks of the repositories of `chosen` that are not among them. Arguments choose what
-    /// is shown, but each stack is still checked against these. `nodes` replaces their inventory.
+    /// Returns the stacks that share a repository with the `chosen` ones, but are not among them. `nodes` is the value
+    /// of `--nodes`, which replaces their inventory.
+    ///
+    /// Arguments only choose what is shown. `check shop` still needs `blog` to notice that both publish the same port.
     pub(super) fn others(
         &mut self,
         chosen: &[StackDeploy],
         nodes: Option<&PathBuf>,
     ) -> Vec<StackDeploy> {
+        // Only a stack that was located in a directory tree has a root to search.
         let mut chosen_by_root: BTreeMap<&PathBuf, FxHashSet<&DeployId>> = BTreeMap::new();
         for deploy in
             chosen.iter().filter(|it| it.source.origin.is_some() && it.source.root.is_absolute())

@@ -80,7 +80,8 @@ fn check_command(inputs: &DeployInputs, args: &args::StackArgs) -> String {
     options.iter().fold(check, |it, (name, value)| it.option(name, value)).into()
 }
 
-/// Docker's error with its location. The error may quote the stack, so secrets are masked.
+/// Returns one message for stack files that Docker refuses to load: the location, followed by Docker's own error. The
+/// error may quote the stack, so secrets are masked unless `show_secrets` is set.
 pub(super) fn describe(
     inputs: &DeployInputs,
     refused: RejectedFiles,

@@ -112,6 +112,9 @@ pub(super) fn run(
 }
 
 /// Prints the page of a policy in the settings of the current directory. Returns whether it exists.
+///
+/// A *policy* is a team's own rule, declared with a JSON Schema in `swarm-plan.toml`. `rules ID` shows it in the same
+/// form as a built-in rule.
 fn describe_policy(
     id: &str,
     format: ListFormat,
@@ -257,7 +260,7 @@ fn page(rule: &Rule, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
         }
         for paragraph in part.split("\n\n").map(str::trim).filter(|it| !it.is_empty()) {
             writeln!(out)?;
-            prose(paragraph, width, out)?;
+            print_markdown_block(paragraph, width, out)?;
         }
     }
     Ok(())
@@ -270,8 +273,9 @@ fn example(block: &str, out: &mut dyn WriteColor) -> io::Result<()> {
     text.lines().try_for_each(|line| writeln!(out, "{}", format!("    {line}").trim_end()))
 }
 
-/// Prints a heading, a paragraph, a list or a table of Markdown as plain text.
-fn prose(markdown: &str, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
+/// Prints one block of a rule's Markdown page as plain text for a terminal of this `width`. The block is a heading, a
+/// caption, a table, a list or a paragraph. Tables are left as they are, and `[text](url)` becomes `text <url>`.
+fn print_markdown_block(markdown: &str, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
     static LINK: LazyLock<Option<Regex>> =
         LazyLock::new(|| Regex::new(r"\[([^\]]+)\]\((http[^)]+)\)").ok());
 

@@ -15,6 +15,9 @@ use crate::output::join_abbreviated;
 
 /// Returns a deploy of the exported file of each running stack, or only of the stack `name`.
 ///
+/// This lets `check --live` and `plan --live` work where there are no stack files. Each stack is reconstructed from its
+/// services, as `export` does.
+///
 /// # Errors
 ///
 /// If the swarm cannot be read, or shows no such stack.
@@ -24,7 +27,7 @@ pub(super) fn deploys(
     projects: &mut OpenProjects,
     global: &GlobalArgs,
 ) -> Result<Vec<StackDeploy>, Error> {
-    // The command reports forbidden lists when it reads the nodes.
+    // If the manager forbids some requests, the command warns about that when it reads the nodes. Stay quiet here.
     let snapshot = live::snapshot(engine, &GlobalArgs { quiet: true, ..global.clone() })?;
     let exporter = Exporter::new(&snapshot);
     let deploys = exported(&exporter, |it| name.is_none_or(|name| name == it), projects)?;

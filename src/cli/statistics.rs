@@ -8,7 +8,8 @@ use swarm_plan_core::plural;
 
 use crate::output::StackDiagnostics;
 
-/// Writes the statistics, starting with the rule that has the most findings.
+/// Writes the statistics of `check --verbose`: the number of findings for each rule, most first, and then how much was
+/// checked in the time `took`.
 pub(super) fn write(
     stacks: &[StackDiagnostics],
     took: Duration,

@@ -41,8 +41,12 @@ impl NodeSource {
     }
 }
 
-/// Returns the swarms that have one of the `chosen` stacks, with all of their stacks. A running swarm shows
-/// what the others do, so it gets only the chosen ones.
+/// Groups the stacks of the repository by the swarm that they run on, for `plan` and `ports`, and returns the swarms
+/// that have one of the `chosen` stacks.
+///
+/// Each also keeps its other stacks, flagged as not chosen, because they take up room on the nodes. They are left out
+/// with `--live`, where the swarm itself shows what they use, and if `-c` names files that are not a stack of the
+/// repository.
 pub(super) fn group(
     mut chosen: Vec<StackDeploy>,
     args: &StackArgs,
@@ -55,6 +59,7 @@ pub(super) fn group(
 
     if live.live {
         for deploy in chosen.iter_mut().chain(&mut others) {
+            // Only the inventory says which directories all nodes mount, so read that before it is replaced.
             deploy.read_shared_paths(&workspace);
             // An empty path stands for the running swarm.
             deploy.swarm.nodes = Some(PathBuf::new());
@@ -73,6 +78,7 @@ pub(super) fn group(
     }
 
     let stacks = [chosen, others].concat();
+    // A stack with weaker evidence of being deployed than this must not make the others certainly fail.
     let strongest = stacks.iter().map(|it| it.source.evidence).max().unwrap_or_default();
     let deploys = swarms.into_iter().map(|swarm| {
         let members = swarm.iter().filter(|index| is_chosen(index) || !omits_others);
@@ -89,8 +95,10 @@ pub(super) fn group(
     deploys.collect()
 }
 
-/// Reads the running swarm if `--live` asks for it, and otherwise the inventory of the deploys. Without one,
-/// the nodes are assumed.
+/// Returns the nodes of one swarm and where they come from: the running swarm with `--live`, or else the inventory of
+/// the `deploys`. Without one, the fewest nodes that can run the deploys are assumed.
+///
+/// It also updates `deploys` with what it reads, such as the directories that all nodes mount.
 ///
 /// # Errors
 ///
@@ -109,6 +117,7 @@ pub(super) fn nodes(
         }
     }
 
+    // The stacks of one swarm share an inventory. `ports` can also run without any stack.
     let path = match deploys.all.first() {
         _ if live.is_some() => None,
         Some((first, _)) => first.swarm.nodes.clone(),
@@ -120,15 +129,17 @@ pub(super) fn nodes(
     }
 
     let mut inputs = StackDeploy::of_nodes(path.clone(), live).read()?;
+    // `check_inventory` prints the mistakes, which `Told` says.
     if !refusal::check_inventory(&inputs) {
         return Err(Error::Told);
     }
     let cluster = inputs.cluster.take().map(Arc::unwrap_or_clone).ok_or(Error::Told)?;
+    // A mistake in the inventory can drop a value without making the file unusable.
     let is_whole = !inputs.inventory.iter().any(|it| it.kind.loses_value());
     let shared_paths = inputs.deploy.swarm.shared_paths.clone();
     deploys.inventory = Some(inputs);
 
-    // A snapshot already shows what the other stacks do.
+    // A running or saved swarm already shows what the other stacks use, so they need not be simulated.
     if cluster.running.as_ref().is_some_and(|it| it.is_whole) {
         deploys.all.retain(|(_, is_chosen)| *is_chosen);
     }

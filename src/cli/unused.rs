@@ -26,7 +26,8 @@ pub(super) struct Arguments {
     pub format: ListFormat,
 }
 
-/// Prints the objects that neither the swarm nor the stack files use. Fails if the manager cannot be read.
+/// Runs `unused`: prints the configs, secrets and networks of a swarm that neither its services nor the repository's
+/// stack files use, with the commands that remove them. Fails if the manager cannot be read.
 pub(super) fn run(
     args: &Arguments,
     global: &GlobalArgs,
@@ -46,6 +47,7 @@ pub(super) fn run(
 
     let swarm = read_swarm(&mut session)?;
     let nodes = session.ask(List::Nodes)?.unwrap_or_default();
+    // These are the kinds of objects that could not be checked.
     let mut unknown = forbidden_lists(&swarm);
     for list in &unknown {
         terminal::complain(&format!("cannot read the {list}: {place} forbids GET /{list}"));
@@ -53,7 +55,9 @@ pub(super) fn run(
 
     let mut users = ObjectUsers::new(&swarm, &nodes, &declared, session.now());
     let mut unused = removable(&swarm);
+    // A failing service may be reverted to a version that needs an object. `kept` is a note about such objects.
     let kept = UnusedReport::kept_for_reverts(&unused, &users);
+    // Drop every object whose removal could cost something.
     UnusedReport::keep_harmless(&mut unused, &users);
 
     // Cluster volumes can use secrets, so they are read only if a secret would be listed.

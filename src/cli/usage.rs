@@ -117,21 +117,25 @@ fn color(arguments: impl Iterator<Item = OsString>) -> ColorChoice {
     choice
 }
 
-/// Says what to type instead of a word of another tool, and suggests `-c` for a stack file that lacks it.
+/// Improves clap's `error` for a mistyped command line, whose arguments are `words`.
+///
+/// People often type what they know from Docker or another tool, and clap only suggests similar spellings. So a tip
+/// says what to type instead, and replaces clap's suggestions. It also suggests `-c` for a stack file that lacks it.
 fn with_tips(mut error: clap::Error, words: &[OsString], command: &clap::Command) -> clap::Error {
-    let chosen = subcommand(words, command).map(clap::Command::get_name);
-    if let Some(tip) = tip_for_value(&error, chosen.unwrap_or_default()) {
+    let subcommand_name = subcommand(words, command).map(clap::Command::get_name);
+    if let Some(tip) = tip_for_value(&error, subcommand_name.unwrap_or_default()) {
         error.remove(ContextKind::SuggestedValue);
         error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
         return error;
     }
 
-    let Some(typed) = unknown_word(&error).map(str::to_owned) else { return error };
+    let Some(mistyped) = unknown_word(&error).map(str::to_owned) else { return error };
     let is_command = error.kind() == ErrorKind::InvalidSubcommand;
-    drop_distant_suggestions(&mut error, &typed);
+    drop_distant_suggestions(&mut error, &mistyped);
 
     let position = |word: &str| words.iter().position(|it| it == word);
-    let follows_command = chosen.is_some_and(|it| it != "help" && position(it) < position(&typed));
+    let follows_command =
+        subcommand_name.is_some_and(|it| it != "help" && position(it) < position(&mistyped));
     if is_command && follows_command {
         // The word is meant as a part of that command, as in `nodes ls`.
         return error;
@@ -141,14 +145,14 @@ fn with_tips(mut error: clap::Error, words: &[OsString], command: &clap::Command
     if error.get(ContextKind::Suggested).is_some_and(|it| it.to_string().contains("as a value")) {
         error.remove(ContextKind::Suggested);
     }
-    if is_command && let Some(ours) = tips::synonym(&typed) {
+    if is_command && let Some(ours) = tips::synonym(&mistyped) {
         error.insert(ContextKind::SuggestedSubcommand, ContextValue::String(ours.to_owned()));
     }
 
     let tip = if is_command {
-        tips::for_command(&typed)
+        tips::for_command(&mistyped)
     } else {
-        tips::for_argument(chosen.unwrap_or_default(), &typed)
+        tips::for_argument(subcommand_name.unwrap_or_default(), &mistyped)
     };
     if let Some(tip) = tip {
         error.remove(ContextKind::SuggestedArg);

@@ -130,7 +130,10 @@ enum Readers {
     All,
 }
 
-/// Writes a temporary file next to `path` and passes it to `rename`. On an error, the file is removed.
+/// Writes `bytes` to `path` so that no reader or crash sees a partial file. They go into a temporary file in the same
+/// directory, which `rename` then moves into place. On an error, the temporary file is removed.
+///
+/// `readers` sets the permissions on Unix.
 fn atomically(
     path: &Path,
     bytes: &[u8],
@@ -148,6 +151,7 @@ fn atomically(
     #[cfg(not(unix))]
     let _ = readers;
 
+    // Delay signals such as Ctrl-C, which would leave the temporary file behind.
     uninterrupted(|| {
         let directory = directory.unwrap_or(Path::new("."));
         let mut file = Builder::new().make_in(directory, |it| options.open(it))?;

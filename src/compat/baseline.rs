@@ -100,6 +100,9 @@ impl Divided {
 
 /// Converts today's findings to the form in which a JSON report saves them, so that they can be matched with those of
 /// an old baseline. Duplicates are skipped.
+///
+/// A *baseline* lists the findings that the user has accepted. Those of earlier releases identify them by fingerprint
+/// and location. The paths in the fingerprints are relative to `folder`.
 fn in_saved_form(stacks: &[StackReport], folder: &Path) -> Vec<SavedFinding> {
     // The fingerprints must equal those in a saved report, so they come from the code that writes reports.
     let parts: Vec<_> = stacks.iter().map(Divided::of).collect();

@@ -172,19 +172,24 @@ fn covers(change: &Change, kind: TreeDifferenceKind) -> bool {
     }
 }
 
-/// Checks that the specs sent to Docker differ only for objects whose YAML has changed.
+/// Checks that the specs sent to Docker differ only where the `fixes` have `edited` the YAML, or else returns the
+/// reason for rejecting the fixes.
+///
+/// For example, a fix in the service `web` must leave the spec of `db` alone, as well as all secrets and configs.
 fn check_specs(
     before: &Specs,
     after: &Specs,
     edited: &Edited,
     fixes: &[FixCandidate],
 ) -> Result<(), String> {
+    // These fixes claim to change only how the file is written, so all specs must stay the same.
     if fixes.iter().all(|it| it.effect == Effect::None) {
         let same = before == after;
         return if same { Ok(()) } else { Err("a deploy would send something else".to_owned()) };
     }
 
-    // A change outside of a single service can affect any service.
+    // An edit outside a single service, as in `networks`, can affect any service. After the repair of a syntax error,
+    // we do not know which parts have changed.
     if edited.has_others || edited.is_repaired {
         return Ok(());
     }
@@ -200,7 +205,11 @@ fn check_specs(
     if same { Ok(()) } else { Err("it would change secrets or configs, too".to_owned()) }
 }
 
-/// Checks that the findings that the fixes should resolve have disappeared.
+/// Checks that the findings that the `fixes` should resolve have disappeared, or else returns the reason for rejecting
+/// the fixes.
+///
+/// Edits move the text, so spans cannot be compared. Findings are counted by *key* instead: their rule and their path
+/// in the YAML, such as `services.web.ports`.
 fn check_resolved(
     before: &Analysis,
     after: &Analysis,
@@ -208,25 +217,26 @@ fn check_resolved(
 ) -> Result<(), String> {
     let resolved = fixes.iter().flat_map(|it| &it.findings).copied();
     let rules: BTreeSet<_> = resolved.clone().map(|(rule, _)| rule).collect();
-    let count = |analysis: &Analysis, paths: &mut SpanPaths| {
+    let count_findings = |analysis: &Analysis, paths: &mut SpanPaths| {
+        // `unlisted` has the findings beyond a rule's limit, which a report only counts.
         let listed = analysis.diagnostics.iter().map(|it| (it.rule, it.span));
         let all = listed.chain(analysis.unlisted.iter().map(|it| (it.rule, it.span)));
         count_by_key(all.filter(|(rule, _)| rules.contains(rule)), paths)
     };
 
-    let counts_after = count(after, &mut SpanPaths::without_texts(&after.stack.files));
+    let counts_after = count_findings(after, &mut SpanPaths::without_texts(&after.stack.files));
     if counts_after.is_empty() {
         return Ok(());
     }
 
     let mut paths = SpanPaths::without_texts(&before.stack.files);
     let counts_resolved = count_by_key(resolved, &mut paths);
-    let counts_before = count(before, &mut paths);
+    let counts_before = count_findings(before, &mut paths);
 
     // Several findings can share a key, so their number must drop by as many as the fixes resolve.
     for (key, resolved) in &counts_resolved {
-        let earlier = counts_before.get(key).copied().unwrap_or_default();
-        if counts_after.get(key).is_some_and(|remaining| remaining + resolved > earlier) {
+        let original_count = counts_before.get(key).copied().unwrap_or_default();
+        if counts_after.get(key).is_some_and(|remaining| remaining + resolved > original_count) {
             return Err("the finding would remain".to_owned());
         }
     }

@@ -66,7 +66,8 @@ const MAX_ROUNDS: usize = 50;
 /// The maximum number of trial analyses used to validate the fixes of one stack.
 const MAX_TRIES: usize = 500;
 
-/// The maximum number of bytes that [`sound`] analyzes to isolate unsound fixes. Fixes that remain untested are omitted.
+/// The maximum number of bytes that [`verified_fixes`] analyzes to isolate unsound fixes. Fixes that remain untested
+/// are omitted.
 const SEARCHED_BYTES: usize = 256 << 10;
 
 /// Applies fixes until none is left. Only safe fixes are applied unless `most` is
@@ -100,14 +101,16 @@ fn mark_unsafe_for_one_stack(
     });
 }
 
-/// Like [`fix`], but `mark_unsafe` decides before each round which fixes are safe.
+/// Applies the fixes for the findings in `files` to a copy of `sources`, and returns the new texts with their analysis.
+/// This is [`fix`] with a callback: `mark_unsafe` decides before each round which fixes are safe.
 ///
 /// Fixing takes several rounds, because overlapping fixes cannot be applied together, and one fix can reveal the next
-/// finding. `most` is the least safe kind of fix to apply.
+/// finding. `analyze` checks each new version of the texts. `max_safety` is the riskiest kind of fix to apply, which is
+/// `Unsafe` with `--unsafe-fixes`.
 pub(crate) fn fix_guarded(
     sources: &Sources,
     files: &[SourceId],
-    most: Safety,
+    max_safety: Safety,
     analyze: &mut dyn FnMut(&mut Sources) -> Analysis,
     mark_unsafe: MarkUnsafe,
 ) -> Fixed {
@@ -120,8 +123,9 @@ pub(crate) fn fix_guarded(
         mark_unsafe(&current.texts, &mut current.analysis, fixer.analyze);
 
         let mut rejected = Vec::new();
-        let Some((state, accepted)) = fixer.run_round(&current, most, &mut rejected) else {
-            // Only the rejections of the last round are final. A fix from an earlier one has been tried again.
+        let Some((state, accepted)) = fixer.run_round(&current, max_safety, &mut rejected) else {
+            // No fix could be applied, so the texts are final. Only this round's rejections count, because the fixes
+            // that earlier rounds rejected have been tried again.
             refused = note_rejections(&mut current.analysis.diagnostics, rejected);
             break;
         };
@@ -167,11 +171,12 @@ pub(crate) fn has_sound_fix(
     guard::check(before, &analyze(edits), &chosen).is_ok()
 }
 
-/// Like [`is_sound`] for all findings of `analysis`, which is that of `sources`. Returns the rule and the span of those
-/// whose fix [`fix`] would make. Fixes are tried together, and in halves only if that fails.
+/// Tries the fixes of all findings in `analysis` without keeping any, and returns the rule and the span of each finding
+/// whose fix passes verification. `check` uses this to avoid offering a fix that `--fix` would then reject.
 ///
-/// `check` uses this to avoid offering a fix that `--fix` would then reject.
-pub(crate) fn sound(
+/// `analysis` is that of `sources`, and only `files` may be edited. `analyze` checks each edited version. Fixes are
+/// tried together, and in halves only if that fails. [`is_sound`] does the same for one finding.
+pub(crate) fn verified_fixes(
     sources: &Sources,
     analysis: Analysis,
     files: &[SourceId],
@@ -256,7 +261,11 @@ impl Fixer<'_> {
         None
     }
 
-    /// Accepts the valid fixes of `batch`. Tries them all together, and bisects if that fails.
+    /// Adds the fixes of `batch` that pass verification to `round`. The others go to `refused`, each as the index of
+    /// its finding and the reason.
+    ///
+    /// Verifying takes a new analysis of the stack, so the fixes are first tried all together, and bisected only if
+    /// that fails. `self.tries` limits the number of analyses.
     fn accept_valid(
         &mut self,
         round: &mut Round,
@@ -270,21 +279,22 @@ impl Fixer<'_> {
         }
 
         self.tries -= 1;
-        let mut all = round.accepted.clone();
-        all.extend_from_slice(batch);
-        let state = self.state(select::apply(&round.base.texts, self.files, &all));
+        // The spans of all fixes refer to the round's original text, so the accepted ones are applied again.
+        let mut combined = round.accepted.clone();
+        combined.extend_from_slice(batch);
+        let state = self.state(select::apply(&round.base.texts, self.files, &combined));
 
-        match (guard::check(&round.base.analysis, &state.analysis, &all), batch) {
+        match (guard::check(&round.base.analysis, &state.analysis, &combined), batch) {
             (Ok(()), _) => {
-                round.accepted = all;
+                round.accepted = combined;
                 round.next = Some(state);
             }
             (Err(reason), [one]) => refused.push((one.at, reason)),
             (Err(_), _) => {
                 drop(state);
-                let (one, other) = batch.split_at(batch.len() / 2);
-                self.accept_valid(round, one, refused);
-                self.accept_valid(round, other, refused);
+                let (first_half, second_half) = batch.split_at(batch.len() / 2);
+                self.accept_valid(round, first_half, refused);
+                self.accept_valid(round, second_half, refused);
             }
         }
     }

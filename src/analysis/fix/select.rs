@@ -64,16 +64,20 @@ impl FixCandidate {
     }
 }
 
-/// Returns non-overlapping fixes for `diagnostics`, in source order.
+/// Returns the fixes of `diagnostics` that can be applied together, because their edits do not overlap, in source
+/// order. The others wait for a later round.
+///
+/// A fix qualifies if it edits only `files`, and is no riskier than `max_safety`. Each candidate's `at` is the index of
+/// its first finding in `diagnostics`.
 pub(super) fn select(
     diagnostics: &[Diagnostic],
     files: &[SourceId],
-    most: Safety,
+    max_safety: Safety,
 ) -> Vec<FixCandidate> {
-    let mut chosen: BTreeMap<Vec<Edit>, FixCandidate> = BTreeMap::new();
+    let mut candidates_by_edits: BTreeMap<Vec<Edit>, FixCandidate> = BTreeMap::new();
     for (at, finding) in diagnostics.iter().enumerate() {
         let Some(fix) = &finding.fix else { continue };
-        let is_safe_enough = fix.safety == Safety::Safe || most == Safety::Unsafe;
+        let is_safe_enough = fix.safety == Safety::Safe || max_safety == Safety::Unsafe;
         let is_within_files = fix.edits.iter().all(|it| files.contains(&it.span.source));
         if !is_safe_enough || !is_within_files || fix.edits.is_empty() {
             continue;
@@ -82,8 +86,8 @@ pub(super) fn select(
         // Findings whose fixes make the same edits share one candidate.
         let mut edits = fix.edits.clone();
         edits.sort();
-        if let Some(other) = chosen.get_mut(&edits) {
-            other.join(finding, fix);
+        if let Some(same_edits) = candidates_by_edits.get_mut(&edits) {
+            same_edits.join(finding, fix);
             continue;
         }
 
@@ -97,10 +101,10 @@ pub(super) fn select(
             changes: fix.changes.clone(),
             services: fix.services.clone(),
         };
-        chosen.insert(edits, candidate);
+        candidates_by_edits.insert(edits, candidate);
     }
 
-    without_overlaps(chosen.into_values())
+    without_overlaps(candidates_by_edits.into_values())
 }
 
 /// Keeps each candidate that overlaps none of those kept before it.

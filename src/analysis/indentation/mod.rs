@@ -32,34 +32,42 @@ use crate::rules::{self, id};
 const MAX_SEARCHES: usize = 3;
 
 /// Replaces the findings that follow from wrong indentation with one error for each mistake.
+///
+/// For example, if `deploy:` is indented like the name of its service, Docker sees a service called `deploy` without an
+/// image. Such a *symptom* misleads the user, so this searches for the shift of lines that removes it, and reports that
+/// shift with a fix.
 pub(super) fn explain_indentation(
     findings: &mut Vec<JudgedFinding>,
     stack: &Stack,
     sources: &Sources,
 ) {
+    // The search is slow, and needless if no finding is a possible symptom.
     if !findings.iter().any(|it| symptom_rank(it).is_some()) {
         return;
     }
 
-    let names = UndeclaredName::all(stack);
+    let undeclared_names = UndeclaredName::all(stack);
     for file in &stack.files {
         let text = sources.get(file.source).text.as_str();
-        let Some(file) = SuspectFile::new(file.source, text, &file.document, &names) else {
+        let Some(file) = SuspectFile::new(file.source, text, &file.document, &undeclared_names)
+        else {
             continue;
         };
 
-        let mut corrected: Vec<RangeInclusive<usize>> = Vec::new();
+        let mut corrected_lines: Vec<RangeInclusive<usize>> = Vec::new();
         let mut searches = 0..MAX_SEARCHES;
-        for at in suspect_rows(&file, findings, stack) {
-            if corrected.iter().any(|it| it.contains(&file.rows[at].line)) {
+        for row_index in suspect_rows(&file, findings, stack) {
+            // An earlier correction already explains this row.
+            if corrected_lines.iter().any(|it| it.contains(&file.rows[row_index].line)) {
                 continue;
             }
             if searches.next().is_none() {
                 break;
             }
-            if let Some(mistake) = file.correct(at).map(|it| Mistake::new(&file, it)) {
+            if let Some(mistake) = file.find_correction(row_index).map(|it| Mistake::new(&file, it))
+            {
                 mistake.report(findings);
-                corrected.push(mistake.affected);
+                corrected_lines.push(mistake.affected);
             }
         }
     }
@@ -84,6 +92,7 @@ fn suspect_rows(file: &SuspectFile, findings: &[JudgedFinding], stack: &Stack) -
     let symptoms =
         findings.iter().filter(|it| it.span.source == file.source && symptom_rank(it).is_some());
     let rows = symptoms.filter_map(|finding| {
+        // A name such as a network is undeclared, which happens if its top-level section is indented.
         if let Some(name) = file.names.iter().find(|it| it.span == finding.span) {
             return indented_section(file, name);
         }
@@ -99,6 +108,7 @@ fn suspect_rows(file: &SuspectFile, findings: &[JudgedFinding], stack: &Stack) -
         } else {
             !rules::is_misspelled_key(finding.span, stack)
         };
+        // The YAML structure must also have a fault, on this line or the next.
         (can_be_misplaced && file.faults.lines.range(line..=line + 1).next().is_some())
             .then_some(row_index)
     });
@@ -212,8 +222,8 @@ impl<'a> Mistake<'a> {
         let Self { file, correction, .. } = self;
         let shift = correction.shift;
         let is_aligned = file.alignment.first_misfit.is_none();
-        let in_keys = shift.in_keys(&file.rows).filter(|_| is_aligned);
-        let (message, help) = in_keys.unwrap_or_else(|| shift.in_spaces(&file.rows));
+        let in_keys = shift.describe_in_keys(&file.rows).filter(|_| is_aligned);
+        let (message, help) = in_keys.unwrap_or_else(|| shift.describe_in_spaces(&file.rows));
 
         let row = &file.rows[shift.first];
         let start = self.line_start(row.line) + row.indent;

@@ -127,6 +127,10 @@ pub(super) struct Alignment {
 
 impl Alignment {
     /// Finds the first row that does not line up, and how far the file usually indents its blocks.
+    ///
+    /// `rows` are the keys and list items of a YAML file. In the result, `step` is the most common indentation of a
+    /// nested mapping, usually 2. `irregular_blocks` counts the mappings and lists that deviate from the usual step for
+    /// their kind.
     pub(super) fn of(rows: &[Row]) -> Self {
         let margin = rows.iter().map(|it| it.indent).min();
         // The rows whose blocks are open, each with its first child.

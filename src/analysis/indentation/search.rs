@@ -64,9 +64,13 @@ impl<'a> SuspectFile<'a> {
         self.rows.iter().position(|it| (it.line..=it.last_line).contains(&line))
     }
 
-    /// Returns the shift near the row `at` that leaves the fewest faults, if there is one that helps.
-    pub(super) fn correct(&self, at: usize) -> Option<Reindentation> {
-        let shifts = Shift::near(&self.rows, at, &self.alignment);
+    /// Searches for the correction of wrong indentation near the row with the index `row_index`. Returns `None` if no
+    /// shift helps.
+    ///
+    /// A *shift* moves a run of lines left or right, as in indenting `replicas` under `deploy`. The one that leaves the
+    /// fewest *faults* wins: repeated or unknown keys, values of the wrong form, and so on.
+    pub(super) fn find_correction(&self, row_index: usize) -> Option<Reindentation> {
+        let shifts = Shift::near(&self.rows, row_index, &self.alignment);
         // Trying a shift parses the file again, so the results are cached.
         let trials = self.trials();
         let mut trials = trials.lock().unwrap_or_else(PoisonError::into_inner);
@@ -75,13 +79,14 @@ impl<'a> SuspectFile<'a> {
         for shift in shifts.into_iter().filter(|it| self.is_plausible(*it)).take(MAX_TRIALS) {
             let Some(faults) = trials.entry(shift).or_insert_with(|| self.faults_after(shift))
             else {
-                // The rows line up, so the file probably has a mistake of another kind.
+                // The shift aligns the rows, and the file still does not parse, so its mistake is probably of another
+                // kind.
                 break;
             };
 
             let count = faults.count();
             let is_best = best.as_ref().is_none_or(|(_, best_faults)| count < best_faults.count());
-            if is_best && self.is_improved(faults, at) {
+            if is_best && self.is_improved(faults, row_index) {
                 best = Some((shift, faults.clone()));
                 if count == 0 {
                     break;
@@ -121,7 +126,8 @@ impl<'a> SuspectFile<'a> {
         }
     }
 
-    /// Whether the user can have meant a shift, or it only hides an error.
+    /// Whether the user can have meant the indentation that `shift` gives to some lines, or the shift only hides an
+    /// error.
     ///
     /// For example, indenting an unknown key of a service into the `environment` above it satisfies the schema, but
     /// only by turning the key into a variable.
@@ -133,10 +139,12 @@ impl<'a> SuspectFile<'a> {
 
         let moved = shift.moved_rows(&self.rows);
         let row = &moved[shift.first];
-        let keys_here = known(&path_to(&self.rows, shift.first), NEWEST);
-        let is_valid_before_shift = keys_here.iter().any(|it| row.key == Some(it.name));
+        // These are the keys that the newest schema allows where the row is now.
+        let allowed_keys = known(&path_to(&self.rows, shift.first), NEWEST);
+        let is_valid_before_shift = allowed_keys.iter().any(|it| row.key == Some(it.name));
         if !shift.is_to_the_right(&self.rows) {
-            // Any empty key would be a valid name for a network or a volume.
+            // Any empty key would be a valid name for a network or a volume, so do not unindent a valid key that has
+            // neither a value nor children.
             let has_children = moved.get(shift.first + 1).is_some_and(|it| row.contains(it));
             return !is_valid_before_shift || !row.is_open || has_children;
         }
@@ -154,6 +162,8 @@ impl<'a> SuspectFile<'a> {
         let is_first_child = parent(&moved, shift.first).is_some_and(|it| it + 1 == shift.first);
         let looks_like_setting =
             row.key.is_some_and(|key| key.chars().all(|it| it.is_ascii_lowercase() || it == '_'));
+        // Such a move is still believable if the parent would otherwise be empty, or if the key looks like `DB_HOST`
+        // rather than like a misspelled setting.
         !has_free_keys || is_first_child || !looks_like_setting
     }
 }

@@ -88,7 +88,7 @@ impl Shift {
     }
 
     /// Returns a message and a help that count spaces, as the parser does for invalid YAML.
-    pub(super) fn in_spaces(self, rows: &[Row]) -> (String, String) {
+    pub(super) fn describe_in_spaces(self, rows: &[Row]) -> (String, String) {
         let side = if self.is_to_the_right(rows) { "left" } else { "right" };
         let distance = format_count(self.width.abs_diff(rows[self.first].indent), "space");
         let message = format!("wrong indentation: the line is {distance} too far {side}");
@@ -109,7 +109,10 @@ impl Shift {
     ///
     /// An example is "`replicas` is next to `deploy`, not under it", with the help "indent `replicas` under
     /// `deploy`".
-    pub(super) fn in_keys(self, rows: &[Row]) -> Option<(String, String)> {
+    ///
+    /// `self` moves the rows from `first` to `last`, so that the first is indented by `width`. Returns `None` if the
+    /// move is better described in spaces, as for a list item.
+    pub(super) fn describe_in_keys(self, rows: &[Row]) -> Option<(String, String)> {
         if self.is_to_the_right(rows) && !self.is_one_level_deeper(rows) {
             return None;
         }
@@ -142,7 +145,7 @@ impl Shift {
         // The names say which lines to move only if the keys keep exactly the lines that are under them now.
         let moves_whole_blocks =
             rows.get(self.last + 1).is_none_or(|next| next.indent <= outer_indent);
-        Some((message, if moves_whole_blocks { help } else { self.in_spaces(rows).1 }))
+        Some((message, if moves_whole_blocks { help } else { self.describe_in_spaces(rows).1 }))
     }
 }
 

@@ -58,6 +58,9 @@ struct PolicyTable {
 
 /// Reads the policies from the text of a settings file, which must be valid TOML.
 ///
+/// A *policy* is a team's own rule: a `[[policies]]` table with an `id` and the path of a JSON Schema that every
+/// service must satisfy. The schema itself is read later.
+///
 /// # Errors
 ///
 /// The first key that is missing, unknown or invalid.
@@ -68,21 +71,23 @@ pub(crate) fn declarations(text: &str) -> Result<Vec<PolicyDeclaration>, PolicyE
         help: None,
     })?;
 
-    let mut found: Vec<PolicyDeclaration> = Vec::new();
+    let mut policies: Vec<PolicyDeclaration> = Vec::new();
     for table in file.policies {
         let id = table.id.get_ref().as_str();
         if !is_valid_id(id) {
             let help = "use lower-case letters, digits and `-`, as in `memory-limit`";
             return Err(invalid(&table.id, "is not a valid id", help));
         }
-        let is_taken =
-            rules::lookup(id).is_some() || rules::is_gone(id) || found.iter().any(|it| it.id == id);
+        // Policies share one namespace with the built-in rules, including those that earlier releases had.
+        let is_taken = rules::lookup(id).is_some()
+            || rules::is_gone(id)
+            || policies.iter().any(|it| it.id == id);
         if is_taken {
             return Err(invalid(&table.id, "is the id of another rule", "choose another id"));
         }
 
         let message = table.message.map(|it| it.split_whitespace().collect::<Vec<_>>().join(" "));
-        found.push(PolicyDeclaration {
+        policies.push(PolicyDeclaration {
             id: intern(id),
             schema_range: table.schema.span(),
             schema: table.schema.into_inner(),
@@ -90,7 +95,7 @@ pub(crate) fn declarations(text: &str) -> Result<Vec<PolicyDeclaration>, PolicyE
             level: table.level.as_ref().map_or(Ok(Some(Severity::Error)), level)?,
         });
     }
-    Ok(found)
+    Ok(policies)
 }
 
 /// Whether an id has only lower-case letters, digits and `-`, and starts with a letter.

@@ -16,15 +16,18 @@ pub(super) struct Located {
     pub value: ValueLocation,
 }
 
-/// Returns the place of the value at `path` in the view of a service. If the files do not have
-/// the whole path, as with a short syntax, returns the nearest value above. Of several files, the last
-/// one wins, as in the merge.
+/// Finds where to report a policy violation: returns the key and the value in the stack files that correspond to
+/// `path`, such as `["deploy", "replicas"]`, in the merged JSON `view` of a service.
+///
+/// If the files do not have the whole path, as with the short syntax `ports: ["80:80"]`, it returns the nearest value
+/// above. Of several files that match equally far, the last one wins, as in Docker's merge.
 pub(super) fn locate(
     service: &Named<Service>,
     path: &[String],
     view: &PolicyView,
     stack: &Stack,
 ) -> Located {
+    // For a variable or an item of a list such as `ports`, the loader has recorded where it is written.
     let item = item_place(service, view, path);
     let mut best = Located { key: service.name.place, value: service.name.place };
     let mut best_depth = 0;
@@ -61,7 +64,7 @@ fn descend(
     let mut merged = Some(&view.config);
     for (depth, segment) in (1..).zip(path) {
         merged = merged.and_then(|parent| member(parent, segment));
-        let Some((key, child)) = child(node, segment, merged, item) else { break };
+        let Some((key, child)) = child_as_written(node, segment, merged, item) else { break };
 
         let is_scalar = !matches!(child.value, Value::List(_) | Value::Map(_) | Value::Null);
         let value = if is_scalar { child.place } else { key };
@@ -89,9 +92,12 @@ fn item_place(service: &Service, view: &PolicyView, path: &[String]) -> Option<V
     }
 }
 
-/// Returns the key and the node that `segment` names in `node`. `merged` is the value there after the
-/// merge, and `item` is the place of a list item if it is known.
-fn child<'a>(
+/// Takes one step along a path of the merged service, but in the YAML as it is written. Returns the location of the key
+/// and the node that `segment` names in `node`, or `None` if this file does not have it.
+///
+/// The merged service can differ in form: its lists can have another order, and `environment: [A=1]` becomes a mapping.
+/// So a list item is found by its known location `item`, or else by its `merged` value, and only then by index.
+fn child_as_written<'a>(
     node: &'a Node,
     segment: &str,
     merged: Option<&Json>,

@@ -104,7 +104,11 @@ fn declared_in(sources: &Sources) -> Vec<PolicyDeclaration> {
 }
 
 impl CompiledPolicy {
-    /// Compiles a schema. References to other files and to URLs are errors, and are never followed.
+    /// Compiles the JSON Schema of a policy, which is a team's own rule for its services. `text` is the content of the
+    /// file that the `declaration` in the settings names.
+    ///
+    /// The schema comes from the repository, so its size and the cost of its regular expressions are limited.
+    /// References to other files and to URLs are errors, and are never followed.
     fn compile(declaration: &PolicyDeclaration, text: &str) -> Result<Self, PolicyError> {
         let error = |reason: String, help: Option<&str>| declaration.error(&reason, help);
         let unusable = |it: UnusableSchema| error(it.reason, Some(&it.help));

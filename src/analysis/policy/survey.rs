@@ -183,11 +183,13 @@ impl Survey<'_> {
         }
     }
 
-    /// Applies the schemas of one keyword of `part`, such as the alternatives of `anyOf`. `path` ends with the
-    /// keyword. Returns whether one of the results can depend on an unknown value.
+    /// One step of a walk that predicts which results of a policy's JSON Schema depend on unknown values, such as
+    /// `replicas: ${COUNT}`, so that these are not reported. It applies the subschemas of one `keyword` of the schema
+    /// `part`, such as the alternatives of `anyOf`, to `value`.
     ///
-    /// `path` is a place in the schema, whereas `pointer` is the place of `value` in the service, such as
-    /// `/deploy/replicas`. A *gap* is an unknown part of the service.
+    /// Returns whether a result can depend on a *gap*, which is an unknown part of the service. `path` is the place in
+    /// the schema, and ends with the keyword. `pointer` is the place of `value` in the service, such as
+    /// `/deploy/replicas`.
     fn apply_subschemas(
         &mut self,
         part: &Json,
@@ -197,6 +199,7 @@ impl Survey<'_> {
         pointer: &str,
     ) -> Result<bool, TooMuchWork> {
         let argument = &part[keyword];
+        // An unreadable env file, for example, can add any member to `environment`.
         let has_unknown_members = self.view.gap(pointer) == Some(UnknownValuePart::Members);
         let mut depends_on_gap = has_unknown_members && is_for_members(keyword);
 

@@ -121,7 +121,11 @@ impl PolicyVisibility<'_> {
 
     /// Hides the unknown and confidential values in `environment`. If a name is unknown too, the variable is
     /// removed, and the mapping counts as incomplete.
+    ///
+    /// A policy validates the `view` as JSON, and must neither fail on a value that we only guess nor print a secret.
+    /// Each hidden value is recorded as a *gap*, and results that depend on a gap are not reported.
     fn hide_variables(&self, service: &Service, view: &mut PolicyView) {
+        // An `env_file` that we cannot see or show can set any variable.
         let has_unseen_file = !self.stack.files_elsewhere.is_empty()
             || self.stack.env_files.iter().any(|it| self.confidential.has_file(*it));
         let mut has_unknown_names =
@@ -194,7 +198,8 @@ struct GapFinder<'a, 'k> {
 }
 
 impl GapFinder<'_, '_> {
-    /// Records the gaps in the `node` that the current node has under `key`.
+    /// Finds the *gaps* in the `node` that the current node has under `key`. A gap is an unknown or confidential value,
+    /// such as `replicas: ${COUNT}`, which a policy must not judge.
     ///
     /// It walks the YAML as written, but each recorded path must fit the merged service that a policy sees.
     fn visit(&mut self, key: &str, node: &Node) {
@@ -210,7 +215,8 @@ impl GapFinder<'_, '_> {
             Value::List(items) if matches!(key, "args" | "labels" | "sysctls") => {
                 self.visit_assignments(items);
             }
-            // An index is reliable only in a list that keeps its order.
+            // An index is reliable only in a list that keeps its order. Merging several files can change it, and a list
+            // of `networks` becomes a mapping.
             Value::List(items) if !self.is_merged && key != "networks" => {
                 for (index, item) in items.iter().enumerate() {
                     self.visit(&index.to_string(), item);
@@ -265,10 +271,12 @@ impl PolicyView {
         self.gaps.range(start.clone()..).next().is_some_and(|(it, _)| it.starts_with(&start))
     }
 
-    /// Records a gap at `path`. The keys are added if they are missing, since an empty value is not printed.
+    /// Marks the part of the service at `path` as a *gap*: unknown, so that a policy's results about it do not count.
+    /// `gap` says whether that is the whole value, further members of it, or the tag of an image.
     ///
-    /// For `replicas: ${COUNT}`, the value becomes `null`, and `gaps` gets the JSON pointer `/deploy/replicas`.
-    /// Nothing is recorded below a value that is already unknown as a whole.
+    /// For `replicas: ${COUNT}`, the value becomes `null`, and `gaps` gets the JSON pointer `/deploy/replicas`. Missing
+    /// keys are added, since an empty value is not printed. Nothing is recorded below a value that is already unknown
+    /// as a whole.
     fn record_gap(&mut self, path: &[String], mut gap: UnknownValuePart) {
         let mut value = &mut self.config;
         let mut pointer = String::new();

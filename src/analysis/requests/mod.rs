@@ -187,6 +187,7 @@ fn through_traefik(
     if labels.is_off() || !has_backend() {
         return None;
     }
+    // The `lbswarm` label already makes Traefik use the virtual IP.
     if labels.virtual_address().is_some() {
         return Some(RequestPath::VirtualAddress);
     }
@@ -197,6 +198,7 @@ fn through_traefik(
     // With `endpoint_mode: dnsrr` there is no virtual IP, and sticky sessions must reach one particular task.
     let needs_task_addresses = spec.endpoint_spec.iter().any(|it| it.mode == "dnsrr")
         || labels.balancers().any(|it| it.node.has("loadbalancer.sticky"));
+    // Suggest a shorter interval if we know which Traefik to edit, or if the virtual IP is not an option.
     let edit = if name.is_some() || needs_task_addresses {
         OutageEdit::Refresh { proxy: name, option: fast_refresh_option(proxy) }
     } else {

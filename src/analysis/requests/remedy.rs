@@ -44,11 +44,13 @@ impl InboundRoutes {
     ) -> OutageRemedy<'a> {
         let mut remedy = OutageRemedy::default();
         for spec in services.into_iter().filter(|it| !it.mode.is_job()) {
+            // This says how requests reach the service, and whether it has a health check, if that is known.
             let entrance = self.of(spec);
             // The gap is a time without any task, as when the only replica is updated with `order: stop-first`.
             let has_gap = stops_all_tasks(spec);
             let lacks_only_health_check = entrance.has_health_check == Some(false) && !has_gap;
             let mut edits = match &entrance.way {
+                // Traefik learns of new tasks late, which its own `edit` corrects.
                 RequestPath::Traefik { edit, .. } if entrance.lag().is_some() => vec![edit.clone()],
                 RequestPath::Traefik { .. } | RequestPath::VirtualAddress
                     if lacks_only_health_check =>

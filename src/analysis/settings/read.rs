@@ -51,14 +51,14 @@ pub fn parse(source: SourceId, text: &str) -> (Settings, Vec<Mistake>) {
 
 /// Reads all keys of a settings file. [`parse`] returns the released part of them.
 pub(crate) fn parse_all(source: SourceId, text: &str) -> (Settings, DeploySettings, Vec<Mistake>) {
-    let (settings, reader) = read(source, text);
+    let (settings, reader) = parse_settings(source, text);
     (settings, reader.deploys, reader.mistakes)
 }
 
 /// Returns the edits that correct misspelled keys, values and rule IDs. The span of each edit is that
 /// of its mistake, and includes any quotes.
 pub(crate) fn spelling_fixes(source: SourceId, text: &str) -> Vec<Edit> {
-    let (_, mut reader) = read(source, text);
+    let (_, mut reader) = parse_settings(source, text);
     for fix in &mut reader.spelling_fixes {
         if text.get(fix.span.range()).is_some_and(|it| it.starts_with(['"', '\''])) {
             fix.replacement = format!("\"{}\"", fix.replacement);
@@ -67,8 +67,10 @@ pub(crate) fn spelling_fixes(source: SourceId, text: &str) -> Vec<Edit> {
     reader.spelling_fixes
 }
 
-/// Returns the settings, and the reader with everything else that it collected.
-fn read(source: SourceId, text: &str) -> (Settings, Reader) {
+/// Parses the `text` of a `swarm-plan.toml`. It never fails: the returned reader has the mistakes, their spelling
+/// fixes, and the keys about deploys for which [`Settings`] has no field. After a syntax error, the settings are the
+/// defaults.
+fn parse_settings(source: SourceId, text: &str) -> (Settings, Reader) {
     let mut reader = Reader {
         source,
         deploys: DeploySettings::default(),
@@ -80,10 +82,11 @@ fn read(source: SourceId, text: &str) -> (Settings, Reader) {
     let (table, errors) = DeTable::parse_recoverable(text);
     // Only the first syntax error is reported, because later ones are often caused by it.
     if let Some(error) = errors.first() {
-        let at = error.span().unwrap_or(0..0);
+        let error_range = error.span().unwrap_or(0..0);
         let message = error.message().lines().next().unwrap_or_default().to_owned();
-        let repeated_key = text.get(at.clone()).filter(|_| message.starts_with("duplicate key"));
-        reader.mistake(at, message, repeated_key.map(help_for_duplicate));
+        let repeated_key =
+            text.get(error_range.clone()).filter(|_| message.starts_with("duplicate key"));
+        reader.mistake(error_range, message, repeated_key.map(help_for_duplicate));
         return (Settings::default(), reader);
     }
 
@@ -254,7 +257,10 @@ impl Reader {
         }
     }
 
-    /// Reads one of the `[[stacks]]`. A missing key is reported at `span`.
+    /// Reads one `[[stacks]]` table of the settings. A missing key is reported at `span`.
+    ///
+    /// The name and the files are returned. The keys about how the stack is deployed, such as `prune`, go into
+    /// `self.deploys.stacks`, at the same index.
     fn stack(&mut self, table: &DeTable, span: Range<usize>) -> StackSetting {
         self.known_keys(
             table,
@@ -274,6 +280,7 @@ impl Reader {
 
         let name = table.get("name").and_then(|it| self.text(it));
         let files = table.get("files").map(|it| self.texts(it)).unwrap_or_default();
+        // A `name` of the wrong type has already been reported.
         if name.is_none() && table.get("name").is_none() {
             self.mistake(span.clone(), "the stack has no `name`", None);
         }
@@ -286,6 +293,7 @@ impl Reader {
         let deploy = self.stack_deploy(table);
         self.deploys.stacks.push(deploy);
 
+        // A name with a wildcard stands for several stacks, so the patterns of its files must fit it.
         if name.contains(WILDCARD) {
             self.check_patterns(&name, &files);
         }

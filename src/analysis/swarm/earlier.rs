@@ -276,6 +276,7 @@ impl PreparedDeploy<'_> {
         assumptions: Assumptions,
         work: impl FnOnce(&Plan) -> T,
     ) -> Option<T> {
+        // The assumed nodes come as the text of an inventory, which is then parsed like a `nodes.yml`.
         let nodes = assume([(&self.stack, self.context.node_signs)].into_iter()).inventory();
         let (nodes, _) = inventory::read(SourceId::default(), &nodes);
 
@@ -289,6 +290,7 @@ impl PreparedDeploy<'_> {
             Vec::new,
         );
 
+        // No other stack shares these nodes, and there is no earlier simulation to reuse.
         let alone = StackInSwarm::of(SwarmMember::of(self, sources), &swarm_before, None, false);
         let simulation = alone.simulation();
         simulation

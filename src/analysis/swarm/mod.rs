@@ -341,10 +341,11 @@ impl StackInSwarm {
     pub(super) fn rivals_of(&self, key: &str, simulation: &Simulation) -> BTreeSet<&str> {
         let swarm = &self.swarm;
         let run = &self.entry().run;
-        // Only the stacks that one run of a script deploys have a known order. Any other can be a rival.
-        let (ordered, unordered): (Vec<usize>, Vec<_>) = swarm
-            .strong()
-            .partition(|at| *at == self.index || run.is_some() && swarm.entries[*at].run == *run);
+        // Only the stacks that one run of a script deploys have a known order. Any other can be a rival, unless it is
+        // *weak*: the evidence that it is deployed is worse than for the rest.
+        let (ordered, unordered): (Vec<usize>, Vec<_>) = swarm.strong().partition(|index| {
+            *index == self.index || run.is_some() && swarm.entries[*index].run == *run
+        });
         let schedule = simulation.schedule();
         let service =
             self.member().specs.services.get(key).and_then(|it| schedule.service(&it.name));
@@ -352,9 +353,10 @@ impl StackInSwarm {
             return BTreeSet::new();
         };
 
+        // Simulate only the stacks with a known order. If the service lacks room even then, no rival is to blame.
         let without_rivals = self
             .without_rivals
-            .get_or_init(|| swarm.simulate(ordered.into_iter().map(|at| (at, false))));
+            .get_or_init(|| swarm.simulate(ordered.into_iter().map(|index| (index, false))));
         if without_rivals.schedule().service(service.name).is_none_or(|it| it.pending() > 0) {
             return BTreeSet::new();
         }
@@ -372,8 +374,8 @@ impl StackInSwarm {
         };
         let competing_services: FxHashSet<&str> =
             schedule.services.iter().filter(takes_room).map(|it| it.name).collect();
-        let others = unordered.into_iter().map(|at| &swarm.entries[at].member);
-        others
+        let possible_rivals = unordered.into_iter().map(|index| &swarm.entries[index].member);
+        possible_rivals
             .filter(|it| it.names().any(|it| competing_services.contains(it)))
             .map(|it| it.name.as_str())
             .collect()

@@ -12,11 +12,11 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{FindingOrigin, TrackedFinding};
 use crate::rules::framework::suppression::Silenced;
 
-/// Marks each finding of a deploy as new or existing, compared with the `old` state. Those below the severity `least`
-/// need not be compared.
+/// Marks each finding in the `outcome` of a deploy as new or existing, compared with the `old` state. This decides what
+/// `diff` blames on the change. Findings below the severity `least` need not be compared.
 ///
-/// If `old` comes from stack files, the findings of those files decide. A running swarm has no files, so the ages
-/// follow from what the deploy would edit in it.
+/// If `old` comes from stack files, a finding is new unless those files have it too. A running swarm has no files, so
+/// the ages follow from what the deploy would edit in it.
 pub(in crate::change) fn set_ages(
     outcome: &mut DeployAnalysis,
     old: &OldState,
@@ -28,7 +28,9 @@ pub(in crate::change) fn set_ages(
     let findings = &mut report.findings;
 
     if let Some(old_files) = &old.stack {
-        // `RepositoryChange::compare` has already decided on the findings that `check` reports for this stack.
+        // `diff` must agree with `check`, so start from the findings that checking the files gives. For a revision,
+        // `RepositoryChange::compare` has decided their ages. Otherwise, they are computed here if there is an
+        // inventory.
         let on_listed_nodes;
         let decided: Vec<_> = if let Some(impact) = &old.impact {
             impact.findings.iter().map(|it| &it.tracked).collect()
@@ -36,6 +38,7 @@ pub(in crate::change) fn set_ages(
             on_listed_nodes = findings_on_listed_nodes(inputs, old_files);
             on_listed_nodes.iter().collect()
         };
+        // The deploy can have further findings, such as those of the simulation.
         compare_remaining(findings, &decided, old_files, least);
         adopt_new_findings(findings, &decided, &report.silenced);
     } else {
@@ -98,6 +101,7 @@ fn adopt_new_findings(
     silenced: &[Silenced],
 ) {
     for &new_finding in decided.iter().filter(|it| it.is_new()) {
+        // A finding about the change can report the same problem more precisely, even if a comment has `silenced` it.
         let has_more_specific = findings
             .iter()
             .any(|it| it.origin == FindingOrigin::Change && new_finding.is_covered_by(it))

@@ -56,6 +56,9 @@ impl RepositoryChange {
     ///
     /// `AbsentFromBase` is provisional: a later step takes it back if the base has the finding too. In an unedited
     /// stack, a finding below the severity `least` is not worth that comparison.
+    ///
+    /// A *bystander* is an unedited stack that the rest of the change can still affect. `only_neighbors_differ` means
+    /// that this can only happen through other stacks, and not through its own scripts or settings.
     fn initial_age(
         &self,
         finding: &RepositoryFinding,

@@ -54,10 +54,11 @@ impl<'a> SwarmEdits<'a> {
         Self { diff, sources, inputs, created, edited_fields, exports: OnceCell::new() }
     }
 
-    /// Decides whether these edits introduce a finding.
+    /// Decides whether a finding is new for `diff --live`, where the old side is a running swarm and has no files to
+    /// check. `self` holds what the deploy would edit in that swarm.
     ///
-    /// After the obvious cases, the best evidence comes from exporting the services to stack files and checking
-    /// those. If that gives no answer, a finding is new if the deploy edits the setting that it points at.
+    /// After the obvious cases, the best evidence comes from exporting the services to stack files and checking those.
+    /// If that gives no answer, a finding is new if the deploy edits the setting that it points at.
     pub(super) fn age_of(&self, finding: &TrackedFinding) -> Age {
         if finding.origin == FindingOrigin::Restart {
             return Age::Existing(WhyExisting::CausedByAnyRestart);

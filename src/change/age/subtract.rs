@@ -71,8 +71,10 @@ impl ChangeBase {
         (earlier, fully_checked)
     }
 
-    /// Checks the base's stacks whose indexes are in `fully_checked` or `wanted`. A stack that is only in `wanted` runs
-    /// just the rules listed there, unless the base has a baseline.
+    /// Checks the stacks of the base commit, to learn which of today's findings they already had.
+    ///
+    /// The stacks whose indexes are in `fully_checked` run all rules. To save time, a stack that is only in `wanted`
+    /// runs just the rules listed there, unless the base has a baseline, which is a file of accepted findings.
     fn run_rules(
         &mut self,
         fully_checked: &BTreeSet<usize>,

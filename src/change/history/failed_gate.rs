@@ -38,6 +38,7 @@ impl StackImpact {
             .or_log("earlier commits that failed CI are not searched")?;
         // Even with `--fail-on info`, an info-level finding is not worth repeating.
         let filter = FailureFilter::from_level(fail_on.max(Severity::Warning));
+        // The timeline lists the versions of the stack backward: `NEW`, then `BASE`, then those of earlier commits.
         let mut timeline = VersionTimeline::new(&new, &history, filter)?;
 
         let knows_what_is_deployed = new.context().running().is_some();

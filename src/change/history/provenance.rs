@@ -56,7 +56,7 @@ pub(crate) fn search(
     {
         for (name, comparison) in compare(version, swarm) {
             if let Some(best) = matches.get_mut(name.as_str()).filter(|it| it.exact.is_none()) {
-                best.add(comparison, &commit);
+                best.add_commit(comparison, &commit);
             }
         }
     }
@@ -109,9 +109,14 @@ struct BestMatch {
 }
 
 impl BestMatch {
-    /// Updates the best match with the `comparison` of the running service and a `commit`. Commits must be added from
-    /// the newest to the oldest.
-    fn add(&mut self, comparison: CommitComparison, commit: &CommitLabel) {
+    /// Takes one commit into account in the search for the commit from which a running service was deployed.
+    /// `comparison` says how the service differs from that `commit`. Commits must be added from the newest to the
+    /// oldest.
+    ///
+    /// It keeps the newest commit with the running image in `with_image`, and a commit that matches in all fields in
+    /// `exact`. `keep_closest` tracks the fewest fields that any plausible commit leaves unexplained, which suggest a
+    /// change by hand.
+    fn add_commit(&mut self, comparison: CommitComparison, commit: &CommitLabel) {
         let CommitComparison {
             other_fields,
             has_image,
@@ -230,6 +235,9 @@ fn committed_values(
 }
 
 /// Compares one running service or config with a commit. `change` is what deploying that commit would do to it.
+///
+/// This serves the search for the commit from which the object was deployed: the fewer fields a deploy of the commit
+/// would change, the better it matches. `prepared`, `inputs` and `sources` are those of the commit.
 fn compare_object(
     change: &Change,
     diff: &Diff,
@@ -253,6 +261,7 @@ fn compare_object(
             .map(|it| committed_values(it, &prepared.stack, inputs, sources))
             .unwrap_or_default(),
         other_fields: fields_in_git,
+        // `None` means that the commit does not say, as with `app:${TAG}`.
         has_image: if would_change_image { Some(false) } else { image.map(|it| it.is_running) },
         may_be_last_deploy: image.is_none_or(|it| it.was_last_deployed),
         differs_outside_git: !fields_outside_git.is_empty(),

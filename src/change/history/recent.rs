@@ -82,7 +82,8 @@ pub(super) struct RecentVersions {
 }
 
 impl RecentVersions {
-    /// Starts at today's version of a stack. Returns `None` if its files have no history in Git.
+    /// Sets up a walk through the recent versions of a stack, newest first, to search for the one that a running
+    /// service was deployed from. Returns `None` if its files cannot be read, or have no history in Git.
     pub(super) fn of(deploy: &StackDeploy) -> Option<Self> {
         // Standard input and `<(envsubst < stack.yml)` can be read only once.
         let is_from_pipe = !deploy.is_repeatable();

@@ -46,7 +46,11 @@ impl Acceptance {
         }
     }
 
-    /// Checks a stack without its swarm, and returns how far Docker gets despite the certain errors.
+    /// Decides whether Docker would have accepted one version of a stack, rejected it, or stopped partway. A search of
+    /// the history uses this to skip the commits that cannot have been deployed.
+    ///
+    /// Only the errors that are certain count: a refusal that a variable or a step of the deploy might avoid does not
+    /// rule a commit out.
     fn of_inputs(inputs: &DeployInputs) -> Self {
         // Today's inventory does not say which external objects existed then.
         let inputs =
@@ -64,7 +68,8 @@ impl Acceptance {
 
         let mut acceptance = Self::Accepted;
         for problem in &prepared.stack.problems {
-            // The files were not read, so a config that is empty or too large only has its size.
+            // Docker rejects a config or secret that is empty or too large. Their contents were not read here, so such
+            // a problem has only the size, and no `refusal`.
             let is_size = matches!(problem.fact, StackProblemDetails::FileSize { .. });
             if is_size && is_confirmed(problem, Step::Configs, &certain_errors) {
                 return Self::Rejected;
@@ -142,6 +147,8 @@ impl OldState {
     pub(crate) fn skip_rejected_versions(&mut self, new: &DeployInputs, workspace: &Workspace) {
         let Some(history) = self.edited_history().cloned() else { return };
         let are_base_files_rejected = Acceptance::of(self) == Acceptance::Rejected;
+        // Searching the history is slow. A rejected update is only worth looking for if this change renames a config or
+        // secret, which is how such an update is repaired.
         let may_be_undeployable =
             are_base_files_rejected || self.has_object_renamed_in(new, workspace);
         if !may_be_undeployable {

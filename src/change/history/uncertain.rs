@@ -72,6 +72,9 @@ impl UncertainBase {
 
         for finding in failing {
             let failure = FailureKey::of(finding, diff);
+            // The change is a revert if it returns to an earlier version, and the versions in between have this same
+            // failure. It also is if it restores the specs exactly, and Docker might have stopped the one version in
+            // between.
             let with_same_failure = timeline.restored_by(NEW, &failure);
             let restored = with_same_failure.or_else(|| timeline.restored_exactly_by(NEW));
             let Some(restored_index) = restored else { continue };
@@ -82,6 +85,8 @@ impl UncertainBase {
                 "this reverts {reverted_commit:.8}, which fails this check and probably never ran; if it did"
             );
             self.add_warning(finding, &message_prefix);
+            // In the first case, only the failing object is known to have kept its spec. In the second, all are assumed
+            // to.
             if with_same_failure.is_some() {
                 self.assume_not_updated(changed_object(finding, diff), restored_specs);
             } else {

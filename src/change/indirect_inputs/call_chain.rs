@@ -100,9 +100,12 @@ impl ChainFile {
 }
 
 impl ChangeReach {
-    /// Returns the jobs at which a deploy's call chain starts: the runs that discovery found, the job with the deploy
-    /// command, and the jobs in changed scripts that call the deploy script. If no deploy command was recognized, the
-    /// jobs that refer to the last stack file replace the latter two.
+    /// Returns the places from which to search for the scripts and files that a deploy depends on. Each is a file with
+    /// a text that selects its jobs, such as `Makefile` and `release`.
+    ///
+    /// These are the *runs* that discovery found, the job with the deploy command, and the jobs in changed scripts that
+    /// call the deploy script. If no deploy command was recognized, the jobs that refer to the last stack file replace
+    /// the latter two.
     pub(super) fn entry_points(&self, unknowns: &DeployUnknowns) -> BTreeSet<FileCall> {
         let mut entry_points = BTreeSet::new();
         // A run is a file with an optional job, such as `deploy.sh` or `Makefile release`.
@@ -214,6 +217,10 @@ impl ChangeReach {
 
     /// Adds to `chain` the files that a statement of `script` refers to, with how each is used, and the changed files in
     /// the directories that the statement names. Files that might be run are also queued in `pending`.
+    ///
+    /// The *call chain* of a deploy has its scripts and every file that they refer to. A change to any other file
+    /// cannot reach the deploy through them. Each item of `pending` is a file to search next, with the text that calls
+    /// it.
     fn add_named_files(
         &self,
         script: &str,
@@ -247,6 +254,10 @@ impl ChangeReach {
 
     /// Returns what a statement of `script` refers to: stack files, other files, and the changed files in directories.
     /// The result is cached in the statement.
+    ///
+    /// For `render site.conf parts/ > stack.yml`, these are `stack.yml`, `site.conf`, and whatever has changed below
+    /// `parts/`. Stack files are kept apart, because they show which stack the statement is about, and are compared
+    /// directly.
     pub(super) fn referenced_paths<'s>(
         &self,
         script: &str,

@@ -116,7 +116,10 @@ pub(crate) struct ChangeReach {
 }
 
 impl ChangeReach {
-    /// Prepares the search. `changed` lists the files that might differ from the revision `base`. Returns `None` if
+    /// Prepares the search for changed files that affect a deploy only through its scripts, such as `VERSION` in
+    /// `export TAG=$(cat VERSION)`.
+    ///
+    /// `changed` lists the files that might differ from the revision `base`, relative to the root. Returns `None` if
     /// none of them needs to be traced.
     pub(super) fn new(
         project: &Project,
@@ -146,7 +149,7 @@ impl ChangeReach {
             removed: removed.cloned().collect(),
             overview,
             stack_file_names: stack_files.iter().map(|it| path::name(it).to_owned()).collect(),
-            // `kind` recognizes the names of files that can hold commands, such as `*.sh`, `*.yml` and `Makefile`.
+            // The format is detected from names that suggest commands, such as `*.sh`, `*.yml` and `Makefile`.
             changed_scripts: changed
                 .iter()
                 .filter(|it| detect_script_format(it).is_some())
@@ -162,6 +165,7 @@ impl ChangeReach {
                 .filter_map(|it| deployed_by(&it.from))
                 .map(str::to_owned)
                 .collect(),
+            // A run is an entry point, such as `deploy.sh` or `Makefile release`.
             runs: ways_to_deploy.map(|it| it.run.clone()).collect(),
             sourced: loaded_env_files
                 .filter(|it| it.is_sourced())

@@ -27,7 +27,7 @@ pub(super) fn is_script(file: &str, text: &str) -> bool {
     match detect_script_format(file) {
         Some(ScriptFormat::Make | ScriptFormat::Just) => true,
         Some(ScriptFormat::Shell) => {
-            // `kind` guesses `Shell` for most names without an extension, such as `deploy` and `REPLICAS`.
+            // Most names without an extension are taken for `Shell`, such as `deploy` but also `REPLICAS`.
             let has_extension = path::name(file).contains('.');
             let is_certainly_shell = has_extension || text.starts_with("#!");
             // An `env.sh` with only lines such as `export TAG=1` is a settings file.

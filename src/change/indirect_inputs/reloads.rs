@@ -71,7 +71,12 @@ impl ScriptedReloads {
         self.unnamed.iter().copied()
     }
 
-    /// Adds the services that the statement `reload` of `script` names, or records that its service is unknown.
+    /// Records which services a command of a deploy script restarts or reloads, as in
+    /// `docker service update --force shop_web`. Such a service picks up an edit of its mounted files, so it needs no
+    /// warning.
+    ///
+    /// `reload` is that statement of `script`, and `kind` says how it reloads. If a variable or `xargs` hides the
+    /// service, only the kind is recorded, in `unnamed`.
     fn add_targets(
         &mut self,
         reload: &Statement,
@@ -90,6 +95,7 @@ impl ScriptedReloads {
             .chain([reload])
             .flat_map(|it| words(&it.text))
             .filter_map(|(_, word)| {
+                // A request such as `curl localhost:9090/-/reload` names the service by its published port.
                 let by_port = || publisher(word, stack).filter(|_| kind == ReloadKind::Request);
                 stack.service(without_stack_prefix(word, stack_name)).or_else(by_port)
             })

@@ -95,7 +95,11 @@ struct Trace<'a> {
     affecting_files: BTreeMap<String, String>,
 }
 
-/// Returns the changed files that might affect the `unknowns` of a deploy.
+/// Returns the changed files that might affect the `unknowns` of a deploy, each with a clause that says why.
+///
+/// For example, if the stack uses `${TAG}` and a script has `TAG=$(cat VERSION)`, an edit of `VERSION` counts. The
+/// search covers the *call chain*, which is the deploy's scripts and the files that they refer to, and then the other
+/// changed files that might set variables.
 pub(super) fn find_affecting_files(
     reach: &ChangeReach,
     unknowns: &DeployUnknowns,
@@ -256,6 +260,9 @@ impl<'a> Trace<'a> {
 
     /// Adds to the work list what the deploy depends on besides variables: placeholders such as `__TAG__`, programs
     /// that might rewrite the stack files, files that a command might write, and a stack that is piped to Docker.
+    ///
+    /// The *work list* is `self.dependencies`. The search later looks for the statements of the deploy's scripts that
+    /// define each item, and reports a file if the change edits them.
     fn add_non_variable_dependencies(&mut self) {
         let unknowns = self.unknowns;
         for placeholder in &unknowns.placeholders {
@@ -294,6 +301,9 @@ impl<'a> Trace<'a> {
 
     /// Runs the search: fills the work list with `stack_variables` and the deploy's other unknowns, and traces each
     /// dependency through all `chain_files`. Also records which variables are inherited from the environment.
+    ///
+    /// For example, tracing `TAG` finds `TAG=$VERSION-prod`, which adds `VERSION` to the work list. `chain_files` are
+    /// the deploy's scripts and the files that they refer to, each with how it is used.
     fn trace_dependencies(
         &mut self,
         stack_variables: &BTreeSet<String>,
@@ -378,6 +388,9 @@ impl<'a> Trace<'a> {
     /// to the work list, and records the changed files that they read. Jobs that `usage` does not include are skipped.
     ///
     /// If `file` is a settings file that assigns the traced variable, also adds `file` to `assigning_settings_files`.
+    ///
+    /// For example, `TAG=$PREFIX-$(cat VERSION)` defines `TAG`, adds `PREFIX` to the work list, and reads `VERSION`.
+    /// The caller compares the results for the old and the new version of `file`.
     fn trace_in_version(
         &mut self,
         dependency: &TracedDependency,
@@ -522,6 +535,7 @@ impl<'a> Trace<'a> {
             .filter(|path| reach.versions(path).is_changed());
 
         for path in changed_inputs.map(|file| &file.path).chain(in_directories) {
+            // The script itself and the env files are compared statement by statement, which is more precise.
             let is_compared_by_statement = path == script || self.unknowns.env_files.contains(path);
             if !is_compared_by_statement {
                 self.record(path, format!("which {script} uses when it {}", dependency.origin()));
@@ -725,7 +739,11 @@ fn may_define(file: &FileVersions, dependency: &TracedDependency) -> bool {
     }
 }
 
-/// Returns the statements that might define a dependency.
+/// Returns the statements of a script's `outline` that might define something that a deploy depends on, such as each
+/// `TAG=…` for the variable `TAG`.
+///
+/// This is a quick first selection, mostly from the outline's indexes. `defining_text` then decides for each statement
+/// whether it really counts.
 fn candidate_statements<'o>(
     dependency: &TracedDependency,
     outline: &'o ScriptOutline,

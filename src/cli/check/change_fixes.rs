@@ -35,7 +35,8 @@ pub(super) fn apply(
 
     let fixed = fix::fix(sources, &inputs.files, Safety::Unsafe, &mut |sources| {
         let mut analysis = inputs.analyze(sources);
-        // Only the first analysis is that of the original text.
+        // The first call analyzes the original text, and gets the findings to fix. Later calls get an empty list, so
+        // `fix` applies them once, and verifies the result as usual.
         analysis.diagnostics = std::mem::take(&mut findings);
         analysis
     });

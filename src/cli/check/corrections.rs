@@ -9,11 +9,12 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::TrackedFinding;
 use crate::rules::{self, id};
 
-/// Returns the corrections that could change the listed findings, or the stacks themselves.
+/// Decides which hints about the settings the report should end with, in case we have misunderstood how the `checked`
+/// stacks are deployed.
 ///
-/// These correct our picture of the deploy, not the stack file. Discovery may have guessed the wrong files, a
-/// missing file may exist only where the deploy runs, and a line that Docker rejects may be a template, such as
-/// `replicas: <count>`.
+/// There are three such *corrections*. Discovery may have guessed the wrong files (`guessed`). A missing file may exist
+/// only where the deploy runs (`suggests_ignoring`). A line that Docker rejects may be a template, such as
+/// `replicas: <count>` (`suggests_rendering`).
 pub(super) fn suggest(
     checked: &[CheckedStack],
     args: &Arguments,
@@ -40,7 +41,8 @@ pub(super) fn suggest(
             } else {
                 let source = &stack.report.sources.get(finding.span.source);
                 let line = || source.text.lines().nth(source.line_of(finding.span.start()));
-                // If such a stack is deployed at all, its deploy command could not be followed.
+                // If a command deploys these files although Docker rejects them, it probably has a step that we could
+                // not follow. Without a command, the line itself must look like a template.
                 corrections.suggests_rendering |= questions.may_be_rendered
                     && (stack.evidence == DeployEvidence::Deployed
                         || line().is_some_and(looks_like_template));

@@ -32,7 +32,11 @@ pub(super) struct CheckResults {
     fail_on: Severity,
 }
 
-/// Judges the stacks, after fixing them if there is a `fixer`, and compares them with the base of the change.
+/// Runs the rules on the `selected` stacks, and returns the findings that `check` lists. With `--fix` or `--diff`,
+/// there is a `fixer`, and these are the findings that remain after its fixes.
+///
+/// With `--new` or `--changed`, the findings are compared with the base of the change. A stack that cannot be read does
+/// not stop the others: its error is printed here, and the result is marked as incomplete.
 pub(super) fn judge(
     selected: &mut SelectedStacks,
     mut fixer: Option<&mut FixApplier>,
@@ -47,12 +51,14 @@ pub(super) fn judge(
         None => (report_of(stacks, change.as_ref(), args, global.quiet), Vec::new()),
     };
 
+    // This is `Some` if only new findings count. It then has what the summary says about the others.
     let novelty = match change {
         Some(change) => new_findings::mark(change, stacks, &mut report, args, levels.compared),
         None => None,
     };
 
-    // The verdict about a change, and the report of a CI job, name these themselves.
+    // An ignore comment that does not name what it accepts can hide a new effect of the change, so warn about it. The
+    // summary of `--new` and the report of a CI job do that themselves.
     if novelty.is_none() && args.job.gate.is_none() && !global.quiet {
         warn_about_ignored_impacts(&report);
     }
@@ -60,6 +66,7 @@ pub(super) fn judge(
     for error in &errors {
         terminal::complain(&error.to_string());
     }
+    // A baseline cannot accept an error for which Docker refuses the stack.
     if novelty.is_none() && report.refused_in_baseline > 0 && !global.quiet {
         ineffective_overrides::warn_about_baseline(report.refused_in_baseline);
     }

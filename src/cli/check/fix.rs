@@ -70,7 +70,8 @@ pub(super) struct FixApplier {
 }
 
 impl FixApplier {
-    /// Returns `None` unless `--fix` or `--diff` was given.
+    /// Sets up the fixing for one run of `check`, or returns `None` unless `--fix` or `--diff` was given. Findings
+    /// below the severity `least` are not fixed.
     pub(super) fn from_args(
         args: &Arguments,
         global: &GlobalArgs,
@@ -87,13 +88,17 @@ impl FixApplier {
             show_secrets: args.stack.show_secrets,
             quiet: global.quiet,
             verbose: global.verbose,
+            // A stack from standard input cannot be written back, so its fixed text is printed.
             reads_stdin: args.paths.iter().chain(&args.stack.files).any(|it| deploy::is_stdin(it)),
+            // These totals grow with each stack, for the final summary.
             count: 0,
             files: BTreeSet::new(),
             patch: FixPatch::default(),
             unsafe_count: 0,
             worst_left: None,
             secrets: BTreeSet::new(),
+            // A fix can turn a password into an external secret, and the suggested `docker secret create` must reach
+            // this swarm.
             swarm: args.live.selection().unwrap_or_default(),
         })
     }
@@ -111,8 +116,11 @@ impl FixApplier {
         self.diff && self.count > 0
     }
 
-    /// Fixes the stacks that are checked. With `--new`, only what the change adds is fixed, and untouched stacks are
-    /// compared from the level `least` on. Returns the findings that remain, and why stacks could not be fixed.
+    /// Runs `--fix` or `--diff` on each stack that is checked. Returns a report of the findings that remain, and an
+    /// error for each stack that could not be read or written.
+    ///
+    /// With `--new`, only the findings that the `change` adds are fixed. In stacks that it does not touch, findings
+    /// below the severity `least` are not compared with the base.
     pub(super) fn apply_to_all(
         &mut self,
         stacks: &mut StacksToCheck,
@@ -141,9 +149,11 @@ impl FixApplier {
                 change.add_consequences(stacks, &mut unfixed_report, &difference.facts);
             }
         } else {
+            // Conflicts between stacks need their links, which `report_of` makes in the other branch.
             neighbors::link(&mut stacks.chosen, &stacks.others, &stacks.workspace);
         }
 
+        // Stacks can share a file, so a fix is safe only if it is harmless for the unselected stacks too.
         let guard =
             FixSafetyGuard::new(stacks.chosen.iter().chain(&stacks.others), Workspace::disk());
         let mut report = RepositoryReport::default();
@@ -154,7 +164,7 @@ impl FixApplier {
             }
 
             let compared = unfixed_report.stack(index).filter(|_| args.unsafe_fixes);
-            match self.apply(
+            match self.fix_stack(
                 index,
                 deploy.clone(),
                 old_findings_by_stack.get(&index),
@@ -169,17 +179,22 @@ impl FixApplier {
 
         // Fixes have changed the files that were read.
         stacks.workspace = Workspace::disk();
+        // Merge the duplicates among the stacks, and hide what the baselines accept.
         report.settle(&stacks.baselines);
         (report, errors)
     }
 
-    /// Fixes the stack with this index, except its `old` findings. `compared` has its findings about the change. Returns
-    /// the findings that remain, and fails if a file cannot be read or written.
-    fn apply(
+    /// Fixes one stack, and writes its files, or with `--diff` adds them to the patch. Returns a report of the findings
+    /// that remain, which gets this `index`. Fails if a file cannot be read or written.
+    ///
+    /// With `--new`, `old_findings` has the findings of the base, which are left alone. With `--unsafe-fixes`,
+    /// `compared` has the findings about the change itself, such as a config that was edited without being renamed.
+    /// `guard` marks a fix as unsafe if it would change any stack that uses the file.
+    fn fix_stack(
         &mut self,
         index: usize,
         deploy: StackDeploy,
-        old: Option<&FindingTally>,
+        old_findings: Option<&FindingTally>,
         compared: Option<&StackReport>,
         guard: &FixSafetyGuard,
         terminal: &mut Terminal,
@@ -197,23 +212,31 @@ impl FixApplier {
         let before = self.patch.applied_to(inputs.sources.clone(), &files);
         let mut texts = before.clone();
         // These fixes go first, because their spans refer to the text from which `compared` was made.
-        let of_change = compared.map(|it| change_fixes::apply(it, self.least, &inputs, &mut texts));
+        let applied_for_change =
+            compared.map(|it| change_fixes::apply(it, self.least, &inputs, &mut texts));
 
-        let mut analyze = |sources: &mut Sources| self.analyze(&inputs, sources, old, guard);
-        let mut fixed =
-            fix::fix_guarded(&texts, &files, self.max_safety, &mut analyze, &|texts, now, _| {
-                guard.mark_unsafe(&inputs, texts, &now.stack, &mut now.diagnostics);
-            });
-        fixed.applied.splice(..0, of_change.unwrap_or_default());
+        let mut analyze =
+            |sources: &mut Sources| self.analyze(&inputs, sources, old_findings, guard);
+        let mut fixed = fix::fix_guarded(
+            &texts,
+            &files,
+            self.max_safety,
+            &mut analyze,
+            &|texts, analysis, _| {
+                guard.mark_unsafe(&inputs, texts, &analysis.stack, &mut analysis.diagnostics);
+            },
+        );
+        fixed.applied.splice(..0, applied_for_change.unwrap_or_default());
         // A refused path must leave the whole stack unchanged, so this comes before any write.
         check_paths(&paths, &files, &before, &fixed)?;
 
+        // These locate the secrets that the patch and the report must mask.
         let clues = self.clues(&inputs, &fixed.analysis.stack);
         self.record_new_secrets(&mut inputs, &before, &fixed);
         if self.diff {
             self.add_to_patch(&inputs, &before, &fixed, &clues.hidden(&fixed.sources));
         } else {
-            self.write(&paths, &files, &before, &fixed, terminal)?;
+            self.write_fixed_files(&paths, &files, &before, &fixed, terminal)?;
         }
 
         self.count_fixes(&before, &fixed);
@@ -274,8 +297,12 @@ impl FixApplier {
         }
     }
 
-    /// Writes the changed files. A file from standard input is printed, even if it is unchanged.
-    fn write(
+    /// Saves the `fixed` text of each file that differs from `before`, and records its path for the summary. `paths`
+    /// and `files` are parallel.
+    ///
+    /// A file from standard input is printed instead, even if it is unchanged, so that `check --fix -` works as a
+    /// filter.
+    fn write_fixed_files(
         &mut self,
         paths: &[PathBuf],
         files: &[SourceId],

@@ -34,6 +34,9 @@ impl<'a> CiGate<'a> {
     /// Starts the report of a CI job, or returns `None` without `--gate`. If the job has a base, `compare` adds the
     /// result of `diff`, which can change the levels of the `checked` findings. A failed comparison marks the
     /// report as incomplete.
+    ///
+    /// The GitHub action and the GitLab job pass `--gate DIRECTORY` to get `check` and `diff` as one report with one
+    /// verdict. `compare` is passed in because the `diff` command builds on this one.
     pub(super) fn open(
         args: &'a Arguments,
         global: &GlobalArgs,
@@ -50,19 +53,23 @@ impl<'a> CiGate<'a> {
         if !args.job.gate_base.is_empty()
             && let Err(error) = compare(args, global, &mut report)
         {
+            // `Told` means that the error has already been printed.
             if !matches!(error, Error::Told) {
                 terminal::complain(&error.to_string());
             }
             report.is_incomplete = true;
         }
 
+        // A problem that both commands find gets the higher of its two severities.
         let stacks =
             checked.iter_mut().map(|it| (&it.report.sources, &mut it.diagnostics, &mut it.marks));
         report.join(stacks.collect());
         Some(Self { directory, report })
     }
 
-    /// Prints the report, and writes its files. The file `touched` exists if the change has to do with a stack.
+    /// Prints the report of a CI job, and writes the files that the job publishes into the `--gate` directory: the
+    /// annotations, and `comment.md` for the pull request. The empty file `touched` tells the job that the change has
+    /// to do with a stack.
     ///
     /// # Errors
     ///
@@ -85,6 +92,7 @@ impl<'a> CiGate<'a> {
         let comment = self.report.write(&checked, terminal.text())?;
         save(self.directory, "comment.md", &comment)?;
 
+        // An unreadable input gives exit code 2 instead of a verdict. `Told` means that its error is already printed.
         let is_only_incomplete =
             checked.verdict.reason() == Some(&Reason::Objection(Objection::UnreadableInput));
         if findings.is_incomplete || is_only_incomplete {

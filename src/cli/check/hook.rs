@@ -35,8 +35,11 @@ pub(in crate::cli) fn protect_file_names(words: &mut [OsString]) {
     }
 }
 
-/// During a commit or a push, reads files from Git instead of the work tree. Returns the arguments to use,
-/// or `None` if another run checks these files, or if a push has no commits.
+/// Adapts the arguments of `check --changed` or `--new` to the Git hook that runs it, if there is one.
+///
+/// A hook must judge what is being committed or pushed, which can differ from the work tree. So the files are then read
+/// from the index or the pushed commit, through `args.judged`. Returns `None` if there is nothing to do, because
+/// another process checks these files, or a push has no commits.
 ///
 /// # Errors
 ///
@@ -62,13 +65,15 @@ pub(in crate::cli) fn enter(mut args: Arguments) -> Result<Option<Arguments>, Er
     // Git sets this variable for the hooks of a commit.
     let is_commit = variable("GIT_INDEX_FILE").is_some();
     let mut push = if args.changed { Push::of_pre_commit() } else { None };
+    // Without the pre-commit framework, this can still be a plain `pre-push` hook.
     if push.is_none()
         && !is_commit
         && let Some(hook) = PushHook::detect()
     {
         let Some(pushed) = hook.read(&root) else { return Ok(None) };
         push = Some(pushed);
-        // With `"$@"`, these are the name and the address of the remote.
+        // Git passes the name and the address of the remote to that hook. A script that forwards `"$@"` makes them look
+        // like paths.
         let paths_name_remote =
             args.changed && matches!(&args.paths[..], [remote, _] if !remote.is_file());
         if paths_name_remote {
@@ -76,12 +81,13 @@ pub(in crate::cli) fn enter(mut args: Arguments) -> Result<Option<Arguments>, Er
         }
     }
 
-    // Fixes are for the files that the user edits.
+    // Fixes are written to the work tree, so they have to be computed from it too.
     let is_git_hook = is_commit || push.is_some();
     if is_git_hook && !args.makes_fixes() {
         args.judged.checkout = stored_tree(&root, push.as_ref())?;
     }
 
+    // A manual run has no commit or push that defines the change. Nor does the first push of a branch.
     let has_change = is_commit || push.as_ref().is_some_and(|it| it.old_tip.is_some());
     args.judged.push = push;
     if args.changed && !has_change {

@@ -77,7 +77,10 @@ pub(in crate::cli) fn no_stacks(args: &StackArgs, projects: &mut OpenProjects) -
     }
 }
 
-/// Says why a search found no stack, and where the repository has some. `usage` shows how to pass a file.
+/// Returns the error message for a search that found no stack. It lists the files that were `left_out` and the scripts
+/// that could not be followed, with the reasons, and says where else the repository has stacks.
+///
+/// `usage` is a command that checks a file anyway, such as `swarm-plan check FILE`.
 pub(super) fn no_stacks_message(
     left_out: &[SkippedFile],
     usage: &str,
@@ -105,6 +108,7 @@ pub(super) fn no_stacks_message(
         .iter()
         .any(|it| matches!(it.reason, Reason::NoSign | Reason::Development) && !it.is_unlisted)
     {
+        // A file was skipped because it seems to be meant for Compose rather than Swarm.
         text.push_str("\n`swarm-plan convert` writes a stack file for a Compose project.");
     }
 

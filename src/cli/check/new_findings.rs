@@ -24,7 +24,11 @@ use crate::repository::phase::Phase;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::FailureScope;
 
-/// Finds the base of the change, and which of `today`'s stacks the change touches.
+/// Sets up the comparison for `check --new` and `--changed`: finds the commit that the change starts from, and which of
+/// `today`'s stacks the change touches.
+///
+/// `apply_options` gives the stacks of that commit the same options as today's, so that only the edits make their
+/// findings differ.
 ///
 /// # Errors
 ///
@@ -37,20 +41,24 @@ pub(super) fn open(
     projects: &mut OpenProjects,
 ) -> Result<RepositoryChange, Error> {
     let has_paths = !args.paths.is_empty() || !args.stack.files.is_empty();
+    // With `--changed`, the paths are the edited files rather than a choice of stacks.
     let names_stacks = has_paths && !args.changed;
     let stack_directory =
         if names_stacks { today.chosen.first().and_then(|it| it.directory().ok()) } else { None };
     let directory = stack_directory.unwrap_or_else(|| projects.current_dir.clone());
     let root = root_of(&directory, &Disk);
 
+    // A merge has several bases. `given` has the paths that a hook counts as changed.
     let bases = hook::bases(args, &root)?;
     let given = hook::given(args, &root, &bases);
+    // Untracked files are no part of a commit.
     let is_commit = given.is_some() || has_staged_changes(args, &root, &bases);
     let searched_directory = if args.changed { &root } else { &directory };
     let mut request = ChangeRequest {
         is_commit,
         bases: bases.into_iter().map(TreeSource::Commit).collect(),
         given,
+        // Without `--new`, any edit of a deploy script selects its stacks.
         counts_scripts: args.new.is_none(),
         directory: (!names_stacks).then(|| searched_directory.clone()),
         settings: projects.named_settings.clone(),
@@ -60,8 +68,8 @@ pub(super) fn open(
         apply_options,
     };
 
-    let reach = if names_stacks { SearchDepth::Near } else { SearchDepth::Whole };
-    let project = projects.project_containing(&directory, reach)?;
+    let search_depth = if names_stacks { SearchDepth::Near } else { SearchDepth::Whole };
+    let project = projects.project_containing(&directory, search_depth)?;
     let error = match RepositoryChange::open(&request, today, project) {
         Ok(change) => return Ok(change),
         Err(error) => Error::from(error),
@@ -72,6 +80,7 @@ pub(super) fn open(
     if is_base_named {
         return Err(error);
     }
+    // A repository without commits is expected to lack a base.
     if args.new.is_some() && !global.quiet && !history::is_unborn(&root) {
         terminal::complain(&format!(
             "cannot compare with the last commit, so all findings are reported: {error}"
@@ -88,12 +97,14 @@ fn has_staged_changes(args: &Arguments, root: &Path, bases: &[String]) -> bool {
     args.changed && !args.judged.checkout.since(root, base).changed.is_empty()
 }
 
-/// Marks the findings that the change adds, and adds those about the change itself. Drops the bystanders to which it
-/// adds nothing from the level `least` on. Returns `None` if all findings count.
+/// Compares `report` with the base of the change: marks the findings that are new, and adds those about the change
+/// itself, such as a removed route.
 ///
-/// A bystander is an unchanged stack to which the rest of the change could give a finding, for example by taking
-/// its port. The result has what the summary of `--new` says besides the new findings, such as an old error that
-/// still fails the deploy.
+/// A *bystander* is an unchanged stack to which the rest of the change could give a finding, for example by taking its
+/// port. It is dropped unless it has a new one. Its findings below the severity `least` are not compared.
+///
+/// Returns what the summary of `--new` says besides the new findings, such as an old error that still fails the deploy,
+/// or `None` if old findings count too.
 pub(super) fn mark(
     change: &mut RepositoryChange,
     today: &mut StacksToCheck,
@@ -112,7 +123,8 @@ pub(super) fn mark(
         }
     }
 
-    // With `--diff`, the findings are those of files that were not written.
+    // With `--diff`, the findings are those of fixed files that were not written, so the files on disk do not match
+    // them.
     let consequences = if args.diff {
         BTreeMap::new()
     } else {
@@ -139,6 +151,7 @@ pub(super) fn mark(
     let failures =
         report.stacks.iter().filter_map(|it| old_failure(it, consequences.get(&it.index)));
     Some(ChangeOmissions {
+        // `hide_kept` fills this later.
         kept: Vec::new(),
         failures: failures.collect(),
         repaired: difference.repaired,

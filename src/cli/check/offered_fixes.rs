@@ -82,7 +82,11 @@ fn is_offered(
     }
 }
 
-/// Returns the findings whose fix `--fix` would make, each with its safety, or `None` if the files can no longer be read.
+/// Tries the fixes of a checked `stack` in memory, in the way that `--fix` would. Returns the safety of each that
+/// passes verification, by the rule and the byte range of its finding. Returns `None` if the files can no longer be
+/// read.
+///
+/// `guard` makes a fix unsafe if it would change the specs of any stack that uses the file.
 fn try_offered_fixes(
     stack: &mut CheckedStack,
     stacks: &StacksToCheck,
@@ -92,7 +96,9 @@ fn try_offered_fixes(
         stack.diagnostics.iter().filter(|it| it.fix.is_some()).map(key).collect();
     let mut inputs =
         stacks.chosen.get(stack.report.index)?.clone().read_from(&stacks.workspace).ok()?;
+    // Each trial checks the stack again, so run only the rules that it needs.
     let needed_rules = limit_rules(&mut inputs, &offered);
+    // Fixes can also edit env files that have a line which Docker misreads.
     let mut files = inputs.add_misread_files();
 
     let depth = depth_for(&needed_rules);
@@ -101,7 +107,7 @@ fn try_offered_fixes(
         Analysis::of(findings_of(vec![(sources, context)]).pop().unwrap_or_default())
     };
 
-    // The analysis of the report serves as the start, unless it lacks some files.
+    // To save time, start from the analysis behind the report, unless it lacks those env files.
     let mut before = match stack.report.analyzed.take().and_then(Arc::into_inner) {
         Some(analyzed) if files.is_empty() => {
             let view = stack.summary_view();
@@ -117,11 +123,14 @@ fn try_offered_fixes(
 
     // Findings about a change need its base, so a new analysis of the files lacks them.
     let analyzed_keys: BTreeSet<_> = before.diagnostics.iter().map(key).collect();
-    let of_change = stack.diagnostics.iter().filter(|it| compares_states(it.rule));
-    before.diagnostics.extend(of_change.filter(|it| !analyzed_keys.contains(&key(it))).cloned());
+    let findings_about_change = stack.diagnostics.iter().filter(|it| compares_states(it.rule));
+    before
+        .diagnostics
+        .extend(findings_about_change.filter(|it| !analyzed_keys.contains(&key(it))).cloned());
     keep_fixes(&mut before.diagnostics, |it| offered.contains(&key(it)));
 
     guard.mark_unsafe(&inputs, &inputs.sources, &before.stack, &mut before.diagnostics);
+    // Record these now, because the trial consumes `before`.
     let safeties: BTreeMap<_, _> = before
         .diagnostics
         .iter()
@@ -129,7 +138,7 @@ fn try_offered_fixes(
         .collect();
 
     files.extend(writable_files(&inputs));
-    let sound = fix::sound(&inputs.sources, before, &files, &mut analyze);
+    let sound = fix::verified_fixes(&inputs.sources, before, &files, &mut analyze);
     let keys = sound.into_iter().map(|(rule, span)| (rule, span.start(), span.end()));
     Some(keys.filter_map(|it| Some((it, *safeties.get(&it)?))).collect())
 }

@@ -82,6 +82,9 @@ impl<'a> CheckPrinter<'a> {
     }
 
     /// Prints the summary of the fixes, then the findings, then the statistics. Fails if it cannot write.
+    ///
+    /// With `--fix` or `--diff`, there is a `fixer`, whose patch or fixed file can take the place of the findings on
+    /// standard output. The statistics are only for `--verbose`.
     pub(super) fn print(
         &self,
         findings: &CheckResults,

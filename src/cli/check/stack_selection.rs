@@ -67,6 +67,7 @@ pub(super) fn select(args: &Arguments, global: &GlobalArgs) -> Result<SelectedSt
     let (words, options) = split_words(args, &mut projects)?;
     let StackSelection { deploys: mut chosen, mut left_out, given_up, .. } =
         find_selected_stacks(args, &words, &options, global, &mut projects)?;
+    // Unreadable paths have been reported, and make the command fail after it has checked the rest.
     let failed = !projects.unreadable.is_empty();
 
     // The stacks of a change's base get the same options, so these are validated first.
@@ -103,7 +104,8 @@ pub(super) fn select(args: &Arguments, global: &GlobalArgs) -> Result<SelectedSt
         return Err(Error::usage(left_out::no_stacks_message(&left_out, usage, &mut projects)));
     }
 
-    // For a change, the report names only the skipped files that it edits.
+    // `given_up` has the scripts that discovery could not follow, and `left_out` the files that it skipped. For a
+    // change, the report names only those that the change has to do with.
     let mut skipped = given_up;
     if let Some(change) = &change
         && (args.changed || change.has_base())
@@ -117,6 +119,7 @@ pub(super) fn select(args: &Arguments, global: &GlobalArgs) -> Result<SelectedSt
     }
 
     let fail_on = set_up_shown(&mut stacks, change.as_ref(), args, global);
+    // The process exits soon after, which frees the stacks faster than dropping them.
     Ok(SelectedStacks { stacks: ManuallyDrop::new(stacks), change, fail_on, failed, skipped })
 }
 
@@ -173,7 +176,11 @@ fn is_unchecked_edit(
         && !checked.any(|it| it == path)
 }
 
-/// Announces the stacks that are not bystanders, and lets them look up images. Returns their lowest `fail-on`.
+/// Prepares the stacks that the user is asking about: lists them with `--verbose`, warns about rule settings that have
+/// no effect, and turns on their image lookups. With a `change`, the stacks that it does not affect itself are skipped,
+/// because they are only checked for conflicts.
+///
+/// Returns the strictest `fail-on` in the settings of those stacks, or of all stacks if there are none.
 fn set_up_shown(
     stacks: &mut StacksToCheck,
     change: Option<&RepositoryChange>,
@@ -182,10 +189,10 @@ fn set_up_shown(
 ) -> Option<Severity> {
     // The steps below take a slice, so these stacks leave their list for a moment.
     let is_shown =
-        |at: &usize| change.is_none_or(|it| it.relations[*at] > ChangeProximity::Bystander);
+        |index: &usize| change.is_none_or(|it| it.relations[*index] > ChangeProximity::Bystander);
     let indexes: Vec<_> = (0..stacks.chosen.len()).filter(is_shown).collect();
     let mut shown: Vec<_> =
-        indexes.iter().map(|at| std::mem::take(&mut stacks.chosen[*at])).collect();
+        indexes.iter().map(|index| std::mem::take(&mut stacks.chosen[*index])).collect();
 
     if global.verbose {
         describe(&shown);
@@ -199,13 +206,17 @@ fn set_up_shown(
     let fail_on =
         deciding.iter().filter_map(|it| it.options.settings.as_ref()?.settings.fail_on).min();
 
-    for (at, deploy) in indexes.into_iter().zip(shown) {
-        stacks.chosen[at] = deploy;
+    for (index, deploy) in indexes.into_iter().zip(shown) {
+        stacks.chosen[index] = deploy;
     }
     fail_on
 }
 
-/// Finds the stacks that the paths and the `options` name.
+/// Finds the stacks that `check` should look at: the one of the `-c` files, all of the repository for `--changed`,
+/// those that the positional `words` name, or else those below the current directory.
+///
+/// `options` has the stack options of the command line, such as `-c` and `-s`. Paths that cannot be read are reported
+/// here, and are an error only if no stack is left.
 fn find_selected_stacks(
     args: &Arguments,
     words: &[PathBuf],
@@ -233,6 +244,7 @@ fn find_selected_stacks(
         terminal::complain(&format!("cannot read {path}"));
     }
     if selection.deploys.is_empty() && !projects.unreadable.is_empty() {
+        // The messages above have already said why.
         return Err(Error::Told);
     }
 

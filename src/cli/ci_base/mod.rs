@@ -42,7 +42,11 @@ enum System {
     Gitlab,
 }
 
-/// Prints the hash of the base, or nothing if there is none. Standard error says which commit that is.
+/// Runs `ci-base`, the step of a CI job that chooses the commit to compare with, and fetches it if the clone lacks it.
+/// Prints its hash, or nothing if there is none. Standard error says which commit that is.
+///
+/// With `--gate`, it leaves two notes in that directory for the later `check`: the URL for links to files, and why
+/// there is no base.
 pub(super) fn run(args: &Arguments, terminal: &mut Terminal) -> Result<Outcome, Error> {
     let event = match args.system {
         System::Github => CiEvent::of_github(),
@@ -50,6 +54,8 @@ pub(super) fn run(args: &Arguments, terminal: &mut Terminal) -> Result<Outcome, 
     };
     let checkout = JobClone::at(root_of(&deploy::directory_of(None)?, &Disk));
 
+    // GitHub's `pull_request_target` checks out the base branch, so the job would pass without seeing the change. It is
+    // fine if the workflow has checked out the pull request itself, or a merge of it.
     let is_checked_out =
         |commit: &String| *commit == checkout.head || checkout.parents.contains(commit);
     if event.checks_out_target && !event.head.as_ref().is_some_and(is_checked_out) {

@@ -164,10 +164,11 @@ fn variables_without_value<'a>(stack: &'a Stack, keys: &[&str]) -> BTreeSet<&'a 
     printed.map(|it| &it.name).chain(of_env_files.map(|it| &it.name.value)).collect()
 }
 
-/// Reads the printed `text` as Docker does, and names what it would deploy differently.
+/// Verifies the stack file `text` that `config --only` is about to print, by loading it as Docker would. Deploying it
+/// must not change anything that deploying the `whole` stack would not.
 ///
-/// `keys` are the selected services. Returns `None` if they get the same specs from `text` as from the `whole`
-/// stack.
+/// `keys` are the selected services. Returns `None` if they get the same specs from both, and otherwise a message that
+/// names one that does not.
 fn difference_after_reload(whole: &PreparedDeploy, text: &str, keys: &[&str]) -> Option<String> {
     let mut sources = Sources::default();
     let files = &[sources.add("<stdin>", text)];
@@ -189,6 +190,7 @@ fn difference_after_reload(whole: &PreparedDeploy, text: &str, keys: &[&str]) ->
             .networks
             .iter()
             .all(|(name, it)| original_specs.networks.get(name) == Some(it));
+    // The client must accept the text. The manager's errors do not count here.
     let is_sound = has_same_objects && part.verdict.iter().all(|it| it.step >= Step::Manager);
 
     // A problem outside the services is reported for the first of them.

@@ -54,22 +54,28 @@ pub(super) struct Arguments {
     pub command: Vec<OsString>,
 }
 
-/// Converts the project, writes the new files and prints the report. If a command is given, runs that instead.
+/// Runs `convert`: turns a Compose project into a stack file, writes the new files and prints the report. The command
+/// fails if the conversion leaves a decision to the user.
+///
+/// If a command follows the arguments, nothing is converted. That command runs with the project's variables instead,
+/// because `docker stack deploy` does not read `.env`.
 pub(super) fn run(
     args: &Arguments,
     global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
-    let mut request = request(args)?;
+    let mut request = conversion_request(args)?;
     if let Some((program, arguments)) = args.command.split_first() {
         return run_with_variables(program, arguments, request);
     }
 
     let mut sources = Sources::default();
     let converted = convert::convert(&mut request, &mut sources);
+    // An error can quote the files too, so masking starts before the result is inspected.
     hide_secrets(converted.as_ref().ok(), &Environment::from(request.variables), &sources);
     let conversion = converted.map_err(|it| located(it, &sources))?;
 
+    // Existing files are checked first, so that a refusal leaves nothing half written.
     check_targets(&conversion, args.force)?;
     write_all(&conversion.files)?;
 
@@ -86,8 +92,10 @@ pub(super) fn run(
     Ok(Outcome::clean_if(!must_decide))
 }
 
-/// Returns the inputs of the conversion, with absolute paths and the variables of this process.
-fn request(args: &Arguments) -> Result<ConversionRequest<'_>, Error> {
+/// Collects the inputs of `convert` from the command line and the process: the Compose files and the output as absolute
+/// paths, and the variables that Compose would see. Fails for `-`, or if the current directory is unknown.
+fn conversion_request(args: &Arguments) -> Result<ConversionRequest<'_>, Error> {
+    // The Compose files can be given with an option or as positional arguments.
     let files = if args.files.is_empty() { &args.paths } else { &args.files };
     if files.iter().chain([&args.output]).any(|it| it == Path::new("-")) {
         return Err(Error::usage(
@@ -110,6 +118,7 @@ fn request(args: &Arguments) -> Result<ConversionRequest<'_>, Error> {
         variables: variables.collect(),
         disk: &Disk,
         is_executable,
+        // The converter is in a layer below the rules, so it gets its check of each draft as a function.
         check: rules::check,
     })
 }

@@ -19,7 +19,10 @@ const DIFFERENCES: [&str; 2] = ["healthcheck-misread", "service-labels-wrong-lev
 /// The error for what Compose, too, replaces with an empty text.
 const UNSET_VARIABLE: &str = "unset-variable";
 
-/// Returns the errors and warnings of the default rules.
+/// Runs the default rules of `check` on a stack file that `convert` has drafted, and returns the errors and warnings.
+///
+/// The converter uses them to tell the user what still needs attention. Each gets a `kind`, which says whether the move
+/// from Compose to Swarm causes it. `range` is `None` for a finding in another file, such as an env file.
 pub(super) fn check(draft: &DraftStackFile) -> Vec<DraftFinding> {
     let mut sources = Sources::default();
     let file = sources.add("stack.yml", draft.text);
@@ -36,20 +39,21 @@ pub(super) fn check(draft: &DraftStackFile) -> Vec<DraftFinding> {
     };
     let analysis = analysis::analyze(&mut sources, &request);
 
-    let refused = analysis.stack.problems.iter().filter(|it| it.refusal.is_some());
-    let refused: Vec<_> = refused.map(|it| it.span).collect();
+    let refused_spans = analysis.stack.problems.iter().filter(|it| it.refusal.is_some());
+    let refused_spans: Vec<_> = refused_spans.map(|it| it.span).collect();
 
     let mut findings = Vec::new();
-    for found in analysis.diagnostics.into_iter().filter(|it| it.severity >= Severity::Warning) {
-        let Some(rule) = rules::lookup(found.rule) else { continue };
+    for diagnostic in analysis.diagnostics.into_iter().filter(|it| it.severity >= Severity::Warning)
+    {
+        let Some(rule) = rules::lookup(diagnostic.rule) else { continue };
         findings.push(DraftFinding {
-            kind: kind_of(&found, rule.group, &refused),
-            is_error: found.severity == Severity::Error,
-            rule: found.rule,
+            kind: kind_of(&diagnostic, rule.group, &refused_spans),
+            is_error: diagnostic.severity == Severity::Error,
+            rule: diagnostic.rule,
             summary: rule.summary,
-            help: found.help,
-            range: (found.span.source == file).then(|| found.span.range()),
-            service: found.service,
+            help: diagnostic.help,
+            range: (diagnostic.span.source == file).then(|| diagnostic.span.range()),
+            service: diagnostic.service,
         });
     }
     findings

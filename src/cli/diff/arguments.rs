@@ -97,9 +97,11 @@ pub(in crate::cli) enum PathSide {
 }
 
 impl From<check::Arguments> for Arguments {
-    /// Returns the arguments for `check --changes-since`.
+    /// Converts the arguments of `check --changes-since REVISION`, a hidden option that runs
+    /// `diff --git REVISION --changed` with the same stacks and options.
     fn from(check: check::Arguments) -> Self {
         Self {
+            // With `check --changed`, the paths are edited files, and do not name stacks.
             sides: if check.changed { Vec::new() } else { check.paths },
             stack: check.stack,
             git: check.changes_since,
@@ -107,6 +109,7 @@ impl From<check::Arguments> for Arguments {
             changed: true,
             new: check.new.is_some(),
             snapshot: None,
+            // The old side is the revision, which `diff` cannot combine with `--live`.
             live: LiveArgs { live: false, ..check.live },
             prune: check.prune,
             deploy: check.deploy,

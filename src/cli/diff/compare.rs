@@ -70,10 +70,12 @@ impl<'a> Comparer<'a> {
         }
     }
 
-    /// Compares the two sides of one stack. Fails if a side cannot be read.
+    /// Compares the two sides of one stack, and returns its part of the report. `inspect` can add to that. Fails if a
+    /// side cannot be read.
     ///
     /// Files do not record the earlier value of a variable from outside Git, as in `image: app:${TAG}`, so it is
-    /// assumed to be the same. With `has_caveat`, a result of "no changes" names such release variables.
+    /// assumed to be the same, and listed in `assumed`. With `has_caveat`, a result of "no changes" names the variables
+    /// like `TAG` that a release would probably change.
     pub(super) fn compare(
         &mut self,
         pair: StackPair,
@@ -85,7 +87,8 @@ impl<'a> Comparer<'a> {
         let inputs = new.read_from(&workspace)?;
         check_inventory(&inputs)?;
 
-        // Without a report of the repository, nothing has listed these yet.
+        // A comparison of the whole repository gives the `impact`, and has already filled `assumed`. Otherwise, do it
+        // here.
         if impact.is_none()
             && matches!(old, OldSideSource::File(_) | OldSideSource::Revision { .. })
         {
@@ -94,6 +97,7 @@ impl<'a> Comparer<'a> {
 
         let new = NewSide { inputs: &inputs, workspace: &workspace, assumed: &assumed };
         let mut stack = self.compare_sides(old, new, impact, inspect)?;
+        // This tells stacks of one name apart, as in `shop (prod)`.
         stack.qualifier.clone_from(&inputs.deploy.source.qualifier);
         stack.all_gaps.extend(&assumed);
         if has_caveat && stack.rows.is_empty() && assumed.iter().next().is_some() {
@@ -139,27 +143,30 @@ impl<'a> Comparer<'a> {
         }
 
         check_size(inputs)?;
-        let is_new = matches!(old, OldSideSource::Revision { deploy: None, .. });
+        let is_new_stack = matches!(old, OldSideSource::Revision { deploy: None, .. });
         let mut old = old_state(old, inputs, workspace, self.args, self.global)?;
-        let is_sound = impact.as_ref().is_some_and(|it| !has_status_finding(it));
+        let has_no_problem = impact.as_ref().is_some_and(|it| !has_status_finding(it));
         old.impact = impact;
         // A base that Docker rejects cannot be what runs, so look for the last version that it accepts.
         old.skip_rejected_versions(inputs, workspace);
         // A stack with the same specs and no problem is only counted, so its tasks need no placement.
-        if self.if_same == IfSame::Count && is_sound && old.skip_simulation(inputs) {
+        if self.if_same == IfSame::Count && has_no_problem && old.skip_simulation(inputs) {
             options.simulation = None;
         }
 
         let compared = compare::compare(inputs, &old, options, |reviewed| {
-            let mut stack = self.describe(reviewed, new, is_new)?;
+            let mut stack = self.describe(reviewed, new, is_new_stack)?;
             inspect(reviewed, &mut stack);
             Ok(stack)
         });
         compared.unwrap_or_else(|refused| self.rejected(inputs, *refused, &old, options))
     }
 
-    /// Reviews a stack that the change since the revision `old_name` does not touch, without reading its old side.
-    /// Returns `None` if it needs the full comparison.
+    /// A shortcut for a stack that the change since the revision `old_name` does not touch: describes it without
+    /// reading its old side, which saves time in a repository with many stacks. Returns `None` if it needs the full
+    /// comparison.
+    ///
+    /// `impact` has the findings of `check` for the stack. Its deploy is judged only as far as the report needs.
     fn review_untouched(
         &mut self,
         new: NewSide,
@@ -168,7 +175,7 @@ impl<'a> Comparer<'a> {
         mut options: ComparisonOptions,
     ) -> Option<Result<ComparedStack, Error>> {
         let NewSide { inputs, workspace, .. } = new;
-        let bare_result = || {
+        let unchanged_without_details = || {
             Some(Ok(ComparedStack::new(
                 inputs.deploy.about(),
                 inputs.deploy.label(),
@@ -176,11 +183,13 @@ impl<'a> Comparer<'a> {
             )))
         };
 
+        // An overview only counts its unchanged stacks, unless they have a problem. `--changed` ignores even that.
         let is_shown = self.if_same != IfSame::Count;
         if !is_shown {
+            // A running swarm can differ from the files even if they are unchanged.
             let is_harmless = inputs.context().running().is_none() && !has_status_finding(impact);
             if self.args.changed || is_harmless {
-                return bare_result();
+                return unchanged_without_details();
             }
             options.simulation = None;
         }
@@ -198,7 +207,7 @@ impl<'a> Comparer<'a> {
         }) {
             Some(compared) => Some(compared),
             // `None` means that the stack has a problem that the shortcut cannot describe.
-            None if self.args.changed => bare_result(),
+            None if self.args.changed => unchanged_without_details(),
             // A brief report of rejected files needs no old side. If the files load, `?` asks for the full
             // comparison.
             None if is_brief => {
@@ -214,16 +223,18 @@ impl<'a> Comparer<'a> {
         }
     }
 
-    /// Returns the result for a stack that Docker can load.
+    /// Turns the `reviewed` comparison of a stack that Docker can load into its part of the report. `is_new` says that
+    /// the old side lacks the stack.
     ///
-    /// It also updates `has_differences`. For `--output` and `--check`, it records the stack in JSON form twice:
-    /// masked to be saved, and unmasked only to be compared.
+    /// It also updates `has_differences`, for `--exit-code`. For `--output` and `--check`, it records the stack in JSON
+    /// form twice: masked to be saved, and unmasked only to be compared.
     fn describe(
         &mut self,
         reviewed: &ReviewedComparison,
         new: NewSide,
         is_new: bool,
     ) -> Result<ComparedStack, Error> {
+        // In JSON, the variables that are assumed to be unchanged are listed with what was not checked.
         let mut review = Cow::Borrowed(reviewed.review);
         if self.args.is_saved() || self.options.format == PlanFormat::Json {
             review.to_mut().not_checked.extend(new.assumed);

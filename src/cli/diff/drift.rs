@@ -49,7 +49,11 @@ impl SwarmOverview {
         Some(Self { running, swarm, troubles, lost_workers })
     }
 
-    /// Compares the stacks that run, and adds a section with the others and with whatever needs attention.
+    /// Builds the overview that `diff --live` prints for a whole swarm, and adds it to `change`.
+    ///
+    /// Each of the `pairs` whose stack runs is compared with its files. A final section lists the *troubles*: stacks
+    /// that are not deployed or have no file, and whatever else needs attention. Troubles also count as differences for
+    /// `--exit-code`.
     pub(super) fn compare(
         mut self,
         pairs: Vec<StackPair>,
@@ -76,6 +80,7 @@ impl SwarmOverview {
             })?;
 
             has_differences |= !differences.is_empty();
+            // Search Git for the commit from which each differing service was deployed.
             add_origins(&mut stack, &deploy, &differences)?;
             change.stacks.push(stack);
         }
@@ -86,6 +91,7 @@ impl SwarmOverview {
                 format!("is running, but has no stack file ({})", join_abbreviated(&services)),
             ));
         }
+        // The comparer counts whatever a deploy might change. Here, only the drift that `inspect` has confirmed counts.
         comparer.has_differences = has_differences || !self.troubles.is_empty();
         self.add_section(change);
         Ok(())
@@ -98,11 +104,12 @@ impl SwarmOverview {
     fn inspect(&mut self, reviewed: &ReviewedComparison, stack: &mut ComparedStack) -> DriftedKeys {
         let diff = reviewed.diff;
         let mut differences = drift::differences(diff);
-        // The registry causes these differences, and not the file.
+        // If a tag has moved in the registry, the image differs although the file matches what was deployed.
         for service in reviewed.review.image_reasons.keys() {
             let keys = differences.entry(service.clone()).or_default();
             keys.retain(|it| it != "image" && !it.contains("platforms"));
         }
+        // A service that runs without being in the files differs as a whole, so it has no keys.
         differences.extend(drift::undeclared(diff).into_iter().map(|it| (it, Vec::new())));
 
         for (name, service) in diff.running.services_of(diff.name) {

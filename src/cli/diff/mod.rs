@@ -37,6 +37,7 @@ pub(super) fn run(
     global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
+    // Refuse early if `--output` would overwrite a stack file.
     if let Some(path) = &args.output {
         write::spare_stack_file(path)?;
     }
@@ -47,6 +48,7 @@ pub(super) fn run(
 
     let mut projects = operands::resolve(&mut args, global)?;
     let mut sides = sides(&args, &mut projects, global)?;
+    // Earlier releases inferred other names for some stacks, and the changes that they saved only match under those.
     if let Some(path) = &args.check {
         saved::use_saved_names(path, &mut sides.pairs);
     }
@@ -60,7 +62,8 @@ pub(super) fn run(
     Ok(outcome)
 }
 
-/// Puts the comparison into the report of a CI job. Fails if a side cannot be read.
+/// Runs `diff` for a CI job (`check --gate`), and stores the result in `report` instead of printing it. The job then
+/// joins it with the findings of `check`. Fails if a side cannot be read.
 pub(super) fn for_gate(
     mut args: Arguments,
     global: &GlobalArgs,
@@ -69,13 +72,15 @@ pub(super) fn for_gate(
     args.format = args::PlanFormatArg::Markdown;
     let mut sides = sides(&args, &mut OpenProjects::new(global)?, global)?;
 
-    // A job turns the lookups off by default, so its reader has not chosen to do without them.
+    // The job passes `--images=false` by default, which is not the user's choice. So treat the option as not given.
     for deploy in sides.pairs.iter_mut().flat_map(|it| &mut it.new) {
         deploy.options.images.take_if(|is_on| !*is_on);
     }
 
+    // If an earlier commit failed this job and was never deployed, this change would deploy its problems too.
     add_undeployed_findings(&mut sides.pairs, report.fail_on);
 
+    // With `--new`, old errors are not listed, but the report says how many there are.
     if args.new {
         let findings = sides.pairs.iter().flat_map(|it| &it.impact).flat_map(|it| &it.findings);
         let old = findings.filter(|it| !it.is_new() && it.is_listed()).map(|it| it.severity);
@@ -87,6 +92,7 @@ pub(super) fn for_gate(
 
     report.policy = args.policy();
     let compared = run::compare_all(sides, &args, global, ReportOptions::new(report.policy))?;
+    // With `--exit-code`, any difference fails the job, even without a finding.
     report.policy.objection =
         (args.exit_code && compared.has_differences).then_some(Objection::Changes);
     report.change = Some(compared.change);

@@ -27,11 +27,12 @@ enum Word {
     Name(PathBuf),
 }
 
-/// Takes the sides out of the arguments, so that only words remain that choose stacks. Returns the repositories as the
-/// new side has them.
+/// Interprets the positional arguments of `diff`, which can be revisions, files, directories or stack names. Those that
+/// name the old or the new *side* move to other fields of `args`, so that `args.sides` keeps the words that choose
+/// stacks.
 ///
-/// For example, `diff main shop` becomes `diff --git main shop`. For `diff v1 v2`, the result reads the files of
-/// `v2` instead of the work tree.
+/// For example, `diff main shop` becomes `diff --git main shop`. Returns the repositories as the new side has them: for
+/// `diff v1 v2`, the result reads the files of `v2` instead of the work tree.
 ///
 /// # Errors
 ///
@@ -57,27 +58,31 @@ pub(super) fn resolve<'a>(
         return Err(Error::usage("`--new` needs `--git REVISION`, `--live` or `--snapshot FILE`"));
     }
 
+    // A range such as `v1..v2` names the new side too.
     match new_tree.or_else(|| end_of_range(&root, args.git.as_ref()?)) {
         Some(source) => open(&root, &source, args, global),
         None => Ok(projects),
     }
 }
 
-/// Whether the words can name a side. As in `docker stack deploy`, a single word after `-c` is usually the stack's name.
+/// Whether the positional arguments of `diff` can name a side to compare with, such as a revision. As in
+/// `docker stack deploy`, a single word after `-c` is usually the stack's name instead.
 ///
-/// `diff -c stack.yml prod` is ambiguous if `prod` is also a branch. The word is then a revision only if it cannot
-/// be the name, as with `HEAD~1`, or if `--changed` or `--new` needs an old side.
+/// `diff -c stack.yml prod` is ambiguous if `prod` is also a branch. The word is then a revision only if it cannot be
+/// the name, as with `HEAD~1`, or if `--changed` or `--new` needs an old side.
 fn names_sides(
     args: &Arguments,
     root: &Path,
     projects: &mut OpenProjects,
     global: &GlobalArgs,
 ) -> Result<bool, Error> {
+    // Only a single word together with `-c` is ambiguous.
     let ([word], [_, ..]) = (&args.sides[..], &args.stack.files[..]) else { return Ok(true) };
+    // `split_words` handles an old file, as in `diff old.yml -c new.yml`.
     if word.exists() {
         return Ok(false);
     }
-    let Word::Revision(revision) = Word::read(word, root, projects)? else { return Ok(false) };
+    let Word::Revision(revision) = Word::classify(word, root, projects)? else { return Ok(false) };
 
     let is_valid_name = revision != "HEAD"
         && revision.chars().all(|it| it.is_ascii_alphanumeric() || "-_".contains(it));
@@ -110,7 +115,14 @@ pub(super) fn open<'a>(
     OpenProjects::of(Checkout::Side(tree), global)
 }
 
-/// Moves the old side to its field of the arguments. Returns the new side, unless that is on the disk where it belongs.
+/// Works out which positional arguments of `diff` are the old side, the new side and the choice of a stack.
+///
+/// An old revision goes to `args.git`, and an old file or directory to `args.path_side`. Words that choose a stack stay
+/// in `args.sides`. For example, `diff main shop` leaves `shop` there.
+///
+/// Returns the tree that replaces the work tree as the new side, such as `v2` for `diff v1 v2`, or `None` if the new
+/// side is read from the disk.
+// args.sides = typed => Other forms, such as `diff old.yml new.yml`, are left to `split_words`.
 fn take_sides(
     args: &mut Arguments,
     root: &Path,
@@ -118,7 +130,7 @@ fn take_sides(
 ) -> Result<Option<TreeSource>, Error> {
     let typed = std::mem::take(&mut args.sides);
     let words =
-        typed.iter().map(|it| Word::read(it, root, projects)).collect::<Result<Vec<_>, _>>()?;
+        typed.iter().map(|it| Word::classify(it, root, projects)).collect::<Result<Vec<_>, _>>()?;
     let here = projects.current_dir.clone();
 
     match &words[..] {
@@ -173,6 +185,7 @@ fn take_sides(
             args.sides.push(stack.clone());
         }
 
+        // Without a revision, a directory that comes first is the old side, as in `diff old/ new/`.
         [Word::Directory(old), Word::Directory(new)] => {
             projects.current_dir = full_path(new);
             args.path_side = Some(old_directory(old, &projects.current_dir));
@@ -219,7 +232,7 @@ fn end_of_range(root: &Path, range: &str) -> Option<TreeSource> {
 fn unknown_name(name: &str, root: &Path, projects: &mut OpenProjects) -> Error {
     let help = match history::similar_branch(root, name) {
         Some(branch) => format!("did you mean `{branch}`?"),
-        None => match choose::instead_of(name, projects) {
+        None => match choose::advice_for_unknown_name(name, projects) {
             Ok(help) => help,
             Err(error) => return error,
         },
@@ -228,8 +241,11 @@ fn unknown_name(name: &str, root: &Path, projects: &mut OpenProjects) -> Error {
 }
 
 impl Word {
-    /// Prefers a path or a stack to a revision of the same name. Fails for a snapshot, and for `REVISION:FILE`.
-    fn read(word: &Path, root: &Path, projects: &mut OpenProjects) -> Result<Self, Error> {
+    /// Classifies one positional argument of `diff` as a directory, a file, a Git revision or the name of a stack. A
+    /// path or a stack wins over a revision of the same name.
+    ///
+    /// Fails with advice for two likely mistakes: a snapshot without `--snapshot`, and Git's `REVISION:FILE`.
+    fn classify(word: &Path, root: &Path, projects: &mut OpenProjects) -> Result<Self, Error> {
         let name = word.to_string_lossy();
         if word.is_dir() {
             return Ok(Self::Directory(word.to_owned()));
@@ -254,6 +270,7 @@ impl Word {
             )));
         }
 
+        // `main..topic` is a range, but `../shop` is a path.
         let is_range = name.contains("..") && !name.contains("../");
         let is_revision = name.starts_with("HEAD")
             || is_range

@@ -68,7 +68,11 @@ fn skipped_pairs(change: &RepositoryChange, name: &str, today: &Workspace) -> Ve
     pairs.collect()
 }
 
-/// Returns the name of the old side, and the change from it to `today`'s stacks.
+/// Opens the old side of `diff`, a revision or a directory, and works out how the change since then affects `today`'s
+/// stacks. Also returns the name that reports use for the old side, such as `main`.
+///
+/// `is_named` says that the user has chosen specific stacks. Otherwise, all stacks below `directory` are compared,
+/// including the removed ones.
 fn open_change<'a>(
     today: &mut StacksToCheck,
     directory: &Path,
@@ -91,6 +95,7 @@ fn open_change<'a>(
 
     let request = ChangeRequest {
         bases,
+        // Unlike in a hook, Git decides which files have changed, and untracked files count.
         given: None,
         is_commit: false,
         counts_scripts: false,
@@ -99,6 +104,7 @@ fn open_change<'a>(
         nodes: args.stack.nodes.clone(),
         baseline: args.baseline.clone(),
         searched: Arc::clone(&projects.texts),
+        // The old stacks get the same options as today's, so that only the edits make them differ.
         apply_options: &|deploy| {
             // The names of the rules were checked for today's stacks.
             let _ = args.rules.apply_with(std::slice::from_mut(deploy), &policies);
@@ -116,8 +122,11 @@ fn open_change<'a>(
     Ok((name, change))
 }
 
-/// Returns a pair for each of `today`'s stacks, with the effect of the change on it, and then for each removed stack.
-/// A stack also counts as touched if it has a new finding from the level `least` on.
+/// Checks `today`'s stacks, compares their findings with the old side called `name`, and returns the pairs of old and
+/// new versions that `diff` then simulates. Each removed stack follows as a pair without a new version.
+///
+/// A pair's `impact` has the findings and says whether the change touches the stack. An unedited stack counts as
+/// touched too if it has a new finding of at least the severity `least`, as when a neighbor takes its port.
 fn judge_and_pair(
     mut today: StacksToCheck,
     change: &mut RepositoryChange,
@@ -126,7 +135,8 @@ fn judge_and_pair(
 ) -> Vec<StackPair> {
     let _phase = Phase::start("judging");
 
-    // Each stack is shown from its own comparison, which masks its secrets.
+    // This report only decides which findings are new, and is never printed. Each stack is shown from its own
+    // comparison, which masks its secrets.
     let mut report =
         today.report(|_| true, ReportOptions { is_compared: true, ..ReportOptions::default() });
     let mut difference = change.compare(&today, &mut report, least);
@@ -143,13 +153,13 @@ fn judge_and_pair(
     for (index, new) in today.chosen.into_iter().enumerate() {
         // The reports are in the order of the stacks, but an unreadable stack has none.
         let stack = reports.next_if(|it| it.index == index);
-        let before = change.before(index, &new);
+        let old_deploy = change.before(index, &new);
 
         // Git has no earlier value for a variable that is set at deploy time. Record which are assumed to be the
         // same.
         let mut assumed = NotChecked::default();
-        if let Some((stack, before)) = stack.as_ref().zip(before.as_ref()) {
-            assumed.add(GapKind::EarlierValues, stack.assumed_values(&new, before, &*files));
+        if let Some((stack, old_deploy)) = stack.as_ref().zip(old_deploy.as_ref()) {
+            assumed.add(GapKind::EarlierValues, stack.assumed_values(&new, old_deploy, &*files));
         }
 
         let impact = stack.map(|stack| StackImpact {
@@ -167,7 +177,7 @@ fn judge_and_pair(
             workspace,
             impact,
             assumed,
-            ..StackPair::new(old_side_of(before), Some(new))
+            ..StackPair::new(old_side_of(old_deploy), Some(new))
         });
     }
 
@@ -202,7 +212,10 @@ fn gaps_of_change(
     Ok(gaps)
 }
 
-/// Returns the name of the old side in reports, and its trees.
+/// Resolves the old side of `diff` to the trees to compare with, and returns them after the name that reports use for
+/// it. There are several during a merge, or if a range has several merge bases.
+///
+/// `new` is the new side, which matters for a range: `main...topic` starts where its commit left `main`.
 fn old_side<'a>(
     args: &'a Arguments,
     root: &Path,

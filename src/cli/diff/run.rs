@@ -28,7 +28,10 @@ pub(super) struct Compared {
     pub has_differences: bool,
 }
 
-/// Prints the report about the `sides`. Fails if one cannot be read.
+/// Compares all stacks of `diff`, handles `--check` and `--output`, prints the report, and returns the outcome for the
+/// exit code. Fails if one of the `sides` cannot be read.
+///
+/// `new_side` is only used for the line in an HTML page that says what was compared.
 pub(super) fn report(
     sides: Sides,
     new_side: &Checkout,
@@ -52,6 +55,7 @@ pub(super) fn report(
     options.policy = Policy { objection, ..options.policy };
     let verdict = Verdict::of_command(&change.entries(), options.policy);
 
+    // `--quiet` omits a passing report, unless a program is going to read it.
     if verdict.fails() || !global.quiet || !args.is_for_people() {
         let _phase = Phase::start("printing");
         let out = if args.is_for_people() { terminal.text() } else { terminal.out() };

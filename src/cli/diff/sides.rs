@@ -33,11 +33,12 @@ pub(super) struct Sides {
     pub rest: UnattributedChange,
 }
 
-/// Finds the sides. Without a stack on the command line, all stacks below the current directory
-/// are compared.
+/// Finds the old and the new version of each stack that `diff` compares. Without a stack on the command line, these are
+/// all stacks below the current directory.
 ///
-/// The old side is one of three things, tried in this order: a single file, a tree (a revision or a directory), or
-/// a swarm (a snapshot or the running one).
+/// The old side is one of three things, tried in this order: a single file, a tree (a revision or a directory), or a
+/// swarm (a snapshot or the running one). In the result, `one` asks for the report of a single stack instead of an
+/// overview, and `rest` has the parts of the change that belong to no stack.
 pub(super) fn sides(
     args: &Arguments,
     projects: &mut OpenProjects,
@@ -53,6 +54,7 @@ pub(super) fn sides(
         return Ok(Sides { pairs: vec![pair], one: true, rest: UnattributedChange::default() });
     }
 
+    // The stacks that are not compared can still conflict with those that are.
     let others = projects.others(&deploys, args.stack.nodes.as_ref());
     let is_named = !words.is_empty() || !args.stack.files.is_empty() || args.stack.name.is_some();
     if args.has_old_tree() {
@@ -77,7 +79,11 @@ pub(super) fn sides(
     against_swarm(deploys, &others, &workspace, args, global)
 }
 
-/// Returns the old side if a single file is compared, and the stacks of the new side with the options applied.
+/// Finds the stacks of the new side of `diff`, and applies the options of the command line to them. `words` are the
+/// arguments that choose stacks.
+///
+/// If a single file is compared, there is exactly one stack, and its old side is returned too. That is `old_file` for
+/// `diff old.yml new.yml`, or the revision for `diff main /tmp/new.yml`. Otherwise, the first result is `None`.
 fn choose_stacks(
     old_file: Option<&Path>,
     words: &[PathBuf],
@@ -102,6 +108,7 @@ fn choose_stacks(
     };
 
     for deploy in &mut deploys {
+        // `-c` names files that no stack has. If they replace those of a known stack, keep its script and variables.
         if deploy.options.is_unrelated_to_repository && args.has_old_tree() {
             adopt_known_deploy(deploy, args, projects)?;
         }
@@ -159,7 +166,8 @@ fn revision_and_file(
     Ok((old, new))
 }
 
-/// Pairs each deploy with the saved or the running swarm.
+/// Returns the sides for `diff --live` and `--snapshot`, in which the swarm is the old side of every deploy. `others`
+/// are the stacks of the repository that are not compared, but can conflict with those that are.
 fn against_swarm(
     mut deploys: Vec<StackDeploy>,
     others: &[StackDeploy],
@@ -168,6 +176,7 @@ fn against_swarm(
     global: &GlobalArgs,
 ) -> Result<Sides, Error> {
     let old = read_swarm_as_old_side(&mut deploys, args, global)?;
+    // A running manager can also look up images, which shows whether a tag has moved.
     if let OldSideSource::Live(snapshot) = &old {
         let manager = (args.live.engine.target()?, DeployedState::of_snapshot(snapshot));
         lookups::enable(
@@ -180,6 +189,7 @@ fn against_swarm(
     }
     neighbors::link(&mut deploys, others, workspace);
 
+    // `diff --live` without a stack describes the whole swarm, even if the repository has only one stack.
     let is_overview = args.is_whole() && args.is_for_people();
     let one = deploys.len() == 1 && !is_overview;
     let pair = |new| StackPair::new(old.clone(), Some(new));
@@ -213,7 +223,8 @@ fn split_words(args: &Arguments) -> Result<(Option<&Path>, &[PathBuf]), Error> {
     }
 }
 
-/// Reads the saved or the running swarm, whose nodes replace the inventory of each deploy.
+/// Reads the swarm that `diff` compares with: the file of `--snapshot`, or else the running one. Its nodes replace the
+/// inventory of each deploy, except that `--nodes` wins over a snapshot.
 fn read_swarm_as_old_side(
     deploys: &mut [StackDeploy],
     args: &Arguments,
@@ -226,6 +237,7 @@ fn read_swarm_as_old_side(
             Error::usage(format!("{} is not a snapshot: {reason}", path_for_display(path)))
         })?;
         for deploy in deploys {
+            // Only the inventory says which directories all nodes mount, so read that before it is replaced.
             deploy.read_shared_paths(&deploy::Workspace::disk());
             deploy.swarm.nodes = Some(args.stack.nodes.as_ref().unwrap_or(path).clone());
         }

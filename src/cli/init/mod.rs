@@ -44,7 +44,10 @@ const NODES: &str = include_str!("nodes.yml");
 /// The most swarms that the output names.
 const MAX_SWARMS: usize = 8;
 
-/// Creates the settings and the inventory unless they exist, and says what to do next.
+/// Runs `init`: creates `swarm-plan.toml` and `nodes.yml` unless they exist, and says what to do next.
+///
+/// The settings get a commented-out list of the stacks that discovery found, for the user to confirm. The inventory
+/// gets the fewest nodes that could run those stacks, and is marked as assumed.
 pub(super) fn run(
     args: &Arguments,
     global: &GlobalArgs,
@@ -60,7 +63,9 @@ pub(super) fn run(
     let project = projects.project_containing(&folder, SearchDepth::Whole)?;
     let list = proposal::propose(project, &folder, global)?;
     let has_guesses = deploys.iter().any(StackDeploy::is_guessed);
-    // With discovery on, the variables of a listed stack that no command deploys are unset unless `given` has them.
+    // The `given` setting lists the variables that are set at deploy time. While discovery stays on, those of a listed
+    // stack that no command deploys would count as unset without it. It then becomes part of the list, so that the user
+    // uncomments both together.
     let stacks = match given(project) {
         Some(given) if has_guesses && !list.is_complete => {
             list.comment(&format!("# {given}  # variables that are set at deploy time\n"))

@@ -13,11 +13,11 @@ use crate::repository::discovery::{Origin, Project};
 /// The maximum number of lists to try with discovery on. Each takes as long as `check`.
 const MAX_TRIALS: usize = 4;
 
-/// Returns the list for the settings in the absolute `folder`.
+/// Chooses the `[[stacks]]` list that `init` proposes for the settings file in the absolute `folder`.
 ///
-/// Listing a stack can lose what discovery learned from its scripts, so each candidate is tried with a check. The
-/// first choice is a complete list with `discover = false`. Failing that, discovery stays on, and the entries that
-/// make the result worse stay commented out.
+/// Listing a stack can lose what discovery learned from its scripts, so each candidate is tried with a check. The first
+/// choice is a complete list with `discover = false`. Failing that, discovery stays on, and the entries that make the
+/// result worse stay commented out.
 pub(super) fn propose<'a>(
     project: &'a Project,
     folder: &'a Path,
@@ -42,6 +42,7 @@ pub(super) fn propose<'a>(
             .collect())
     };
 
+    // A list cannot express where or in which order scripts deploy the stacks, so that needs discovery.
     if !without_list.has_targets_or_order() && made_worse(&list)?.is_empty() {
         return Ok(list);
     }

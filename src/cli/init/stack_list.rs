@@ -35,7 +35,8 @@ impl StackList<'_> {
         format!("{note}{HEAD}{first_lines}{}\n", commented_out(&self.settings()))
     }
 
-    /// Returns the list as TOML, with a `[[stacks]]` table for each stack.
+    /// Returns the list of stacks that `init` proposes as TOML, with a `[[stacks]]` table for each. Entries that might
+    /// change the result of `check`, and files that discovery skipped, are commented out.
     pub(super) fn settings(&self) -> String {
         let mut entries = Vec::new();
         let mut placeholders = BTreeSet::new();
@@ -56,7 +57,8 @@ impl StackList<'_> {
             }
             entries.push(entry(&keys, &source));
             if !self.keeps_command(stack) {
-                // Other marks are real values that a script replaces, and can be secrets.
+                // The entry replaces the deploy script, so the settings must list the placeholders that it fills in,
+                // such as `__TAG__`. Other replaced strings are real values, and can be secrets.
                 placeholders.extend(
                     deploy
                         .source

@@ -55,6 +55,7 @@ fn choose_stacks(
     let _phase = Phase::start("choosing the stacks");
 
     let mut deploys = choose::all(&args.words, &args.stack, projects)?;
+    // Without stack files, `--live` plans the stacks that run.
     if deploys.is_empty() && args.live.live {
         let name = args.stack.name.as_deref();
         deploys = running_stacks::deploys(name, &args.live.engine, projects, global)?;
@@ -67,6 +68,7 @@ fn choose_stacks(
         deploy.options.requested_flags = args.deploy.flags(args.prune);
     }
 
+    // A node that is drained or fails affects what runs now, and not what the files would deploy.
     if args.live.live && (args.maintenance || args.names_nodes()) {
         return from_what_runs(deploys, args, projects, global);
     }

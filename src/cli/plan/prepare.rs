@@ -41,7 +41,8 @@ pub(super) struct PreparedSwarm {
     pub selection: Arc<SwarmSelection>,
 }
 
-/// Reads the nodes, applies the options that name them, and judges the deploys on them.
+/// Gets one swarm ready for `plan`: reads or assumes its nodes, adds those of `--add`, and runs the rules on its
+/// `deploys`. `failures` are the nodes that options such as `--drain` name, which the simulation later takes away.
 pub(super) fn prepare(
     mut deploys: SwarmDeploys,
     failures: &UnavailableNodes,
@@ -53,6 +54,7 @@ pub(super) fn prepare(
     let (name, file) = (deploys.name(), deploys.telling_file());
     let draft_inventory = deploys.chosen().find_map(draft_inventory);
     let inventory = deploys.chosen().find_map(|it| it.swarm.nodes.as_deref()).map(path_for_display);
+    // Suggested commands reach the swarm that the options name, or else the one that the deploy scripts agree on.
     let scripted =
         SwarmSelection::common(deploys.chosen().filter_map(StackDeploy::swarm_selection));
     let selection = args.live.selection().or(scripted).unwrap_or_default();
@@ -69,13 +71,15 @@ pub(super) fn prepare(
     }
 
     let what_if = failures.resolve(&cluster, &source)?;
+    // The settings can require surviving certain failures, which must make sense for real nodes.
     if source.assumed().is_none() {
         for deploy in deploys.chosen() {
             check_policy(deploy.options.levels.policy(), &cluster)?;
         }
     }
 
-    // Scripts rely on JSON leaving out every stack that cannot be deployed.
+    // A stack that only lacks an external secret, config or network can still be planned. But scripts rely on JSON
+    // leaving out every stack that cannot be deployed.
     deploys.accepts_missing_objects =
         PlanFormat::from(args.format) != PlanFormat::Json && !args.maintenance;
     let (planned, rejections) = swarm::judge(deploys, cluster, &source, &args.stack, |_| {})?;

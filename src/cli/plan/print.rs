@@ -16,7 +16,11 @@ use crate::output::{
 use crate::repository::disk::Checkout;
 use crate::repository::phase::Phase;
 
-/// Prints one report, and returns its verdict. `simulations` has an item for each of the `swarms`.
+/// Prints the report of `plan` on all `swarms`, and returns its verdict. With `--maintenance`, it has the steps of the
+/// maintenance instead of the deploys.
+///
+/// `simulations` has an item for each swarm, which is `None` if Docker rejects all its stacks. The verdict is based on
+/// *entries*: one for each rejected stack and for each problem of a plan.
 ///
 /// # Errors
 ///
@@ -36,7 +40,8 @@ pub(super) fn report(
     let asks_about_nodes = args.names_nodes() || !args.add.is_empty() || sections.are_about_nodes();
 
     let rejections = swarms.iter().flat_map(|it| &it.rejections);
-    // Without a page, the editor keeps the last plan on the screen, and shows the error as a notification.
+    // Rejections go to standard error if the report has no place for them. Without a plan, no HTML page is printed, so
+    // that the editor keeps the last one on the screen and shows the error as a notification.
     let is_page_empty = format == PlanFormat::Html && simulations.iter().all(Option::is_none);
     if format == PlanFormat::Json || is_page_empty {
         rejections.clone().for_each(refusal::report_rejection);

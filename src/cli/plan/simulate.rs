@@ -57,7 +57,8 @@ impl<'p> SimulatedSwarm<'p> {
         }
         let (plan, is_simulation_certain) = simulate(prepared, args, global)?;
 
-        // A failure is certain only if the nodes are known, and not only doubted services fail.
+        // A failure is certain only if the nodes are fully known. Nor is it if only *doubted* services fail: those
+        // whose placement rests on a default or a placeholder, such as `${ZONE:-a}`.
         let status_findings = planned.status_findings();
         let doubted = status_findings.iter().filter_map(|it| it.doubted_service.as_deref());
         let knows_nodes = source.assumed().is_none() && source.half_read().is_none();
@@ -65,6 +66,7 @@ impl<'p> SimulatedSwarm<'p> {
             is_simulation_certain && knows_nodes && !outcome::fails_only_for(&plan, doubted);
 
         let unknown_placement = planned.unknown_placement();
+        // After the loss of a node, Swarm's random order can decide which service gets the remaining room.
         let recovery_varies = !plan.left_to_chance().is_empty();
         let not_checked = planned.not_checked();
         let basis = PlanBasis {
@@ -73,6 +75,7 @@ impl<'p> SimulatedSwarm<'p> {
             has_unknown: !unknown_placement.is_empty()
                 || source.half_read().is_some()
                 || recovery_varies
+                // A global service that matches no node has no task, and so nothing pending.
                 || plan.without_node().next().is_some(),
             is_certain,
         };
@@ -101,7 +104,10 @@ impl<'p> SimulatedSwarm<'p> {
         }))
     }
 
-    /// Describes the swarm for a report. Assumed nodes are named only if the user `asks_about_nodes`.
+    /// Returns the view of this swarm that the reports of `plan` print, which borrows from `self`.
+    ///
+    /// If the nodes are only assumed, their made-up names are shown only if the user `asks_about_nodes`, as with
+    /// `--drain`.
     pub(super) fn describe(&self, asks_about_nodes: bool) -> SwarmPlan<'_> {
         let PreparedSwarm { planned, source, selection, inventory, draft_inventory, .. } =
             self.prepared;

@@ -25,6 +25,9 @@ pub(super) struct WatchedCommand {
 
 impl WatchedCommand {
     /// Reads `docker [OPTIONS] stack deploy [OPTIONS] NAME`. Returns `None` for any other command, such as a script.
+    ///
+    /// `watch` runs this command for the user, and needs to know which swarm, stack and files it is about. Words before
+    /// `docker`, such as `env DOCKER_HOST=…`, can select the swarm too.
     pub(super) fn read(words: &[String]) -> Option<Self> {
         let is_docker = |word: &String| {
             let name = word.rsplit(['/', '\\']).next().unwrap_or_default();

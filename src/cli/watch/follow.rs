@@ -46,7 +46,8 @@ const LAST_POLL: Duration = Duration::from_secs(1);
 /// How long the manager may take to answer all requests that explain a failure.
 const LAST_QUESTIONS: Duration = Duration::from_secs(3);
 
-/// Follows the services and prints their progress. Returns the result and the elapsed time.
+/// Polls the manager after a deploy, and prints the progress of the `services` until they converge, fail or stall, or
+/// until `timeout`. Returns how it ended and the elapsed time.
 ///
 /// Fails if the manager does not respond for 30 seconds, or not at all before `timeout`.
 pub(super) fn follow(
@@ -60,6 +61,7 @@ pub(super) fn follow(
     let ids: Vec<String> = services.iter().map(|it| it.id.clone()).collect();
     let mut watch = Watch::new(services);
     let start = Instant::now();
+    // A request that hangs may outlast the timeout only by `LAST_POLL`.
     manager.session.set_deadline(timeout.and_then(|it| start.checked_add(it + LAST_POLL)));
 
     let mut latest: Vec<Progress> = Vec::new();
@@ -212,6 +214,8 @@ impl<'a> ManagerSession<'a> {
 
     /// Returns the followed services as they were at the latest response. If they have failed, it also asks for the
     /// other services and for the configs, secrets and networks, which are unknown if the manager does not answer.
+    ///
+    /// The final report of `watch` uses this state to explain a failure and to suggest how to undo it.
     pub(super) fn last_state(&mut self, has_failed: bool) -> SwarmState {
         let mut snapshot = Snapshot {
             schema: SCHEMA.to_owned(),
@@ -221,6 +225,7 @@ impl<'a> ManagerSession<'a> {
         let cluster = live::cluster(&snapshot).unwrap_or_default();
 
         let mut services = self.services.clone();
+        // Swarm keeps only a few ended tasks, so add those that it has dropped while we were watching.
         let mut tasks = [&self.forgotten_tasks[..], &self.tasks].concat();
         if has_failed {
             self.session.set_deadline(Instant::now().checked_add(LAST_QUESTIONS));
@@ -264,7 +269,8 @@ impl<'a> ManagerSession<'a> {
         self.services.iter().filter_map(moved).flatten().collect()
     }
 
-    /// Reads the services with these ids, and their tasks.
+    /// Makes one round of requests for `watch`: reads the services with these ids and their tasks, and now and then the
+    /// nodes. The responses are also kept in `self`, for the final report.
     fn poll(&mut self, ids: &[String]) -> Result<Answers, Error> {
         if self.nodes_read_at.is_none_or(|it| it.elapsed() >= NODE_INTERVAL) {
             self.read_nodes()?;
@@ -287,6 +293,7 @@ impl<'a> ManagerSession<'a> {
         });
         let current = self.session.need(List::CurrentTasksOf(&existing_ids))?;
 
+        // A task's log can show a secret from any version of its service, so all are kept for masking.
         self.remember_specs(&raw_services);
         self.context.set_tasks(&tasks);
         self.context.set_time(self.session.now());
@@ -321,13 +328,16 @@ impl<'a> ManagerSession<'a> {
         }
     }
 
-    /// Reads the last `count` lines of one failed task for each service whose program ran. `files` has the
-    /// content of the secret files.
+    /// Implements `watch --logs`: reads the last `count` lines of one failed task for each service that did not
+    /// converge, if its program ran at all.
+    ///
+    /// Secrets in the lines are masked. They come from the service's specs, and from `secret_contents`, which has the
+    /// contents of the stack's secret files. If a log is empty or unreadable, `problem` can say why.
     pub(super) fn logs(
         &mut self,
         end: &WatchEnd,
         evidence: &WatchEvidence,
-        files: &[String],
+        secret_contents: &[String],
         count: usize,
     ) -> Vec<TaskLog> {
         let failed = end.unconverged().into_iter().filter_map(|progress| {
@@ -343,8 +353,13 @@ impl<'a> ManagerSession<'a> {
 
         let mut logs = Vec::new();
         for (task, body) in failed.iter().zip(bodies) {
-            let log = body
-                .map(|it| TaskLogTail::read(&it, LogSecrets { specs: task.specs, files }, count));
+            let log = body.map(|it| {
+                TaskLogTail::read(
+                    &it,
+                    LogSecrets { specs: task.specs, files: secret_contents },
+                    count,
+                )
+            });
             let problem = match &log {
                 Ok(log) => self.problem_of(log, task.id),
                 Err(error) => Some(error.to_string()),

@@ -27,8 +27,9 @@ use crate::cli::watch::follow::{ManagerSession, follow};
 use crate::cli::watch::show::ProgressPrinter;
 use crate::remote::engine::may_hide_objects;
 
-/// Runs the deploy command, follows the services that it changes, verifies them and prints the verdict. Fails if the
-/// manager or a stack file cannot be read.
+/// Runs `watch`, as in `watch -- docker stack deploy -c stack.yml shop`: runs the deploy command if there is one,
+/// follows the services that it changes until they converge or fail, and prints the verdict. Fails if the manager or a
+/// stack file cannot be read.
 pub(super) fn run(
     args: &Arguments,
     global: &GlobalArgs,
@@ -49,6 +50,7 @@ pub(super) fn run(
     }
 
     let after = if deploy.has_command() { &manager.services()? } else { &before };
+    // Someone else can change services at the same time, so work out which belong to this command.
     let scope = deploy.scope(&before, after);
     let services = scope.followed();
     if services.is_empty() {
@@ -60,6 +62,8 @@ pub(super) fn run(
 
     let stacks = deploy.stacks(&services)?;
     let mut notes = Vec::new();
+    // Once the services have converged, compare them with the stack files. The stacks of a script are known only now,
+    // so they may have files although `declared` is `None`.
     let may_have_files = declared.is_some() || deploy.name.is_none();
     if may_have_files {
         notes.extend(verdict::verify(&mut end, &stacks, &after.names_except(&services), &deploy)?);
@@ -67,6 +71,7 @@ pub(super) fn run(
 
     verdict::add_evidence(&mut printer.evidence, &end, &stacks, &deploy, &mut manager);
     notes.extend(verdict::remarks(&end, &scope, &manager, &printer.evidence));
+    // The advice after a failure depends on what the command created or left alone.
     printer.evidence.release = deploy.release(scope, &services, &before);
 
     printer.end(elapsed, &end, &notes, terminal)?;

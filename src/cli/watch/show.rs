@@ -29,6 +29,9 @@ pub(super) struct ProgressPrinter {
 }
 
 impl ProgressPrinter {
+    /// Sets up the output of `watch` for the followed `services`. An interactive terminal gets one line for each
+    /// service that is redrawn, and other output gets a new line for each change.
+    ///
     /// `expected` has the estimated duration of each service's update, in milliseconds.
     pub(super) fn new(
         deploy: &WatchedDeploy,
@@ -56,7 +59,8 @@ impl ProgressPrinter {
         }
     }
 
-    /// Prints the services whose state has changed. `nodes` maps ids to host names.
+    /// Shows the result of one poll of `watch`, which came `now` after the start: prints the services whose state has
+    /// changed, and keeps the `reports` for the final verdict. `nodes` maps ids to host names.
     pub(super) fn progress(
         &mut self,
         now: Duration,
@@ -74,6 +78,7 @@ impl ProgressPrinter {
         for (progress, details) in reports {
             let service = &progress.service;
             self.evidence.details.insert(service.clone(), details.clone());
+            // A service that the deploy has left as it was needs no line.
             if self.is_idle(progress, details) {
                 continue;
             }
@@ -107,6 +112,7 @@ impl ProgressPrinter {
                     )?;
                 }
             }
+            // Flush, so that a CI log shows each line at once.
             terminal.finish()?;
         }
         Ok(())
@@ -146,7 +152,8 @@ impl ProgressPrinter {
         }
     }
 
-    /// Prints the verdict. `elapsed` is the time for which the services were followed.
+    /// Prints how the deploy that `watch` has followed came to its `end`, with the evidence and the `notes`. `elapsed`
+    /// is the time for which the services were followed.
     pub(super) fn end(
         &mut self,
         elapsed: Duration,
@@ -155,6 +162,7 @@ impl ProgressPrinter {
         terminal: &mut Terminal,
     ) -> Result<(), Error> {
         let _phase = Phase::start("printing");
+        // Remove the live progress lines, which the verdict replaces.
         if let Some((display, _)) = self.bars.take() {
             display.clear()?;
         }

@@ -53,8 +53,11 @@ const fn ten_adapters<const HUNDREDS: usize, const TENS: usize>() -> [Check; 10]
     for_each_digit!(adapter, HUNDREDS, TENS)
 }
 
-/// Returns the released form of the check whose index in [`CHECKS`] has these three digits. Its function runs the
-/// private check, and passes the findings on to the released collector.
+/// Wraps a built-in check in the `Check` type of the released API, whose functions take another collector for their
+/// findings.
+///
+/// That type holds plain function pointers, which cannot capture the private check. So there is one instance of this
+/// function for each index in [`CHECKS`], given as three decimal digits.
 const fn adapter<const HUNDREDS: usize, const TENS: usize, const ONES: usize>() -> Check {
     // The closure looks the check up again, because it can only become a function pointer if it captures nothing.
     macro_rules! adapt {

@@ -13,6 +13,9 @@ use crate::rules::framework::suppression::Directive;
 
 impl Rule {
     /// Runs the rule's checks for a stack, its services, its problems and its exposed secrets.
+    ///
+    /// This lets a user of the library run a single rule. The findings are added to `out`. Checks that need the nodes
+    /// or a diff are skipped: see [`Self::run_on`].
     pub fn run(
         &'static self,
         stack: &Stack,
@@ -25,6 +28,7 @@ impl Rule {
         found.inner = found.inner.with_files(&self.properties(), stack, &calls);
 
         for check in self.checks() {
+            // These say what the next findings are about, so they must not carry over from the previous check.
             found.inner.service = None;
             found.inner.problem = None;
             match check {
@@ -49,6 +53,9 @@ impl Rule {
 
     /// Runs the rule's checks for changes if `deployment` has a diff, and its checks for the
     /// cluster and for placement otherwise.
+    ///
+    /// This lets a user of the library run a single rule that needs a swarm, so a caller who wants both kinds calls it
+    /// twice. The findings are added to `out`. [`Self::run`] has the checks that need only the stack.
     pub fn run_on(
         &'static self,
         deployment: &StackOnCluster,

@@ -235,6 +235,9 @@ impl ScriptOutline {
     }
 
     /// Adds the statements of a Makefile or a justfile.
+    ///
+    /// A *statement* is an assignment or a command whose edit might affect a deploy. Those of a recipe get the scope of
+    /// its target, so that an edit of `test:` does not count for `make deploy`. The other lines apply to all targets.
     fn add_makefile(&mut self, kind: ScriptFormat, text: &str) {
         // First add the recipes. Lines that belong to a target are blanked, so that only global lines remain.
         let mut global_lines: Vec<_> = text.lines().collect();

@@ -105,6 +105,9 @@ impl ScriptOutline {
     }
 
     /// Adds the commands of a block, including those nested in conditions, loops and functions.
+    ///
+    /// Each becomes a statement of the outline, which is a flat list. Its `scope` records the function and the
+    /// conditions around it, so that moving `TAG=1` into an `if` counts as an edit.
     fn add_block(&mut self, commands: &[ShellCommand], scope: &StatementScope) {
         for command in commands {
             match command {

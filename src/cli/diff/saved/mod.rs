@@ -50,7 +50,7 @@ pub(super) fn check_and_save(
 
     let document = &render(stacks, shape)?;
     if let Some(path) = &args.check {
-        let differences = differences(path, document)?;
+        let differences = differences_from_saved(path, document)?;
         for difference in &differences {
             terminal::complain(difference);
         }
@@ -80,8 +80,15 @@ pub(super) fn tip_for_report(args: &Arguments) -> Option<String> {
     ))
 }
 
-/// Returns a message for each difference between the saved changes and the current ones.
-fn differences(path: &Path, document: &CurrentChanges<String>) -> Result<Vec<String>, Error> {
+/// Implements `diff --check`: returns a message for each difference between the changes that `--output` saved at `path`
+/// and the current ones in `document`. Fails if the file is not such a saved diff.
+///
+/// `document` has the current changes as JSON in two forms: masked, as `--output` would save them, and with the real
+/// values, which must not be printed.
+fn differences_from_saved(
+    path: &Path,
+    document: &CurrentChanges<String>,
+) -> Result<Vec<String>, Error> {
     let text = deploy::read_text(path)?;
     let not_a_saved_diff = |why: &str| {
         let text = format!("{} was not written by `diff --output`{why}", path_for_display(path));
@@ -94,6 +101,7 @@ fn differences(path: &Path, document: &CurrentChanges<String>) -> Result<Vec<Str
         return Err(not_a_saved_diff(""));
     }
 
+    // Under another stack name, every object would differ, so report only that.
     if let Some(name) = saved["stack"].as_str().filter(|it| masked["stack"] != *it) {
         return Ok(vec![format!(
             "the changes were saved for a stack named `{name}`; to use that name, add `-s {}`",
