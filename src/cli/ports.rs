@@ -118,7 +118,7 @@ impl From<FirewallArg> for output::Firewall {
     }
 }
 
-/// Lists the ports of each swarm, or with `--rules` writes the rules of a firewall.
+/// Lists the ports of each swarm, or with `--as` writes the rules of a firewall.
 pub(super) fn run(
     args: &Arguments,
     global: &GlobalArgs,
