@@ -120,7 +120,7 @@ pub(crate) struct Footprint {
     pub member: Option<Arc<SwarmMember>>,
 }
 
-/// The use of a stack after its neighbors know it.
+/// What the caller will do with a stack after its footprint is loaded.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum LoadPurpose {
     /// Only its footprint is needed.
@@ -212,7 +212,8 @@ fn read_without_nodes(deploy: &StackDeploy, workspace: &Workspace) -> Option<Dep
 }
 
 impl Footprint {
-    /// Loads the footprint of a deploy. It is empty if the stack cannot be read.
+    /// Loads the *footprint* of a deploy: what other stacks on its swarm need to know about it, such as its services,
+    /// its Traefik routes and the networks that it creates. It is empty if the stack cannot be read.
     ///
     /// `purpose` says what the caller wants in addition, to avoid parsing the stack again:
     ///

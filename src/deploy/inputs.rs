@@ -117,7 +117,10 @@ impl DeployInputs {
         }
     }
 
-    /// The inputs of [`analysis::prepare`].
+    /// Borrows these inputs as the argument for [`analysis::prepare`], which parses the stack and converts it to specs.
+    ///
+    /// The result has the settings of an ordinary check. Callers override single fields, as in
+    /// `DeployContext { loaded: Some(…), ..inputs.context() }`.
     pub(crate) fn context(&self) -> DeployContext<'_> {
         let deploy = &self.deploy;
         DeployContext {
@@ -132,13 +135,16 @@ impl DeployInputs {
             swarm: deploy.swarm_selection(),
             variable_origins: Some(self),
             flags: deploy.flags(),
+            // Read the content of configs and secrets only if it is compared with something.
             contents: ContentLoading::IfCompared,
             earlier: swarm_plan_core::swarm::facts::SpecFacts::NONE,
             in_swarm: deploy.swarm.in_swarm.as_ref(),
             can_reuse_simulation: true,
+            // Whether a mistake in `nodes.yml` made us lose one of its values.
             is_inventory_half_read: self.inventory.iter().any(|it| it.kind.loses_value()),
             inventory_path: deploy.swarm.nodes.as_deref().filter(|_| deploy.swarm.live.is_none()),
             node_signs: deploy.source.node_signs,
+            // No parsed stack is at hand, so `prepare` parses the files.
             loaded: None,
             history: Some(self),
             is_export: deploy.source.exported.is_some(),

@@ -1,7 +1,7 @@
 //! Joins the repository and the remote facts into one deploy, the same for all commands and the editor.
 //!
 //! ```text
-//! project ─ found ─▶ StackDeploy ─ read ─▶ Inputs ─ prepare ─▶ Prepared ─ judge ─▶ Judgment
+//! Project ─ found ─▶ StackDeploy ─ read_from ─▶ DeployInputs ─ prepare ─▶ PreparedDeploy ─ judge ─▶ DeployAnalysis
 //! ```
 //!
 //! A [`StackDeploy`] names all inputs, but does not read them. Commands have no defaults of their own,

@@ -25,8 +25,9 @@ pub(crate) struct ReleaseVariable {
 }
 
 impl DeployInputs {
-    /// Returns the release variables of a stack, once for each service. Placeholders such as `__TAG__` count too.
-    /// `is_outside` tells whether the value of a name comes from outside Git.
+    /// Returns the *release variables* of a stack, once for each service: those whose values come from outside Git,
+    /// and restart the service in a release. Placeholders such as `__TAG__` count too. `is_outside` tells whether the
+    /// value of a name comes from outside Git.
     ///
     /// With `image: app:${TAG}` and a `TAG` from CI, the specs of both sides are equal, although a real release
     /// restarts the service. A *fresh* value, which is new in each deploy, does that in any setting of the task.

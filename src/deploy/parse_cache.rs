@@ -96,7 +96,10 @@ impl ParseCache {
         Arc::unwrap_or_clone(self.load_shared(inputs))
     }
 
-    /// Like [`Self::load`], without making a copy.
+    /// Parses and merges the stack files of `inputs`, or returns the cached result. The `Sources` are the texts that
+    /// the spans of the stack point into. Unlike [`Self::load`], it shares the result instead of copying it.
+    ///
+    /// Once `MAX_CACHED_BYTES` of input have been cached, further stacks are parsed on each call.
     pub(crate) fn load_shared(&self, inputs: &DeployInputs) -> Arc<(Sources, Stack)> {
         let parse = || {
             let mut sources = inputs.sources.clone();
@@ -160,7 +163,8 @@ impl ParseCache {
 }
 
 impl Workspace {
-    /// Loads the footprint of a deploy, or returns an earlier one if no input has changed since.
+    /// Returns the *footprint* of a deploy, which is what other stacks on its swarm need to know about it. An earlier
+    /// one is reused if no input has changed, so an editor need not parse every stack after each edit.
     ///
     /// `purpose` is not part of the cache key, so it must be the same for all deploys with the same inventory.
     pub(super) fn kept_footprint(

@@ -39,7 +39,10 @@ impl StackDeploy {
         SwarmEntry { member: member.into(), is_weak: self.source.evidence < strongest, run }
     }
 
-    /// Returns what the deploy brings to a swarm, or `None` if its files cannot be read.
+    /// Loads this deploy as a member of a simulated swarm: the service specs with which it competes with other stacks
+    /// for the nodes of `cluster`. No rules run. Returns `None` if its files cannot be read.
+    ///
+    /// `nodes_are_assumed` means that there is no inventory, and `cluster` is a guess.
     pub(crate) fn member(
         &self,
         cluster: &Cluster,

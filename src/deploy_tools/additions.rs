@@ -108,13 +108,15 @@ fn keep_variables(container: &mut ContainerSpec, old: &ContainerSpec) {
     container.env.sort();
 }
 
-/// Gives each secret that is encrypted with SOPS the name under which it is in use.
+/// Gives each secret that is encrypted with SOPS the name under which the `running` services use it.
 ///
-/// The tool hashes the decrypted content, so the name cannot be derived from the repository.
+/// Some tools append a hash of a secret's decrypted content to its name. We can only hash the encrypted file, so
+/// without this the secret would look renamed in every comparison with a swarm.
 fn keep_encrypted_names(specs: &mut Specs, running: &DeployedState) {
     for secret in &mut specs.secrets {
         let content = secret.data.bytes().unwrap_or_default();
-        // An earlier revision has the hash of its own encrypted content, which can be compared.
+        // `is_whole` is false if the old side is an earlier revision, not a swarm. That has the hash of its own
+        // encrypted content, which can be compared. SOPS starts each encrypted value with this marker.
         if !running.is_whole || memchr::memmem::find(&content, b"ENC[AES256_GCM,").is_none() {
             continue;
         }

@@ -35,10 +35,10 @@ impl InlineMappings {
     }
 }
 
-/// Loads a stack, and merges each mapping of the playbook as if it were a file.
+/// Loads the stack of an Ansible `docker_stack` task, whose `compose` can list both paths and inline mappings.
 ///
-/// A task can list both paths and inline mappings under `compose`. The playbook itself is no stack file, so only
-/// those mappings are taken from it, each at its position in that list.
+/// The playbook is among `input.files`, but is no stack file. Only those mappings are taken from it, and each is merged
+/// like a file, at its position in that list.
 pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) -> Stack {
     let Some(inline) = &loader.method.inline else { return load_unchanged(loader, sources, input) };
     let Some(playbook) = inline.find_playbook(input.files, sources) else {
@@ -53,6 +53,7 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
     let mut given = input.environment.given().clone();
     for mapping in &inline.mappings {
         let Some(mut root) = descend(&playbook_root, &mapping.path).cloned() else { continue };
+        // Handle the Jinja expressions of the mapping. `given` collects the variables that only the deploy knows.
         render(&mut root, text, &mut given);
         // Keep the comments inside the mapping, which can be ignore comments.
         let range = root.span().range();

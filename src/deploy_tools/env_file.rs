@@ -44,8 +44,12 @@ pub(crate) struct SkippedEnvLine {
     pub(crate) reason: &'static str,
 }
 
-/// Parses a file, and continues after a line that it cannot read.
+/// Parses an env file in the syntax of Compose, in which values can be quoted and span lines. Variables in the values
+/// are not expanded yet.
+///
+/// A line that cannot be read is recorded in `given_up`, and parsing continues after it.
 pub(crate) fn parse(text: &str) -> EnvFile {
+    // A file can have a lone CR as its line ending.
     let has_only_cr = text.contains('\r') && !text.trim_end().contains('\n');
     let newline = if has_only_cr { '\r' } else { '\n' };
     let parser = Parser { newline };
@@ -77,7 +81,8 @@ pub(crate) fn parse(text: &str) -> EnvFile {
                 after
             }
             Err(reason) => {
-                // In `A="b"/c`, the quoted part is not the value.
+                // In `A="b"/c`, `A="b"` was read as an assignment before `/c` failed. Take it back, since that is not
+                // the value.
                 file.assignments.pop_if(|it| it.line == line);
                 file.given_up.push(SkippedEnvLine {
                     range: start..start + first_line.len(),
@@ -172,7 +177,10 @@ impl Parser {
         text.split_once(self.newline).unwrap_or((text, ""))
     }
 
-    /// Reads the assignment at the start of `text`, which is at the offset `start`. Also returns the rest.
+    /// Reads one assignment of a Compose env file from the start of `text`: `NAME=value`, `NAME: value` or a bare
+    /// `NAME`, each with an optional `export`. `start` and `line` give the position of `text` in the file.
+    ///
+    /// Returns the assignment and the text after it, or the reason why the line cannot be read.
     fn assignment<'t>(
         &self,
         text: &'t str,

@@ -43,6 +43,9 @@ impl FreshValue {
     }
 
     /// Recognizes a command that prints a new value for each release, such as `date +%s` or `git rev-parse HEAD`.
+    ///
+    /// If a script sets `VERSION=$(date +%s)` and a service uses it, each deploy restarts that service although no file
+    /// has changed. Returns `None` for any other command.
     pub(crate) fn of_command(command: &str) -> Option<Self> {
         // Stop at a redirection, such as `2>/dev/null`.
         let mut words = command.split_whitespace().take_while(|it| !it.contains('>'));
@@ -53,6 +56,7 @@ impl FreshValue {
         if program == "date" {
             let prints_time = matches!(arguments[..], [] | ["-u"])
                 || TIME_FORMATS.iter().any(|it| command.contains(it));
+            // These options print a given date, or that of a file.
             let prints_other_date =
                 ["-r", "-d", "--date", "--reference"].into_iter().any(has_option);
             return (prints_time && !prints_other_date).then_some(Self::Clock);

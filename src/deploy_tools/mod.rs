@@ -247,24 +247,30 @@ impl DeployMethod {
         }
     }
 
-    /// Combines the flags and variables of two ways to deploy, of which neither takes precedence.
+    /// Combines the flags and variables of two commands that deploy the same stack, such as one in `deploy.sh` and one
+    /// in a CI job. Neither takes precedence.
     fn merge_settings(&mut self, mut other: Self) {
         // A flag is on if either way sets it, and off only if both are known not to.
         let either = |a: Option<bool>, b: Option<bool>| match (a, b) {
             (Some(true), _) | (_, Some(true)) => Some(true),
             _ => a.and(b),
         };
-        let own = self.flags();
-        let others = other.flags();
+        let own_flags = self.flags();
+        let other_flags = other.flags();
         // Keep the logins of the deploy that sends its credentials to the nodes.
-        if own.with_registry_auth != Some(true) && others.with_registry_auth == Some(true) {
+        if own_flags.with_registry_auth != Some(true)
+            && other_flags.with_registry_auth == Some(true)
+        {
             self.logins = std::mem::take(&mut other.logins);
         }
 
         self.flags = DeployFlags {
-            prune: either(own.prune, others.prune),
-            with_registry_auth: either(own.with_registry_auth, others.with_registry_auth),
-            resolve_image: own.resolve_image.or(others.resolve_image),
+            prune: either(own_flags.prune, other_flags.prune),
+            with_registry_auth: either(
+                own_flags.with_registry_auth,
+                other_flags.with_registry_auth,
+            ),
+            resolve_image: own_flags.resolve_image.or(other_flags.resolve_image),
         };
 
         self.waits_for_tasks |= other.waits_for_tasks;
@@ -272,15 +278,17 @@ impl DeployMethod {
         if self.loaded_env_files != other.loaded_env_files {
             Arc::make_mut(&mut self.loaded_env_files).merge(&other.loaded_env_files);
         }
-        self.lost_variables.retain(|own| other.lost_variables.iter().any(|it| it.name == own.name));
+        // A variable counts as not reaching Docker, or as having a known value, only if both commands agree.
+        self.lost_variables
+            .retain(|lost| other.lost_variables.iter().any(|it| it.name == lost.name));
         self.variables.retain(|name, value| other.variables.get(name) == Some(value));
     }
 
-    /// Returns the environment in which [`stack::load`] loads the stack as the tool passes it to Docker.
+    /// Adds to `environment` what this way of deploying changes: the variables that the script sets, and a loader that
+    /// makes [`stack::load`] treat the files as the tool does. Variables that it already has keep their values.
     ///
-    /// Variables that `environment` already has keep their values. `root` is the absolute path of the
-    /// repository.
-    /// The loaded stack also has the lines of the `misread` files.
+    /// `misread` are the env files with lines that a shell reads differently than meant. The loader records them on the
+    /// stack, for the rules. `root` is the absolute path of the repository.
     pub(crate) fn environment(
         &self,
         misread: Vec<MisreadFile>,
@@ -303,6 +311,7 @@ impl DeployMethod {
             return environment;
         }
 
+        // Such a tool can supply variables that the repository does not show.
         if self.tool().behavior().has_own_variables {
             environment = environment
                 .with(DeployTimeVariables { others: true, ..environment.given().clone() });
@@ -327,7 +336,10 @@ struct ToolLoader {
 }
 
 impl StackLoader for ToolLoader {
-    /// Loads the stack in the way of its tool, and records on it what else the tool does.
+    /// Loads a stack as its deploy tool would pass it to Docker, such as Portainer or `docker compose config`.
+    ///
+    /// Rules see only the stack, so facts about the deploy script are copied onto it too, such as variables that never
+    /// reach Docker, or a `docker stack rm` just before the deploy.
     fn load(&self, sources: &mut Sources, input: &Input) -> Stack {
         let behavior = self.method.tool().behavior();
         let working_dir = self.method.working_dir.as_ref().map(|it| self.root.join(it));
@@ -344,6 +356,7 @@ impl StackLoader for ToolLoader {
         let disk = GeneratedEnvFile { disk: input.disk, generated };
         let mut stack = (behavior.load)(self, sources, &Input { disk: &disk, ..*input });
 
+        // Some tools rename configs and secrets, as by appending a hash of their content.
         if !self.method.keeps_names
             && let Some(naming) = behavior.object_name
         {

@@ -46,13 +46,14 @@ struct Block {
     is_done: bool,
 }
 
-/// Renders a template with the YAML text of its values file.
+/// Renders a stack file that is a Go template, as swarm-cd does. `values` is the YAML text that `.Values` refers to.
 ///
-/// Of Go's control structures, only `if` and `else` are evaluated. A block such as `range` is left out, and the
-/// result is then marked as incomplete.
+/// Of Go's control structures, only `if` and `else` are evaluated. A block such as `range` is left out, and the result
+/// is then marked as incomplete.
 pub(crate) fn render(template: &str, values: &str) -> Rendered {
     let values = yaml::parse(SourceId::default(), values).root;
     let mut rendered = Rendered { text: String::new(), is_complete: true };
+    // The open blocks. One `is_active` if its current branch is printed, and `is_done` if no later branch can be.
     let mut blocks: Vec<Block> = Vec::new();
     let is_active = |blocks: &[Block]| blocks.last().is_none_or(|it| it.is_active);
 
@@ -61,9 +62,11 @@ pub(crate) fn render(template: &str, values: &str) -> Rendered {
         && let Some((action, after)) = split_action(after)
     {
         rendered.push(before, is_active(&blocks));
+        // With `false`, only the line breaks are kept, so that line numbers still match the template.
         rendered.push(action, false);
         rest = after;
 
+        // `{{-` and `-}}` only affect whitespace.
         let action = action.trim_matches('-').trim();
         let (keyword, argument) = action.split_once(' ').unwrap_or((action, ""));
         match keyword {
@@ -159,8 +162,10 @@ impl Rendered {
     }
 }
 
-/// Evaluates `.Values.a.b` or a string literal. A missing value is null, and a collection is reduced to
-/// one without items if it is empty, or else to one with a single null.
+/// Evaluates an operand of a Go template: a string literal, or a path such as `.Values.db.host` in the YAML `values`.
+/// Returns `None` for anything else, including a literal with escapes.
+///
+/// A missing value is null. A list or a mapping is returned as a stand-in list that shows only whether it is empty.
 fn evaluate(expression: &str, values: &Node) -> Option<Node> {
     let node = |value| Some(Node { value, ..Node::default() });
     for quote in ['"', '`'] {

@@ -131,6 +131,7 @@ impl Baseline {
     /// Marks the findings of `stacks` that this baseline lists as accepted. Errors that make Docker refuse the deploy
     /// are not accepted, because the deploy would still fail. Returns the number of those errors.
     pub(super) fn accept(&self, stacks: &mut [StackReport]) -> usize {
+        // Only a finding with a `listing` is shown. The others are its copies in other stacks.
         let findings = stacks.iter().flat_map(|stack| {
             let listed = stack.findings.iter().filter(|it| it.listing.is_some());
             listed.map(|it| {

@@ -54,7 +54,10 @@ pub(crate) const OVERRIDE_FILES: [&str; 4] = [
     "docker-compose.override.yaml",
 ];
 
-/// Loads a stack as Docker gets it from `docker compose config`.
+/// Loads a stack as Docker gets it from `docker compose config | docker stack deploy -c -`, without running Compose.
+///
+/// Compose merges files, expands variables and names objects differently from Docker. The files go through Docker's
+/// loader, but with Compose's rules for those steps, so that findings still point into the user's files.
 pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) -> Stack {
     let pipeline = loader.method.pipeline.clone().unwrap_or_else(ComposePipeline::unknown);
     let mut project = read_project(&pipeline, &loader.root, sources, input);
@@ -67,11 +70,13 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
     let environment = with_variables(input.environment, &project, is_name_unknown);
 
     let mut is_rewritten = !project.renamed.is_empty();
+    // Rewrite what only Compose can interpolate, such as nested defaults, into a form that Docker reads.
     for (_, document) in &mut documents {
         is_rewritten |= variables::simplify(&mut document.root, &environment);
     }
 
-    // Docker's loader interpolates each file, and leaves the merge to the rules of Compose.
+    // Docker's loader interpolates each file, and then calls `combine` to merge them by the rules of Compose. `raw` is
+    // shared with `disk`, and collects the env files with `format: raw`.
     let raw = RefCell::default();
     let mut printer = ComposeConfigPrinter::new(&pipeline, input, &raw);
     let mut combine = |files: &[File], sources: &Sources| {
@@ -103,13 +108,15 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
     stack
 }
 
-/// Reads the files of the project that are in the repository at `root`.
+/// Reads the Compose files of `input`, and those that their `include` and `extends` add, as the `docker compose config`
+/// command that `pipeline` describes would. Only files inside the repository at `root` are read.
 fn read_project(
     pipeline: &ComposePipeline,
     root: &Path,
     sources: &mut Sources,
     input: &Input,
 ) -> ComposeProject {
+    // Messages name the added files in the same style as the first file, so their paths start with its directory.
     let first = input.files.first().map(|it| sources.get(*it).name.clone()).unwrap_or_default();
     let start = Path::new(&first).parent().unwrap_or(Path::new(""));
     let shown = |path: &Path| {

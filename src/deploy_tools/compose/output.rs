@@ -129,6 +129,10 @@ impl<'a> ComposeConfigPrinter<'a> {
 
     /// Records the keys of a service that Compose prints in a form that Docker refuses, and splits its commands as
     /// Compose does.
+    ///
+    /// This models `docker compose config | docker stack deploy -c -`. For example, Compose prints `depends_on` as a
+    /// mapping, while Docker wants a list. Such keys are removed or repaired in the tree, so that the rest of the
+    /// service can still be checked. `path` is the service's path for messages, such as `services.web`.
     fn service(&mut self, service: &mut Node, path: &str) {
         let is_empty = |node: &Node| node.as_list().is_some_and(<[Node]>::is_empty);
         if let Some(profiles) = tree::remove(service, "profiles").filter(|it| !is_empty(&it.node)) {
@@ -289,7 +293,11 @@ fn long_port(port: &mut Node) -> PortParts {
     parts
 }
 
-/// Returns how the schema of Docker objects to a form at a path.
+/// Returns the schema error that `docker stack deploy` reports for a `form` in which `docker compose config` prints a
+/// setting. For example, Compose prints `published` as a string, and Docker answers that it "must be a integer".
+///
+/// `path` is the dotted path in Docker's message, and `span` is the setting's location in the user's file. The texts
+/// copy Docker's wording.
 fn violation(form: ComposeForm, span: Span, path: &str) -> Violation {
     let unknown = |key: &str| {
         let kind = ViolationKind::UnknownKey { key: key.to_owned(), record: &SERVICE, needs: None };

@@ -49,7 +49,8 @@ fn becomes_string(node: &Node, path: &[&str]) -> bool {
     is_allowed && !is_list_item
 }
 
-/// Gives a scalar the type of the key at `path`: `replicas: "2"` becomes a number, and a label `2` a string.
+/// Gives a scalar the type in which `docker compose config` prints the key at `path`: `replicas: "2"` becomes a number,
+/// and a label `2` a string. Docker's schema supplies the types. A value that cannot be converted stays as it is.
 fn convert_scalar(node: &mut Node, path: &[&str]) {
     let shapes = keys::shapes(path, NEWEST);
     let takes = |wanted| shapes.iter().any(|it| it.types().contains(&wanted));
@@ -60,6 +61,7 @@ fn convert_scalar(node: &mut Node, path: &[&str]) {
         return;
     };
 
+    // Compose accepts units such as days in a duration, and prints it in those that Docker knows.
     if shapes.iter().any(|it| matches!(it, Shape::Duration { .. })) {
         if let Some(nanoseconds) = read_long_duration(text) {
             tree::set_text(node, duration::format(nanoseconds));

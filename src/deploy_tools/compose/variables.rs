@@ -23,7 +23,10 @@ pub(super) fn simplify(root: &mut Node, environment: &Environment) -> bool {
     is_changed
 }
 
-/// Rewrites text so that Docker's interpolation gives the result of Compose's. `depth` counts the enclosing variables.
+/// Rewrites the variables in `text` so that Docker's interpolation gives the result of Compose's, which also supports
+/// forms such as `${A:-${B}}`. This lets Docker's loader stand in for `docker compose config`.
+///
+/// `depth` counts the enclosing `${…}`, to limit the recursion.
 fn simplify_text(text: &str, environment: &Environment, depth: usize) -> String {
     let mut simple = String::new();
     let mut rest = text;
@@ -36,7 +39,8 @@ fn simplify_text(text: &str, environment: &Environment, depth: usize) -> String 
             rest = after;
         } else if rest.starts_with('{') {
             let Some(end) = closing_brace(rest) else { return simple + "$" + rest };
-            // Docker forgets the error of a variable if another one follows it, but Compose does not.
+            // Compose fails for `${A:?}` without a value. Docker forgets that error if another variable follows, so
+            // keep only the failing one.
             if is_missing(&rest[1..end], environment) && rest[end..].contains('$') {
                 return format!("${}", &rest[..=end]);
             }

@@ -38,6 +38,7 @@ impl MisreadFile {
     ) -> Vec<Self> {
         let files = loaded.files.iter().filter_map(|loading| {
             let (name, text) = read(&loading.path)?;
+            // The mark is a byte order mark, which a shell takes for a part of the first word.
             let has_mark = loading.is_sourced() && text.starts_with('\u{feff}');
             if loading.syntax == EnvFileSyntax::Shell && !has_mark && is_plain_for_shell(&text) {
                 return None;
@@ -46,6 +47,8 @@ impl MisreadFile {
             let file =
                 Self { name, text, has_mark, syntax: loading.syntax, cut_secrets: BTreeSet::new() };
             let lines: Vec<_> = file.misread(&file.text, environment).collect();
+            // A password that is cut off, as in `PASSWORD=ab;cd`, leaves a fragment that masking may not recognize.
+            // Remember its name, so that the caller can drop the value.
             let cut = lines.iter().filter(|(line, cause)| {
                 matches!(cause, Misreading::Space | Misreading::Operator(_) | Misreading::Split)
                     && may_be_secret(line, &file.text)
@@ -55,12 +58,17 @@ impl MisreadFile {
             (!lines.is_empty()).then_some(Self { cut_secrets, ..file })
         });
 
+        // A script can load the same file several times.
         let mut seen = BTreeSet::new();
         files.filter(|it| seen.insert(it.name.clone())).collect()
     }
 
-    /// Records the misread lines, and the values that no excerpt may show. The text in `sources`, which a fix can have
-    /// edited, takes precedence.
+    /// Records in `tool` the lines of this env file that the deploy misreads, such as `TITLE=My shop` in a sourced
+    /// file, so that a rule can report and fix them. Also records where the file has possible secrets, which excerpts
+    /// must hide.
+    ///
+    /// If `sources` already has the file, that text is used, since a fix may have edited it. Otherwise the file is
+    /// added.
     pub(in crate::deploy_tools) fn record(
         &self,
         sources: &mut Sources,
@@ -76,9 +84,9 @@ impl MisreadFile {
 
         for (line, cause) in self.misread(text, environment) {
             let name = text[line.name.clone()].trim_end();
-            let is_of_value =
+            let can_repair_value =
                 self.syntax == EnvFileSyntax::Shell && cause != Misreading::ByteOrderMark;
-            let edits = if is_of_value { repair(&line, text) } else { Vec::new() };
+            let edits = if can_repair_value { repair(&line, text) } else { Vec::new() };
             tool.misread_lines.push(MisreadLine {
                 name: name.to_owned(),
                 span: span(line.name.start..line.name.start + name.len()),
@@ -106,12 +114,14 @@ impl MisreadFile {
                 EnvFileSyntax::Shell
                     if self.has_mark && !text[..line.name.start].contains('\n') =>
                 {
+                    // A byte order mark spoils only the first line.
                     Some(Misreading::ByteOrderMark)
                 }
                 EnvFileSyntax::Shell if line.misreading.is_some() && is_indented(&line, text) => {
                     None
                 }
                 EnvFileSyntax::Shell => line.misreading,
+                // These values were dropped from `environment`, so they cannot be compared.
                 EnvFileSyntax::Words if self.cut_secrets.contains(&text[line.name.clone()]) => {
                     Some(Misreading::Split)
                 }

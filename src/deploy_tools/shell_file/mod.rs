@@ -88,7 +88,10 @@ impl<'t> Lines<'t> {
         }
     }
 
-    /// Reads the value after `name` in the current `line`, and judges how a shell takes it.
+    /// Reads the value of the assignment in the current `line`, and works out whether a shell would misread it, as
+    /// it does `TITLE=My shop`. `name` is the byte range in the file before the `=`.
+    ///
+    /// A quoted value can span lines, so `self.end`, the end of the current line, moves to the value's last line.
     fn assignment(&mut self, line: &str, name: Range<usize>) -> AssignmentLine {
         let text = self.text;
         let from = name.end + 1;
@@ -225,7 +228,10 @@ pub(crate) fn as_meant(text: &str) -> EnvFile {
 }
 
 impl AssignmentLine {
-    /// Returns the assignment that the author meant, even if a shell misreads it. Fails for an invalid name.
+    /// Returns the assignment that the author meant, even if a shell misreads it: `TITLE=My shop` gets the whole
+    /// value `My shop`. `text` is the whole file. Fails for an invalid name.
+    ///
+    /// References to other variables stay unexpanded. A value that cannot be interpreted is taken literally.
     fn assignment(self, text: &str) -> Result<EnvAssignment, SkippedEnvLine> {
         let name = &text[self.name.clone()];
         let written = &text[self.value.clone()];
@@ -236,7 +242,7 @@ impl AssignmentLine {
         })?;
 
         let formula = match self.misreading {
-            // This is a path on Windows or a pattern.
+            // Unquoted backslashes, as in a Windows path or a pattern, are meant literally, so quote the value.
             None if written.contains('\\') && !written.contains(['"', '\'']) => {
                 UnexpandedValue::of_word(&format!("\"{}\"", written.replace("\\\\", "\\\\\\\\")))
             }

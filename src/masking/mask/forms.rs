@@ -30,18 +30,21 @@ pub(super) fn add_forms(text: &str, forms: &mut BTreeSet<String>) {
         }
     }
 
+    // Docker may have replaced the `$` sequences in it before a message quotes it.
     let interpolated = values.iter().filter(|it| it.contains('$'));
     values.extend(interpolated.flat_map(|it| interpolated_forms(it)).collect::<Vec<_>>());
 
     for line in values.iter().flat_map(|it| it.lines()) {
         let is_syntax = |c: char| c.is_whitespace() || "\"'*&@%!".contains(c);
         let line = line.trim_matches(is_syntax);
+        // Docker's errors quote a value with Go's escapes.
         let quoted = go_quote(line);
 
-        // A YAML tag or a command-line option can precede the value.
+        // A YAML tag or a command-line option can precede the value, so long and unusual words count by themselves.
         let is_distinctive_word = |it: &&str| it.len() >= BEGINNING && !it.bytes().all(is_plain);
         let words = line.split_whitespace().filter(is_distinctive_word);
         for variant in words.chain([line, quoted.trim_matches('"')]) {
+            // A shorter form would also match ordinary text.
             if variant.len() >= SHORTEST {
                 forms.insert(variant.to_owned());
             }

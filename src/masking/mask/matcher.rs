@@ -177,7 +177,11 @@ impl SecretMatcher {
             || word.as_bytes().windows(FRAGMENT).any(|it| self.fragments.contains(&hash(it)))
     }
 
-    /// Returns the byte ranges of the secrets that appear with their punctuation, whole or cut off.
+    /// Returns the byte ranges in `text` of the secrets that appear with their punctuation, whole or cut off, as when a
+    /// message shortens a long value.
+    ///
+    /// `literal_finder` searches only for the beginnings of the secrets. A match stays readable if `public` allows it
+    /// in this `kind` of text, as for the name of a service.
     fn find_literals(
         &self,
         text: &str,
@@ -201,7 +205,8 @@ impl SecretMatcher {
                 continue;
             }
 
-            // The rest of a secret can be changed, as by an escape.
+            // If only a part of a secret matched, the rest may follow in another form, as with escapes. So hide
+            // everything up to the next space or quote.
             if !self.literals.contains(literal) {
                 let rest = &text[range.end..];
                 let is_end = |it: char| it.is_whitespace() || matches!(it, '`' | '"' | '\'');

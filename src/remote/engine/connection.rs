@@ -152,7 +152,10 @@ pub(super) struct Client {
 }
 
 impl Client {
-    /// Starts `docker ARGS system dial-stdio`. Threads read its output and its errors, since a pipe has no timeout.
+    /// Starts `docker ARGS system dial-stdio`, which connects its standard input and output to the Engine API. This is
+    /// how we reach an Engine over SSH or TLS, for which the Docker CLI has the user's keys.
+    ///
+    /// A read from a pipe has no timeout, so threads forward the output and the errors to channels, which have one.
     fn start(args: &[String]) -> io::Result<Self> {
         let mut child = Command::new("docker")
             .args(args)

@@ -78,7 +78,10 @@ impl<'a> ImageResolver<'a> {
         Ok(Self { engine: EngineClient { http, version, unknown: Vec::new() } })
     }
 
-    /// Looks up a valid image reference. `login` is the value of the header `X-Registry-Auth`.
+    /// Asks the manager to look up `image` in its registry, as `docker stack deploy` does to pin a tag to a digest.
+    ///
+    /// `image` must be a valid reference, since it becomes part of the URL. `login` is the value of the header
+    /// `X-Registry-Auth`. A missing image, a refused login and a timeout are results, not errors.
     pub(crate) fn resolve(
         &mut self,
         image: &str,

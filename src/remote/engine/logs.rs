@@ -23,7 +23,9 @@ pub(crate) enum LogError {
     Status(u16),
 }
 
-/// Returns the raw log of each task, in the order of their `ids`.
+/// Fetches the last `lines` lines of the log of each task, in the order of their `ids`.
+///
+/// The logs are read in parallel, and all share one deadline. A failure affects only the tasks that it concerns.
 pub(super) fn read(
     engine: &mut EngineClient,
     ids: &[&str],
@@ -45,13 +47,13 @@ pub(super) fn read(
             let work = move || read_all(&mut EngineHttpClient::new(target, clock), ids);
             (ids, thread::Builder::new().spawn_scoped(scope, work))
         };
-        let others: Vec<(&[&str], _)> = groups.map(spawn).collect();
+        let other_groups: Vec<(&[&str], _)> = groups.map(spawn).collect();
 
         // This thread reads the first group, on the connection that is already open.
         http.renew(clock);
         let mut logs = read_all(http, first);
 
-        for (ids, thread) in others {
+        for (ids, thread) in other_groups {
             let read = thread.ok().and_then(|it| it.join().ok());
             logs.extend(read.unwrap_or_else(|| vec![Err(LogError::Absent); ids.len()]));
         }

@@ -172,6 +172,8 @@ impl EngineClient<'_> {
     }
 
     /// Requests `/info`. Fails if the response shows that the Engine is not a usable manager.
+    ///
+    /// The result has only the fields that a snapshot keeps, and the negotiated `ApiVersion`.
     fn info(&mut self) -> Result<Value, Error> {
         let answer = self.get("/info")?;
         let mut info = match answer.status {

@@ -146,7 +146,10 @@ impl Target {
         Self { transport, name, authority, base_path, headers: Headers::default() }
     }
 
-    /// Reads the address of a Docker context from its files, whose folder is named by the hash of the `name`.
+    /// Returns the Engine of the Docker context `name`. The Docker CLI stores a context in a directory that is named by
+    /// the SHA-256 of its name. `around` has the CLI's configuration directory and environment variables.
+    ///
+    /// The context `default` has no files, and means `DOCKER_HOST` or the local Engine.
     fn of_context(name: &str, around: &DockerClientEnv) -> Result<Self, Error> {
         if name.is_empty() || name == "default" {
             return match &around.host {
@@ -184,6 +187,9 @@ impl Target {
 
     /// Parses an address such as `unix:///run/docker.sock`, `tcp://10.0.0.1:2375` or
     /// `ssh://deploy@manager`.
+    ///
+    /// We connect to a Unix socket or plain TCP directly. SSH, named pipes, and TCP with `tls` go through the Docker
+    /// CLI (`EngineTransport::Client`). Errors show the address without its password.
     fn of_host(host: &str, tls: bool) -> Result<Self, Error> {
         let name = without_password(host);
         let bad = || Error::at(&name, EngineErrorKind::Address);

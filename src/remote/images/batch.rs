@@ -20,8 +20,11 @@ impl ImageLookupCache {
         Self(Mutex::new(BTreeMap::new()))
     }
 
-    /// Returns the facts for all names, and calls `look_up` for those that are new. Each of the
-    /// `workers` threads has its own state `S`, such as a connection.
+    /// Returns the facts about each image in `names`, from this cache or else from `look_up`, with a progress bar
+    /// unless `quiet`.
+    ///
+    /// New images are looked up by up to `workers` threads, each with its own state `S`, such as a connection. After
+    /// `BATCH_TIME`, no more lookups start, and the remaining images are cached as unknown.
     pub(super) fn get<S: Default>(
         &self,
         names: BTreeSet<String>,

@@ -45,7 +45,11 @@ pub(super) fn ask(
     })
 }
 
-/// Asks the manager about one image. A registry that was too slow once is not asked again.
+/// Asks the swarm's manager to look up one image, to learn what a deploy would get from the registry. `sends_login` is
+/// whether the deploy has `--with-registry-auth`.
+///
+/// An answer that does not prove a problem gives unknown facts, with the reason. A registry that was too slow once is
+/// not asked again.
 fn resolve(resolver: &mut ImageResolver, image: &Image, sends_login: bool) -> ImageFacts {
     // The deploy gives up on such a registry too, and then drops the digest.
     let too_slow = || ImageFacts {

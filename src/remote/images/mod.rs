@@ -55,7 +55,8 @@ pub(crate) struct ImageLookupRequest<'a> {
     pub quiet: bool,
 }
 
-/// Returns the facts about each image that was looked up. A failure is recorded in its facts.
+/// Looks up the images of a stack in their registries, through the swarm's manager, or both, as `request` says. Returns
+/// the facts by image name. A failure is recorded in the facts of its image.
 pub(crate) fn look_up(request: ImageLookupRequest) -> BTreeMap<String, ImageFacts> {
     let mut images = BTreeMap::new();
     if request.reads_registries {
@@ -74,7 +75,8 @@ pub(crate) fn look_up(request: ImageLookupRequest) -> BTreeMap<String, ImageFact
         exempt_local_images(&mut images, running);
     }
 
-    // An image that was due for a lookup and still has no facts has a confidential name.
+    // An image name that contains a secret is never sent anywhere. So an image that was due for a lookup and still has
+    // no facts is marked as withheld.
     let is_asked = |service: &&Named<Service>| {
         let resolves = |(_, running)| is_resolved(service, request.name, request.flags, running);
         request.reads_registries || request.manager.is_some_and(resolves)

@@ -64,7 +64,11 @@ impl Challenge {
         Some(scope.as_ref()?.strip_prefix("repository:")?.rsplit_once(':')?.0)
     }
 
-    /// Returns the value of the header `Authorization` for pulling from a repository.
+    /// Answers a registry's `WWW-Authenticate` challenge. Returns the value of the header `Authorization` for pulling
+    /// from `repository`.
+    ///
+    /// A Basic challenge needs the `login` itself. For a Bearer challenge, a token is requested from the URL in its
+    /// `realm`, which for public images works without a login.
     pub(super) fn answer(
         &self,
         transport: &RegistryTransport,

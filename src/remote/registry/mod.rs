@@ -85,7 +85,10 @@ impl RegistryClient {
         }
     }
 
-    /// Reads an image. A failure is recorded in the result.
+    /// Reads the digest, the platforms and the config of an image from its registry, and finds out whether it needs a
+    /// login. A failure is recorded in the result.
+    ///
+    /// Once a registry has reported its rate limit, it is added to `self.limited`, and not asked again.
     pub(crate) fn read(&self, image: &Image) -> ImageFacts {
         let limited = || self.limited.lock().unwrap_or_else(PoisonError::into_inner);
         if limited().contains(&image.domain) {

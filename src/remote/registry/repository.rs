@@ -68,11 +68,13 @@ impl<'a> ImageRepository<'a> {
             answer => return answer,
         };
 
+        // A challenge is the `WWW-Authenticate` header that says how to log in. A rate-limited answer may lack it.
         if anonymous_failure == RegistryError::Limited && self.challenge.is_none() {
             // Docker starts with this request. If it fails too, there is no challenge to answer.
             let _ = self.send_to("/v2/", false);
         }
 
+        // `log_in` returns whether there was a login to use.
         let with_login = match self.log_in() {
             Ok(true) => self.digest(&path),
             // The registry asks for no login, so it does not hide the repository either.

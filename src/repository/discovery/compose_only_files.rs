@@ -23,10 +23,12 @@ pub(super) fn take(
     context: &RepositoryContext,
     stacks: &mut Vec<DiscoveredStack>,
 ) -> Vec<ExcludedStackFile> {
+    // `is_for_swarm` means that the file has a key that only Swarm reads, such as `deploy.placement`.
     let is_for_swarm =
         |file: &String| world.stack_files.get(file).is_some_and(|it| it.is_for_swarm);
     let is_clearly_stack = |file: &String| is_for_swarm(file) && is_named_for_swarm(file);
     let files = || stacks.iter().flat_map(|it| &it.stack.files);
+    // A stack is clear if a command deploys it, or if it has both such a key and a name for Swarm.
     let has_clear_stack = !context.nothing_deployed || files().any(is_clearly_stack);
     let has_likely_stack = files().any(is_for_swarm);
 
@@ -42,8 +44,8 @@ pub(super) fn take(
         .collect();
 
     // A file with a Swarm-only key whose siblings are stacks is a stack with a mistake, so it must be checked.
-    let accepted: Vec<_> = files().filter(|it| !compose_only.contains(*it)).collect();
-    compose_only.retain(|it| !(is_for_swarm(it) && is_among_stacks(world, it, &accepted)));
+    let remaining_files: Vec<_> = files().filter(|it| !compose_only.contains(*it)).collect();
+    compose_only.retain(|it| !(is_for_swarm(it) && is_among_stacks(world, it, &remaining_files)));
 
     stacks.retain(|stack| guessed_file(stack).is_none_or(|it| !compose_only.contains(it)));
     compose_only

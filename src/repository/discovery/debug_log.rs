@@ -91,6 +91,7 @@ fn why_chosen(
             };
             format!("{}:{line} {claim}", shown(tree, path))
         }
+        // No command or entry names these files, so the stack was guessed.
         Origin::Look => {
             if let Some(line) = facts.comment {
                 format!("the comment in line {line} describes its deploy")

@@ -136,10 +136,11 @@ impl StackDeclarations {
         entries
     }
 
-    /// Adds the `later` entries that are new to the earlier `entries`. An entry that was edited stays as it was.
+    /// Updates `entries`, the `[[stacks]]` of the base of a comparison, with the `later` entries of the new side. New
+    /// entries are added, and an entry that was edited stays as it was. `tree` has the files of the base.
     ///
-    /// Settings only describe a deploy. If a change adds a `[[stacks]]` entry for an existing file, the base needs
-    /// that entry too, or the two sides would differ although the deploy is the same.
+    /// Settings only describe a deploy. If a change adds a `[[stacks]]` entry for an existing file, the base needs that
+    /// entry too, or the two sides would differ although the deploy is the same.
     fn apply_later_entries(
         &self,
         entries: &mut Vec<DiscoveredStack>,
@@ -160,7 +161,8 @@ impl StackDeclarations {
                 continue;
             };
             is_kept[index] = true;
-            // The one edit that applies to the earlier entry too is a new `rewritten_by`.
+            // The one edit that applies to the earlier entry too is a new `rewritten_by`, which names a program that
+            // edits the stack files before the deploy.
             if let Some(old) = &mut entries[index].facts.entry
                 && let Some(new) = entry.facts.entry
             {
@@ -265,7 +267,11 @@ fn filled(mut entry: DiscoveredStack, text: &str) -> DiscoveredStack {
 /// The parts of an entry that two of its versions have in common.
 type Likeness = fn(&StackDefinition) -> Vec<&String>;
 
-/// Returns for each of the `later` entries the index of the earlier one that it was edited from, or is equal to.
+/// Pairs the `[[stacks]]` entries of two versions of the settings. Returns for each of the `later` entries the index of
+/// the `earlier` one that it equals or was edited from, or `None` if it is new.
+///
+/// Entries have no ids, so they are matched by ever looser keys, from their name with all their files down to the first
+/// file alone. An entry whose stack was renamed is thus still recognized by its files.
 fn earlier_versions(earlier: &[DiscoveredStack], later: &[DiscoveredStack]) -> Vec<Option<usize>> {
     const CLOSEST_FIRST: [Likeness; 5] = [
         |it| it.name.iter().chain(&it.files).chain(&it.env_files).collect(),
@@ -279,14 +285,15 @@ fn earlier_versions(earlier: &[DiscoveredStack], later: &[DiscoveredStack]) -> V
     let mut versions = vec![None; later.len()];
     for key in CLOSEST_FIRST {
         let taken: FxHashSet<usize> = versions.iter().flatten().copied().collect();
-        let mut free: FxHashMap<_, Vec<usize>> = FxHashMap::default();
+        let mut unpaired_by_key: FxHashMap<_, Vec<usize>> = FxHashMap::default();
+        // In reverse, so that `pop` returns the first.
         for index in (0..earlier.len()).rev().filter(|it| !taken.contains(it)) {
-            free.entry(key(&earlier[index].stack)).or_default().push(index);
+            unpaired_by_key.entry(key(&earlier[index].stack)).or_default().push(index);
         }
 
         for (entry, version) in later.iter().zip(&mut versions) {
             if version.is_none() {
-                *version = free.get_mut(&key(&entry.stack)).and_then(Vec::pop);
+                *version = unpaired_by_key.get_mut(&key(&entry.stack)).and_then(Vec::pop);
             }
         }
     }

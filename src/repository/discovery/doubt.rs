@@ -13,7 +13,8 @@ use crate::repository::discovery::{DeployEvidence, DeployGap, DeployRoute, Origi
 const PROGRAMS: [&str; 12] =
     ["cjs", "cs", "exs", "go", "js", "mjs", "php", "pl", "py", "rake", "rb", "ts"];
 
-/// Records for each stack why Docker might get something other than the files that are checked.
+/// Records for each stack why Docker might get something other than the files that are checked. For example, if
+/// `deploy.sh` deploys an `out.yml` of unknown origin, that may be an edited version of a guessed `stack.yml`.
 ///
 /// `unresolved` are the deploy commands that led to no stack, and `gaps` say which files they read. A command can be
 /// reached in several ways, and is in `given_up` only if none leads to a file.
@@ -36,6 +37,8 @@ pub(super) fn record(
 
     for DiscoveredStack { stack, facts, .. } in stacks {
         facts.unknown.doubt = match (&stack.from, facts.evidence) {
+            // These two arms are for stacks that were guessed from their files. With several files, even their
+            // combination is a guess.
             (Origin::Look, DeployEvidence::Resembles) if stack.files.len() > 1 => {
                 Some(Doubt::GuessedMerge)
             }

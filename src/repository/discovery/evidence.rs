@@ -59,18 +59,22 @@ pub(super) fn choose(
 /// Keys of a stack file that Docker refuses, unless Compose renders the file first.
 const COMPOSE_KEYS: [&str; 4] = ["extends:", "\ninclude:", "profiles:", "condition: service_"];
 
-/// Drops the commands of documents that are unlikely to work, if another one deploys their files. A reader
-/// chooses one of them, so a failing one is no fault of the stack.
+/// Drops the deploy commands in documentation that are unlikely to work, if another documented command deploys their
+/// files.
+///
+/// A README may show both `docker stack deploy -c stack.yml` and `docker compose config | docker stack deploy -c -`.
+/// The reader chooses one of them, so a failing one is no fault of the stack. Commands in scripts are always kept.
 fn drop_failing_alternatives(world: &DiscoveryFiles, commands: &mut Vec<DiscoveredStack>) {
     let is_described = |it: &DiscoveredStack| it.facts.evidence == DeployEvidence::Described;
     let uses_compose = |it: &DiscoveredStack| it.facts.method.pipeline.is_some();
 
+    // A command is complete if its files name images, as opposed to being only overrides.
     let mut complete_commands = FxHashSet::default();
-    let mut in_whole_stack = FxHashSet::default();
+    let mut files_of_complete_commands = FxHashSet::default();
     for command in commands.iter().filter(|it| is_described(it) && !lacks_images(world, &it.stack))
     {
         complete_commands.insert((command.stack.files.clone(), uses_compose(command)));
-        in_whole_stack.extend(command.stack.files.iter().cloned());
+        files_of_complete_commands.extend(command.stack.files.iter().cloned());
     }
 
     commands.retain(|command| {
@@ -81,7 +85,7 @@ fn drop_failing_alternatives(world: &DiscoveryFiles, commands: &mut Vec<Discover
         let files = &command.stack.files;
         // For example, `-c prod.yml` has no images, and another command has `-c base.yml -c prod.yml`.
         let is_only_a_part = lacks_images(world, &command.stack)
-            && files.iter().all(|it| in_whole_stack.contains(it));
+            && files.iter().all(|it| files_of_complete_commands.contains(it));
         if is_only_a_part {
             return false;
         }
@@ -101,10 +105,11 @@ fn needs_compose(world: &DiscoveryFiles, file: &str) -> bool {
     COMPOSE_KEYS.iter().any(|it| text.contains(it))
 }
 
-/// Adds candidates to the `chosen` stacks, the strongest evidence first.
+/// Adds `candidates` to the `chosen` stacks, the strongest evidence first: scripts, then documents, then guesses.
 ///
-/// Candidates for the same stack are merged. Weaker evidence adds no second stack for a file or a name that
-/// stronger evidence explains, but it can supply a name or variables.
+/// Candidates for the same stack are merged. Weaker evidence adds no second stack for files or a name that stronger
+/// evidence explains, so a README that repeats the command of `deploy.sh` gives one stack. It can still supply the name
+/// and the variables for a stack whose name is unknown.
 pub(super) fn add(
     world: &DiscoveryFiles,
     chosen: &mut Vec<DiscoveredStack>,
@@ -118,22 +123,27 @@ pub(super) fn add(
         }
 
         let stronger_count = chosen.len();
-        for mut new in candidates.extract_if(.., |it| it.facts.evidence == evidence) {
-            let has_command = !new.facts.routes.is_empty();
+        for mut candidate in candidates.extract_if(.., |it| it.facts.evidence == evidence) {
+            let has_command = !candidate.facts.routes.is_empty();
+            // A guessed file is worth checking even if another stack already has its name, so only the name is dropped.
             if !has_command {
                 // A file is worth checking for its own signs, even if it cannot have the name.
-                new.stack.name.take_if(|it| explained.names.contains(it));
+                candidate.stack.name.take_if(|it| explained.names.contains(it));
             }
-            if explained.covers(&new.stack) {
-                supply_missing_name(&mut chosen[..stronger_count], &new.stack, &mut explained);
+            if explained.covers(&candidate.stack) {
+                supply_missing_name(
+                    &mut chosen[..stronger_count],
+                    &candidate.stack,
+                    &mut explained,
+                );
                 continue;
             }
 
             // Only commands with the same evidence are merged.
             let peers = if has_command { &mut chosen[stronger_count..] } else { &mut [] };
-            match peers.iter_mut().find(|old| is_same(world, old, &new)) {
-                Some(old) => merge(old, new),
-                None => chosen.push(new),
+            match peers.iter_mut().find(|old| is_same(world, old, &candidate)) {
+                Some(old) => merge(old, candidate),
+                None => chosen.push(candidate),
             }
         }
     }
@@ -181,33 +191,34 @@ fn is_same(world: &DiscoveryFiles, one: &DiscoveredStack, other: &DiscoveredStac
         && !one.facts.method.variables.iter().any(differs)
 }
 
-/// Adds what another candidate for the same stack knows to the one that is kept.
+/// Merges `other` into `kept`, when both are commands that deploy the same stack, as in `deploy.sh` and in a CI job.
+/// The result has the variables, env files and routes of both.
 fn merge(kept: &mut DiscoveredStack, other: DiscoveredStack) {
-    let DiscoveredStack { stack: new, facts, processing, mut commands } = other;
+    let DiscoveredStack { stack: other_stack, facts, processing, mut commands } = other;
     commands.retain(|it| !kept.commands.contains(it));
     kept.commands.append(&mut commands);
     kept.processing.then(&processing);
 
-    let old = &mut kept.stack;
+    let kept_stack = &mut kept.stack;
     // `steps` are programs that may change the files before Docker gets them, and so make errors uncertain. For one
     // command, a step on any path to it counts. But if another command deploys the files as they are, their errors
     // are certain, so the steps are cleared.
-    let is_same_command = old.from == new.from;
+    let is_same_command = kept_stack.from == other_stack.from;
     let has_steps = !facts.unknown.steps.is_empty();
     let replaces_steps = if is_same_command { has_steps } else { !has_steps };
     if replaces_steps {
         kept.facts.unknown.steps = facts.unknown.steps;
     }
 
-    old.given.names.extend(new.given.names);
-    old.given.others |= new.given.others;
-    if old.name.is_none() {
-        old.name = new.name;
-        old.from = new.from;
+    kept_stack.given.names.extend(other_stack.given.names);
+    kept_stack.given.others |= other_stack.given.others;
+    if kept_stack.name.is_none() {
+        kept_stack.name = other_stack.name;
+        kept_stack.from = other_stack.from;
     }
     // `is_same` has checked that one list includes the other.
-    if old.env_files.len() < new.env_files.len() {
-        old.env_files = new.env_files;
+    if kept_stack.env_files.len() < other_stack.env_files.len() {
+        kept_stack.env_files = other_stack.env_files;
     }
 
     kept.facts.method.merge(facts.method);

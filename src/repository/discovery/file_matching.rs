@@ -25,7 +25,7 @@ use crate::repository::disk::walk::link_target;
 /// [`Self::find`] matches `stacks/$NAME.yml` with `stacks/web.yml`, and reports that `NAME` is then `web`. It also
 /// matches `/srv/app/stacks/web.yml` with that file, by its end.
 ///
-/// It can record the lookups of a script, so that `followed` can tell whether its result holds for another
+/// It can record the lookups of a script, so that `script_results` can tell whether its result holds for another
 /// revision.
 pub(super) struct DiscoveryFiles<'t> {
     /// Scripts must not use its list of files directly, because [`DiscoveryFiles::lookups`] would miss that.
@@ -114,7 +114,10 @@ impl<'t> DiscoveryFiles<'t> {
         }
     }
 
-    /// Returns whether another world gives the same answer.
+    /// Returns whether `other`, the files of another revision, gives the same answer to `lookup` as these files do.
+    ///
+    /// Interpreting a script records each question that it asks about the repository. If all answers agree, its result
+    /// can be reused for the other revision.
     pub(super) fn agrees_with(&self, other: &DiscoveryFiles, lookup: &FileLookup) -> bool {
         match lookup {
             FileLookup::Has(path, among) => self.has(path, *among) == other.has(path, *among),
@@ -308,7 +311,8 @@ impl<'t> DiscoveryFiles<'t> {
         found
     }
 
-    /// Like [`Self::find`] for a file. If the path is one of the repository, no file elsewhere takes its place.
+    /// Like [`Self::find`] for a file, but does not take a file of the same name in another directory for a path that
+    /// clearly points into the repository. `folders` are the possible working directories, the most likely first.
     ///
     /// For example, if a script at the root loads an uncommitted `.env`, `frontend/.env` must not be read instead.
     pub(super) fn find_without_namesakes(
@@ -336,7 +340,8 @@ impl<'t> DiscoveryFiles<'t> {
                 return false;
             }
 
-            // A checkout on a server has the directories of the repository.
+            // The path may be in a checkout on a server, which has the directories of the repository. If the end of its
+            // directory is one of those, as in `/srv/shop/config`, the file must be there.
             self.longest_existing_suffix(folder).is_none_or(|it| it == path::folder(&file.path))
         });
         found
@@ -348,16 +353,20 @@ impl<'t> DiscoveryFiles<'t> {
         suffixes.find(|it| self.has_folder(it))
     }
 
-    /// Tries the path with its defaults, without its unknown base, as a pattern, and then by its end.
+    /// Returns the entries of the repository that the path `wanted` in a script can mean. The path can have globs and
+    /// unknown parts, and `folders` are the script's possible working directories, the most likely first.
+    ///
+    /// The first of these that finds something wins: the path with the defaults of its variables, the path without a
+    /// leading variable, the path as a pattern, and its last components alone.
     fn search(&self, folders: &[String], wanted: &str, among: SearchAmong) -> Vec<PathMatch> {
-        let defaults = placeholder::settled(wanted);
+        let with_defaults = placeholder::settled(wanted);
         // A completely unknown path could be anywhere, so do not match every file of the directory.
-        if among == SearchAmong::Files && defaults.is_none() && !is_specific(wanted) {
+        if among == SearchAmong::Files && with_defaults.is_none() && !is_specific(wanted) {
             return Vec::new();
         }
 
         // `${FILE:-stack.yml}` means `stack.yml`, if that exists.
-        if let Some(path) = defaults.filter(|it| !has_glob(it))
+        if let Some(path) = with_defaults.filter(|it| !has_glob(it))
             && let Some(found) = self.exact(folders, &path, among)
         {
             return vec![found];
@@ -408,8 +417,11 @@ impl<'t> DiscoveryFiles<'t> {
         self.tree.has(&target) && self.tree.texts.size(&self.tree.path(path)).is_ok()
     }
 
-    /// Matches ever shorter suffixes of a path. For `/srv/app/web/stack.yml`, it tries
-    /// `web/stack.yml` before `stack.yml`.
+    /// Matches ever shorter suffixes of a path, because a script often names the copy of a file on a server. For
+    /// `/srv/app/web/stack.yml`, it tries `web/stack.yml` before `stack.yml`.
+    ///
+    /// `folders` are the script's possible working directories, the most likely first. Each suffix is looked for in
+    /// them and their ancestors, and then anywhere.
     fn search_by_suffix(
         &self,
         folders: &[String],
@@ -428,26 +440,28 @@ impl<'t> DiscoveryFiles<'t> {
 
         for start in 0..parts.len() {
             let tail = parts[start..].join("/");
+            // A suffix such as `$FILE` would match anything.
             if !is_specific(&tail) {
                 break;
             }
 
             for folder in &ancestors {
-                let near = self.matching(&path::join(folder, &tail), among);
-                if !near.is_empty() {
-                    return near;
+                let nearby_matches = self.matching(&path::join(folder, &tail), among);
+                if !nearby_matches.is_empty() {
+                    return nearby_matches;
                 }
             }
 
             // Otherwise look below any directory, and prefer the matches nearest to the root.
-            let mut far = self.matching(&format!("{}/{tail}", placeholder::unknown()), among);
-            let least_depth = far.iter().map(|it| it.path.matches('/').count()).min();
-            far.retain(|it| Some(it.path.matches('/').count()) == least_depth);
+            let mut distant_matches =
+                self.matching(&format!("{}/{tail}", placeholder::unknown()), among);
+            let least_depth = distant_matches.iter().map(|it| it.path.matches('/').count()).min();
+            distant_matches.retain(|it| Some(it.path.matches('/').count()) == least_depth);
 
             // A file name alone is weak evidence, so it must be unique.
             let has_directory = start + 1 < parts.len();
-            if far.len() == 1 || (has_directory && !far.is_empty()) {
-                return far;
+            if distant_matches.len() == 1 || (has_directory && !distant_matches.is_empty()) {
+                return distant_matches;
             }
         }
         Vec::new()
@@ -489,10 +503,11 @@ impl<'t> DiscoveryFiles<'t> {
         found.collect()
     }
 
-    /// Returns the entries that have the literal prefix and suffix of a pattern.
+    /// Returns the entries that have the literal prefix and suffix of the pattern `wanted`. This cheaply narrows the
+    /// candidates before the whole pattern is matched.
     ///
-    /// For `stacks/*/stack.yml`, these are `stacks/` and `/stack.yml`. If the suffix has a whole file name, the
-    /// index by name supplies the candidates. Otherwise, the prefix selects a range of the sorted paths.
+    /// For `stacks/*/stack.yml`, these are `stacks/` and `/stack.yml`. If the suffix has a whole file name, the index
+    /// by name supplies the candidates. Otherwise, the prefix selects a range of the sorted paths.
     fn with_ends_of(&self, wanted: &str, among: SearchAmong) -> Vec<&String> {
         let (prefix, suffix) = ends(wanted);
         // `**/` also matches zero directories.

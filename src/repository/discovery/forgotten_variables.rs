@@ -54,11 +54,12 @@ fn compare_commands(world: &DiscoveryFiles, found: &mut DiscoveredStack) {
     let files = stack.files.iter().filter_map(|it| world.stack_files.get(it));
     let used_variables: BTreeSet<&String> = files.flat_map(|it| &it.variables).collect();
     let loaded = assignments(world.tree, commands.iter().flat_map(|it| &it.env_files));
-    let has_hidden_file = commands.iter().any(|it| it.given.others);
-    let is_set_by_hand = |name: &str| commands.iter().any(|it| it.given.names.contains(name));
+    // For example, a command loads an env file that is not in the repository.
+    let loads_unseen_variables = commands.iter().any(|it| it.given.others);
+    let is_exported_by_name = |name: &str| commands.iter().any(|it| it.given.names.contains(name));
 
-    let places: BTreeSet<_> = commands.iter().map(|it| (&it.path, it.line)).collect();
-    for (path, line) in places {
+    let command_lines: BTreeSet<_> = commands.iter().map(|it| (&it.path, it.line)).collect();
+    for (path, line) in command_lines {
         let ways_to_command = commands.iter().filter(|it| it.path == *path && it.line == line);
         for &name in &used_variables {
             let env_file = loaded.get(name).map(|(file, _)| file);
@@ -71,8 +72,8 @@ fn compare_commands(world: &DiscoveryFiles, found: &mut DiscoveredStack) {
 
             // If another command loads variables that we can't see, this one might be among them.
             let is_certain = env_file.is_some();
-            let may_be_in_hidden_file = has_hidden_file && !is_set_by_hand(name);
-            if is_certain || may_be_in_hidden_file {
+            let may_be_unseen = loads_unseen_variables && !is_exported_by_name(name);
+            if is_certain || may_be_unseen {
                 let cause = VariableLoss::NotLoaded { is_certain };
                 let lost = LostVariable { name: name.clone(), path: path.clone(), line, cause };
                 facts.method.lost_variables.push(lost);
@@ -102,6 +103,7 @@ pub(super) fn record_environments(
     }
     // Stacks without a name all have this key, but are unrelated.
     groups.remove(&(None, None));
+    // A comparison needs two deploys. The upper limit bounds the work.
     groups.retain(|_, group| (2..=MAX_COMPARED).contains(&group.len()));
 
     for ((file, _), group) in &groups {
@@ -109,9 +111,10 @@ pub(super) fn record_environments(
             assignments(tree, facts[index].sourced.iter().chain(&stacks[index].env_files))
         };
         let assigned: Vec<_> = group.iter().map(assigned_by).collect();
+        // Each variable that any deploy of the group sets, with the file and the line that set it.
         let mut in_group: BTreeMap<_, _> = assigned.iter().flatten().collect();
 
-        // Different programs can share a base file. Only its own variables are common to them.
+        // Unrelated applications can share a base file, so compare only the variables that this file mentions.
         let files_differ = group.iter().any(|&index| stacks[index].files != stacks[group[0]].files);
         if files_differ && let Some(text) = file.and_then(|it| tree.text_to_guess(it)) {
             in_group.retain(|name, _| text.contains(name.as_str()));
@@ -123,25 +126,33 @@ pub(super) fn record_environments(
     }
 }
 
-/// Records the variables of `all` environments that a deploy gets neither from its `own` env files nor otherwise.
+/// Records the variables that a deploy lacks although another environment of its stack sets them, such as an
+/// `SMTP_HOST` that is in `staging.env` but not in `prod.env`.
+///
+/// `own_assignments` has the assignments in the env files of this deploy. `all_assignments` has those of all
+/// environments, each with its file and line.
 fn record_forgotten(
     stack: &StackDefinition,
     facts: &mut DeployFacts,
-    own: &Assignments,
-    all: &BTreeMap<&String, &(String, usize)>,
+    own_assignments: &Assignments,
+    all_assignments: &BTreeMap<&String, &(String, usize)>,
 ) {
     // If all variables of a deploy are known, one that is not set is reported anyway.
     if !facts.unknown.variables {
         return;
     }
+    // An env file with a command that we could not follow might set any variable.
     if facts.method.loaded_env_files.files.iter().any(|it| it.unread_line.is_some()) {
         return;
     }
 
     let lost = &mut facts.method.lost_variables;
-    let known: BTreeSet<String> = lost.iter().map(|it| it.name.clone()).collect();
-    for (&name, (path, line)) in all {
-        if !own.contains_key(name) && !stack.given.holds(name) && !known.contains(name) {
+    let already_recorded: BTreeSet<String> = lost.iter().map(|it| it.name.clone()).collect();
+    for (&name, (path, line)) in all_assignments {
+        if !own_assignments.contains_key(name)
+            && !stack.given.holds(name)
+            && !already_recorded.contains(name)
+        {
             lost.push(LostVariable {
                 name: name.clone(),
                 path: path.clone(),

@@ -37,7 +37,11 @@ pub(super) struct RepositoryContext {
     pub(super) nothing_deployed: bool,
 }
 
-/// Returns the reason to skip a file, or `None` if it looks like a stack.
+/// Decides whether a Compose-style `file` that no deploy command names is checked as a stack. Returns the reason to
+/// skip it, or `None` if it looks like a stack.
+///
+/// The reasons to skip come first, so `examples/stack.yml` normally counts as a sample even if it has Swarm's keys.
+/// `stack_file` summarizes the content of the file.
 pub(super) fn skip_reason(
     world: &DiscoveryFiles,
     file: &str,
@@ -51,6 +55,7 @@ pub(super) fn skip_reason(
     if is_sample(file, stack_file, context) {
         return Some(Reason::Sample);
     }
+    // A retired file is skipped like a sample. One for development may still be a stack, unless it is for Compose.
     match FileRole::of_file(world, file, stack_file, context) {
         FileRole::Retired => return Some(Reason::Sample),
         FileRole::Compose => return Some(Reason::Development),
@@ -59,10 +64,12 @@ pub(super) fn skip_reason(
 
     let name = path::name(file).to_ascii_lowercase();
     let is_named_override = name.split(|it: char| !it.is_alphanumeric()).any(|it| it == "override");
+    // A file is partial if a service has no image, so that another file must supply it.
     if stack_file.is_partial || is_named_override {
         return Some(Reason::Override);
     }
 
+    // Signs are hints of Swarm, such as `deploy.placement` or an overlay network.
     if has_enough_signs(world, file, stack_file, context) {
         return None;
     }
@@ -187,11 +194,11 @@ pub(super) fn is_called_stack(file: &str) -> bool {
     kind_of(path::name(without_template_ending(file)).as_ref()) == Some(Kind::Stack)
 }
 
-/// Splits `files` into stacks and skipped files. An overlay is combined with the base that its name
-/// suggests.
+/// Guesses the stacks among `files` that no deploy command names. Returns those stacks, and the files that are skipped.
+/// Each file comes with the result of `skip_reason`.
 ///
-/// If no command names a file for Swarm or for Compose, and every file would be skipped, weaker evidence is
-/// accepted.
+/// An override such as `stack.prod.yml` is combined with the base that its name suggests, `stack.yml`. If no command
+/// names a file for Swarm or for Compose, and every file would be skipped, weaker evidence is accepted.
 pub(super) fn stacks(
     world: &DiscoveryFiles,
     files: Vec<(&String, Option<Reason>)>,
@@ -203,23 +210,23 @@ pub(super) fn stacks(
         context.nothing_deployed && context.instructed.is_empty() && certain.is_empty();
     let guesser = Guesser { world, context, certain, is_last_resort, networks: OnceCell::new() };
 
-    let mut found = Vec::new();
+    let mut file_lists = Vec::new();
     let mut left_out = Vec::new();
     for (file, reason) in files {
         match guesser.stack_of(file, reason) {
-            Ok(files) => found.push(files),
+            Ok(files) => file_lists.push(files),
             Err(reason) => left_out.push(ExcludedStackFile { path: file.clone(), reason }),
         }
     }
 
     // A base is checked together with its overlays, so it is neither a stack of its own nor skipped.
     let bases: FxHashSet<String> =
-        found.iter().filter(|it| it.len() > 1).map(|it| it[0].clone()).collect();
-    found.retain(|it| it.len() > 1 || !bases.contains(&it[0]));
+        file_lists.iter().filter(|it| it.len() > 1).map(|it| it[0].clone()).collect();
+    file_lists.retain(|it| it.len() > 1 || !bases.contains(&it[0]));
     left_out.retain(|it| !bases.contains(&it.path));
 
     let stacks =
-        found.into_iter().map(|files| StackDefinition { files, ..StackDefinition::default() });
+        file_lists.into_iter().map(|files| StackDefinition { files, ..StackDefinition::default() });
     (stacks.collect(), left_out)
 }
 
@@ -248,12 +255,15 @@ impl Guesser<'_, '_> {
         let is_alone = sibling.is_none() && is_called_stack(file);
         let base = if summary.is_some_and(|it| it.lacks_images) { sibling } else { None };
 
+        // An override of a file that is run with Compose is for development too, unless it needs a swarm.
         let extends_compose = base.as_ref().is_some_and(|it| self.is_for_compose(it));
         if extends_compose && !summary.is_some_and(|it| needs_swarm(file, it)) {
             return Err(Reason::Development);
         }
 
         if let Some(reason) = reason {
+            // Signs are hints of Swarm, such as `deploy.placement`. `is_last_resort` means that the repository would
+            // otherwise have no stack.
             let has_signs = summary.is_some_and(|it| it.signs > 0);
             let has_deploy = summary.is_some_and(|it| it.has_deploy);
             let is_stack_anyway = match reason {

@@ -9,38 +9,45 @@ use crate::repository::discovery::script::ScriptFile;
 use crate::repository::discovery::script_format::ScriptFormat;
 use crate::repository::discovery::shell::options;
 
-/// Returns the files for which a document, or their own first comment, has a `docker compose up`.
+/// Returns the stack files that a document, or their own leading comment, tells the reader to start with
+/// `docker compose up`. Such a file is probably not meant for Swarm.
 ///
-/// If there is `no_deploy_command`, a text that also speaks of a swarm does not count: people may deploy the
-/// same file by hand.
+/// `no_deploy_command` means that no deploy was found in the repository. A text that also mentions a swarm then does
+/// not count, since people may deploy the same file by hand.
 pub(super) fn started_with_compose(
     world: &DiscoveryFiles,
     scripts: &[&ScriptFile],
     no_deploy_command: bool,
 ) -> BTreeSet<String> {
-    let counts = |text: &str| {
+    let may_instruct_compose = |text: &str| {
         text.contains("compose ")
             && !(no_deploy_command && text.to_ascii_lowercase().contains("swarm"))
     };
 
-    let documents =
-        scripts.iter().filter(|it| it.kind == ScriptFormat::Document && counts(&it.text));
+    let documents = scripts
+        .iter()
+        .filter(|it| it.kind == ScriptFormat::Document && may_instruct_compose(&it.text));
     let mut found: BTreeSet<_> =
         documents.flat_map(|it| started_by(world, &it.path, &it.text)).collect();
 
     #[expect(clippy::iter_over_hash_type, reason = "the result is sorted")]
     for (file, text) in &world.stack_texts {
         let lines = text.trim_start_matches('\u{feff}').split_inclusive('\n');
+        // The header is the comments, blank lines and `---` at the start of the file.
         let header: String =
             lines.take_while(|it| it.starts_with(['#', '-', '\r', '\n'])).collect();
-        if counts(&header) && started_by(world, file, &header).contains(file) {
+        if may_instruct_compose(&header) && started_by(world, file, &header).contains(file) {
             found.insert(file.clone());
         }
     }
     found
 }
 
-/// Returns the stack files that the commands in the text of `document` start.
+/// Returns the stack files that the `docker compose up` commands in `text` start. `document` is the path of the file
+/// that has the text.
+///
+/// This is a rough scan of prose and code alike. It follows `cd`, and looks for a file there, then next to the
+/// document, and then at the root.
 fn started_by(world: &DiscoveryFiles, document: &str, text: &str) -> Vec<String> {
     let document_folder = path::folder(document);
     let mut folder = document_folder.to_owned();
@@ -53,20 +60,20 @@ fn started_by(world: &DiscoveryFiles, document: &str, text: &str) -> Vec<String>
 
         let Some((_, arguments)) = command.split_once("compose ") else { continue };
         let words: Vec<String> = arguments.split_whitespace().map(str::to_owned).collect();
-        let Some(end) = words.iter().position(|it| it == "up") else { continue };
+        let Some(up_index) = words.iter().position(|it| it == "up") else { continue };
 
         let existing = |name: &str| {
             let mut paths =
                 [&folder, document_folder, ""].into_iter().map(|it| path::join(it, name));
             paths.find(|it| world.stack_files.contains_key(it))
         };
-        let named = options(&words[..end], &["-f", "--file"]);
-        if named.is_empty() {
+        let named_files = options(&words[..up_index], &["-f", "--file"]);
+        if named_files.is_empty() {
             // Prefer a default file in the current directory.
             let defaults = DEFAULT_FILES.into_iter().filter_map(existing);
             found.extend(defaults.min_by_key(|it| path::folder(it) != folder));
         } else {
-            found.extend(named.iter().filter_map(|it| existing(it)));
+            found.extend(named_files.iter().filter_map(|it| existing(it)));
         }
     }
     found

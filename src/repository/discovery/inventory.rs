@@ -166,16 +166,21 @@ fn among_stacks(path: &Path, files: &dyn Files) -> Nearest {
         .filter(|it| is_named_inventory(path) || it.is_ok() && !cluster.nodes.is_empty())
 }
 
-/// Decides whether a file is used as an inventory. Returns `None` if it does not exist.
+/// Decides whether a file such as `nodes.yml` is used as the inventory, which describes the nodes of the swarm.
+///
+/// Returns `None` if it cannot be read, and `Some(Ok(path))` if it is used. `Some(Err(…))` says why it is skipped: it
+/// has only made-up nodes, or belongs to another program.
 fn classify(path: PathBuf, files: &dyn Files) -> Nearest {
     let bytes = files.size(&path).and_then(|_| files.read(&path)).ok()?;
     // A wrong encoding does not make it the file of another program. Reading the inventory reports that mistake.
     let readable_part = |_| String::from_utf8_lossy(&bytes).replace('\0', "");
     let mut text = decode(bytes.clone()).unwrap_or_else(readable_part);
 
-    // A generated file that nobody has edited, like a copy of the example, describes no real nodes.
-    let mark = text.lines().find_map(|it| it.trim_start_matches('\u{feff}').strip_prefix(ASSUMED));
-    let is_unchanged = mark.is_some_and(|it| it.trim() == checksum(&text));
+    // A generated file has a comment with its checksum. If nobody has edited it, it describes no real nodes, and
+    // neither does a copy of the example.
+    let saved_checksum =
+        text.lines().find_map(|it| it.trim_start_matches('\u{feff}').strip_prefix(ASSUMED));
+    let is_unchanged = saved_checksum.is_some_and(|it| it.trim() == checksum(&text));
     let (mut cluster, mut problems) = inventory::read(SourceId::default(), &text);
     let nodes = cluster.nodes.iter().map(|it| (it.name.value.as_str(), it.address.value.as_str()));
     if is_unchanged || nodes.eq(EXAMPLE) {
@@ -200,6 +205,8 @@ fn classify(path: PathBuf, files: &dyn Files) -> Nearest {
 
 /// Returns whether a file is meant to describe a swarm, whatever mistakes it has. Other programs also
 /// use the name `nodes.yml`.
+///
+/// `cluster` and `problems` are the result of reading `text` as an inventory.
 fn describes_swarm(text: &str, cluster: &Cluster, problems: &[Problem]) -> bool {
     // No nodes are assumed for a snapshot, so one without any would leave each task pending.
     if cluster.nodes.is_empty() && text.contains(snapshot::SCHEMA) {
@@ -219,7 +226,7 @@ fn describes_swarm(text: &str, cluster: &Cluster, problems: &[Problem]) -> bool 
         return true;
     }
 
-    // Ansible lists `hosts`, and Prometheus lists `targets`.
+    // Otherwise, judge by the words. Ansible lists `hosts`, and Prometheus lists `targets`.
     let words = words_outside_comments(text);
     if words.iter().any(|it| ["hosts", "targets"].contains(it) || it.starts_with("ansible_")) {
         return false;

@@ -44,13 +44,12 @@ pub(super) fn is_in_complete_list(
     found.stack.files.first().is_some_and(|it| declarations.are_complete_at(it))
 }
 
-/// Returns the deploys of the `entries`, with the facts from the commands that they describe. Also returns
-/// the indexes of those `found` deploys that have the name and the files of an entry, but are not meant by it.
+/// Combines the `[[stacks]]` `entries` of the settings with the deploys that were `found` in scripts. An entry may give
+/// only a name and files, while the script that deploys them shows the flags, the variables and the target.
 ///
-/// If the only entry for a stack fits several of its deploys equally, it applies to each of them.
-///
-/// An entry in `swarm-plan.toml` may give only a name and files. The script that deploys them still shows the
-/// flags, the variables and the target, so the two are combined.
+/// Returns the combined deploys. If the only entry for a stack fits several deploys equally, it applies to each. Also
+/// returns the indexes of the `found` deploys that have the name and files of an entry but were not matched with one,
+/// such as the production deploy of an entry for staging. They remain stacks of their own.
 pub(super) fn describe(
     tree: &Tree,
     entries: &[DiscoveredStack],
@@ -61,8 +60,8 @@ pub(super) fn describe(
     }
 
     let mut by_files: FxHashMap<&[String], Vec<usize>> = FxHashMap::default();
-    for (at, deploy) in found.iter().enumerate() {
-        by_files.entry(&deploy.stack.files).or_default().push(at);
+    for (index, deploy) in found.iter().enumerate() {
+        by_files.entry(&deploy.stack.files).or_default().push(index);
     }
     let mut entry_counts: FxHashMap<_, usize> = FxHashMap::default();
     for DiscoveredStack { stack, .. } in entries {
@@ -75,18 +74,20 @@ pub(super) fn describe(
     for entry in entries {
         let with_same_files = by_files.get(&entry.stack.files[..]).map_or(&[][..], Vec::as_slice);
         // A command whose stack name is unknown can belong to any entry with its files.
-        let name_fits = |at: &usize| {
-            found[*at].stack.name.is_none() || found[*at].stack.name == entry.stack.name
+        let name_fits = |index: &usize| {
+            found[*index].stack.name.is_none() || found[*index].stack.name == entry.stack.name
         };
         let candidates: Vec<usize> = with_same_files.iter().copied().filter(name_fits).collect();
         namesakes.extend(
-            candidates.iter().filter(|at| found[**at].facts.evidence == DeployEvidence::Deployed),
+            candidates
+                .iter()
+                .filter(|index| found[**index].facts.evidence == DeployEvidence::Deployed),
         );
 
         let mut best = best_matches(tree, entry, found, &candidates);
         if entry_counts[&(&entry.stack.name, &entry.stack.files)] > 1 {
             // Several entries for one stack get one deploy each, if possible a different one.
-            best.sort_by_key(|at| matched.contains(at));
+            best.sort_by_key(|index| matched.contains(index));
             best.truncate(1);
         }
 
@@ -94,10 +95,10 @@ pub(super) fn describe(
             deploys.push(infer_from_other_deploys(
                 tree,
                 entry,
-                with_same_files.iter().map(|at| &found[*at]),
+                with_same_files.iter().map(|index| &found[*index]),
             ));
         }
-        deploys.extend(best.iter().map(|at| with_command(entry, &found[*at])));
+        deploys.extend(best.iter().map(|index| with_command(entry, &found[*index])));
         matched.extend(best);
     }
 
@@ -112,7 +113,11 @@ struct Score {
     words_and_values: usize,
 }
 
-/// Returns those of the `candidates`, which are indexes into `found`, that have the most in common with an entry.
+/// Chooses the deploy commands that a `[[stacks]]` `entry` of the settings describes. `candidates` are the indexes of
+/// those in `found` that have its files and no other name. Returns all that tie for the best score.
+///
+/// A known stack name counts most, then shared env files, and then shared variable values and environment words such as
+/// `staging`.
 fn best_matches(
     tree: &Tree,
     entry: &DiscoveredStack,
@@ -123,8 +128,8 @@ fn best_matches(
     let variables = entry.facts.entry.iter().flat_map(|it| &it.deploy.variables);
 
     let mut scores = Vec::new();
-    for &at in candidates {
-        let command = &found[at];
+    for &index in candidates {
+        let command = &found[index];
         let words = environment_words(command);
         // For example, an entry with `staging.env` does not describe the command that loads `prod.env`.
         let contradicts = || {
@@ -145,11 +150,11 @@ fn best_matches(
             env_files: shared_env_files.count(),
             words_and_values: entry_words.intersection(&words).count() + agreeing.count(),
         };
-        scores.push((at, score));
+        scores.push((index, score));
     }
 
     let best = scores.iter().map(|(_, score)| *score).max();
-    scores.into_iter().filter(|(_, score)| Some(*score) == best).map(|(at, _)| at).collect()
+    scores.into_iter().filter(|(_, score)| Some(*score) == best).map(|(index, _)| index).collect()
 }
 
 /// Returns the words in the names of a deploy's env files, inventory and targets.
@@ -178,19 +183,22 @@ fn has_rival_env_file(tree: &Tree, one: &DiscoveredStack, other: &DiscoveredStac
     one.keys().any(|it| other.contains_key(it))
 }
 
-/// Returns the deploy of an entry that no command runs. The `others` that have its files show the tool, and
-/// which inputs only a deploy has.
+/// Returns the deploy of a `[[stacks]]` `entry` that matches no command, completed from the `same_file_deploys` that
+/// deploy the same files.
+///
+/// For example, a script deploys `stack.yml` to production, and only the settings list it for staging. The entry
+/// probably uses the same tool and flags, but not the same values or swarm.
 fn infer_from_other_deploys<'a>(
     tree: &Tree,
     entry: &DiscoveredStack,
-    others: impl Iterator<Item = &'a DiscoveredStack>,
+    same_file_deploys: impl Iterator<Item = &'a DiscoveredStack>,
 ) -> DiscoveredStack {
     let mut deploy = entry.clone();
-    for other in others {
+    for other in same_file_deploys {
         add_inputs(&mut deploy, other);
         // The env files of another deploy set nothing in this one.
-        let foreign = assignments(tree, &other.stack.env_files);
-        deploy.stack.given.names.retain(|it| !foreign.contains_key(it));
+        let other_assignments = assignments(tree, &other.stack.env_files);
+        deploy.stack.given.names.retain(|it| !other_assignments.contains_key(it));
 
         // Copy the tool and its flags, but reset what holds only for the other command: its variables and its
         // mistakes.

@@ -36,7 +36,10 @@ impl AbsentFile {
     }
 }
 
-/// Returns the absent files of all deploy commands, and those from which their scripts generate a file.
+/// Returns the files that deploy commands name but the repository lacks, such as the `prod.yml` of `-c prod.yml` after
+/// it was deleted. This includes the missing sources from which a script generates its deployed file.
+///
+/// A result `is_needed` if a script really runs the command, and nothing suggests that the file will exist by then.
 pub(super) fn find(
     world: &DiscoveryFiles,
     facts: &ScriptFacts,

@@ -147,7 +147,11 @@ struct Discovery {
     overview: RepositoryOverview,
 }
 
-/// Finds the stacks of a tree. Where the `declarations` are complete, the `declared` stacks replace all others.
+/// Runs all stages of discovery: reads the files of `tree`, interprets its scripts, chooses the stacks, and records
+/// what is known and unknown about each deploy.
+///
+/// `declarations` are the settings about stacks. They are *complete* in a directory with `discover = false`. There, the
+/// `declared` stacks replace all others, and if that holds at the root, no script is read.
 fn discover(
     tree: &Tree,
     declarations: &StackDeclarations,
@@ -163,11 +167,13 @@ fn discover(
 
     let facts = interpret_scripts(&world, &scripts, &possible_callers);
 
+    // Steps are commands of unknown effect that may edit a stack file before it is deployed.
     let steps = steps::UnreadSteps::of(&world, &facts);
     let Resolution { candidates, missing_bases, given_up, unresolved } =
         resolve_deploys(&world, &facts, &steps, declarations);
 
-    // This comes before the choice, which drops the stacks outside the requested directories.
+    // Parts are files that Compose pulls into another stack with `include` or `extends`, and so are no stacks
+    // themselves. They are collected before the choice, which drops the stacks outside the requested directories.
     let mut parts = parts::of_commands(&world, declarations, &candidates);
 
     // Choose among the commands' candidates, and guess stacks from the files that no command names.
@@ -275,8 +281,10 @@ fn with_callers<'a>(
     found
 }
 
-/// Collects the deploy commands of `scripts`. Also interprets those of `possible_callers` that
-/// can supply the arguments of a deploying script, or write one of its files.
+/// Interprets the repository's scripts, and returns their deploy commands and related facts.
+///
+/// `scripts` have a relevant command themselves. Of `possible_callers`, only those are interpreted that can supply the
+/// arguments of a deploying script, as a workflow does with `./deploy.sh prod`, or write one of its files.
 fn interpret_scripts(
     world: &DiscoveryFiles,
     scripts: &[ScriptFile],
@@ -289,11 +297,13 @@ fn interpret_scripts(
     };
     let relevant = scripts.iter().chain(possible_callers.iter().filter(is_caller));
 
-    // A file that a pipeline includes is read as a part of it.
+    // A file that a GitLab pipeline includes is read as a part of it. The commands of tests deploy nothing.
     let included = script::gitlab::included_files(world);
     let relevant =
         relevant.filter(|it| !purpose::is_test(&it.path) && !included.contains(&it.path));
 
+    // Find the scripts that can lead to a deploy, directly or through calls. Only they are worth following with every
+    // combination of values.
     let callable =
         scripts.iter().chain(possible_callers).filter(|it| world.scripts.contains_key(&it.path));
     let deploying = with_callers(callable, script::mentions_deploy);
@@ -321,7 +331,11 @@ struct Resolution<'f> {
     unresolved: Vec<&'f DeployCommand>,
 }
 
-/// Resolves the deploy commands to candidates for stacks.
+/// Matches the paths in each deploy command with the files of the repository. `-c "stacks/$1.yml"`, for example, gives
+/// a candidate for each file in `stacks`.
+///
+/// Besides the `candidates`, the result has the commands of scripts that led to no stack (`unresolved`), the lines to
+/// report as not followed (`given_up`), and the files that are deployed with a missing one (`missing_bases`).
 fn resolve_deploys<'f>(
     world: &DiscoveryFiles,
     facts: &'f ScriptFacts,
@@ -331,7 +345,7 @@ fn resolve_deploys<'f>(
     let mut candidates = Vec::new();
     let mut missing_bases = MissingBases::new();
     let mut unresolved = Vec::new();
-    let mut is_lost = BTreeMap::new();
+    let mut is_lost_by_line = BTreeMap::new();
 
     for deploy in &facts.deploys {
         let resolved = resolve::resolve(world, facts, steps, deploy);
@@ -343,7 +357,8 @@ fn resolve_deploys<'f>(
 
         // A command can be reached in several ways. It is lost only if none leads to a file.
         let has_no_file = resolved.incomplete.iter().all(|(files, _)| files.is_empty());
-        *is_lost.entry((&deploy.path, deploy.line)).or_insert(true) &= is_unresolved && has_no_file;
+        *is_lost_by_line.entry((&deploy.path, deploy.line)).or_insert(true) &=
+            is_unresolved && has_no_file;
 
         candidates.extend(resolved.deployments);
         for (files, missing) in resolved.incomplete {
@@ -351,8 +366,8 @@ fn resolve_deploys<'f>(
         }
     }
 
-    is_lost.retain(|_, is_lost| *is_lost);
-    let lost = is_lost.into_keys().map(|(path, line)| UnreadFilePart {
+    is_lost_by_line.retain(|_, is_lost| *is_lost);
+    let lost = is_lost_by_line.into_keys().map(|(path, line)| UnreadFilePart {
         path: path.clone(),
         line: Some(line),
         reason: "this line deploys a stack file that was not found",
@@ -454,8 +469,11 @@ fn keep_requested(world: &mut DiscoveryFiles, stacks: &mut Vec<DiscoveredStack>)
     }
 }
 
-/// Classifies the files that no stack in `deployed` includes. Returns those that look like stacks,
-/// and the others.
+/// Guesses from their names and contents which of the files that no stack in `deployed` includes are stacks too.
+/// Returns those stacks, and the skipped files with their reasons.
+///
+/// `missing_bases` maps a file to a missing one that a command deploys with it. `set_aside` are the files that were
+/// already skipped when they were read.
 fn guess_stacks(
     world: &DiscoveryFiles,
     context: &RepositoryContext,
@@ -484,6 +502,7 @@ fn guess_stacks(
     let (stacks, mut left_out) = heuristics::stacks(world, candidates.collect(), context);
 
     left_out.extend(set_aside.into_iter().filter(|it| !deployed.contains(&it.path)));
+    // A `stack.yml` with only networks or volumes is listed as skipped, too.
     let only_resources = undeployed()
         .filter(|(path, file)| !file.has_services && heuristics::is_called_stack(path))
         .map(|(path, _)| ExcludedStackFile { path: path.clone(), reason: Reason::NoServices });

@@ -82,11 +82,11 @@ impl DeployGap {
         gaps.into_values().collect()
     }
 
-    /// Follows the files of a command back through the commands that write them.
+    /// Describes a `deploy` command that leads to no stack that can be checked, by the files that it depends on. A
+    /// change to those still matters.
     ///
-    /// The command leads to no stack that can be checked, but a change to its inputs still matters. If it deploys
-    /// an `out.yml` that the script renders from `stack.j2`, then `reads` has `stack.j2`, and `products` has
-    /// `out.yml`.
+    /// If it deploys an `out.yml` that the script renders from `stack.j2`, then `reads` has `stack.j2`, and `products`
+    /// has `out.yml`. `made` has the commands that write files, by the name of the file.
     fn of(world: &DiscoveryFiles, made: &MadeByName, deploy: &DeployCommand) -> Self {
         let mut reads = BTreeSet::new();
         let mut products = BTreeSet::new();
@@ -103,6 +103,7 @@ impl DeployGap {
         while let Some(source) = pending.pop() {
             let written = placeholder::settled(&source.path).unwrap_or(source.path.as_str().into());
             let name = path::name(&written);
+            // A name is specific if it tells something about the file, unlike `$FILE`.
             let is_specific = is_specific(name);
             if is_specific {
                 let found = world.find(&source.folders, &source.path, SearchAmong::Files);

@@ -90,8 +90,10 @@ impl Project {
         Self::open_before(tree, settings, None)
     }
 
-    /// Like [`Self::open_with`], for a tree that is compared with a `later` one. The corrections in the later settings
-    /// apply to both.
+    /// Reads the settings of `tree`, discovers its stacks, and combines the two into a project.
+    ///
+    /// If `tree` is the base of a comparison, `later` is the project of the new side. Its settings also correct the
+    /// base, so that adding a `[[stacks]]` entry for an existing stack does not look like a change of the deploy.
     pub(crate) fn open_before(
         tree: &Tree,
         mut settings: SettingsCache,
@@ -102,6 +104,8 @@ impl Project {
         // The entries of a complete list replace discovery. The others describe stacks that it finds.
         let declarations =
             StackDeclarations::read(tree, &mut settings, later.map(|it| &it.declarations))?;
+        // With `discover = false`, the entries are a complete list and replace discovery. Other entries only describe
+        // stacks that it finds.
         let (declared, entries): (Vec<_>, Vec<_>) = declarations
             .entries(tree)
             .into_iter()
@@ -125,10 +129,11 @@ impl Project {
             ..Self::default()
         };
 
-        let (mut named, unlisted) = listed::describe(tree, &entries, &found);
-        named.extend(declared);
-        project.add_discovered(found, &named, &unlisted);
-        project.prepend_listed(named);
+        // Merge each entry with the deploy that it describes, and then add the deploys that no entry covers.
+        let (mut listed_stacks, unmatched_indexes) = listed::describe(tree, &entries, &found);
+        listed_stacks.extend(declared);
+        project.add_discovered(found, &listed_stacks, &unmatched_indexes);
+        project.prepend_listed(listed_stacks);
         project.add_included(tree);
 
         name_siblings(&mut project.stacks);
@@ -140,15 +145,19 @@ impl Project {
         Ok(project)
     }
 
-    /// Adds the discovered stacks that the settings neither list nor exclude. `unlisted` has the
-    /// indexes of deploys that only resemble an entry.
+    /// Adds the `found` stacks to the project, except those that the settings already list or exclude. The files of an
+    /// excluded stack are recorded as skipped.
+    ///
+    /// `listed_stacks` are the stacks of the `[[stacks]]` entries. `unlisted` has the indexes of the `found` stacks
+    /// that have the files of an entry but are another deploy, as for another environment.
     fn add_discovered(
         &mut self,
         found: Vec<DiscoveredStack>,
-        named: &[DiscoveredStack],
+        listed_stacks: &[DiscoveredStack],
         unlisted: &BTreeSet<usize>,
     ) {
-        let listed_files: BTreeSet<&String> = named.iter().flat_map(|it| &it.stack.files).collect();
+        let listed_files: BTreeSet<&String> =
+            listed_stacks.iter().flat_map(|it| &it.stack.files).collect();
         self.left_out.retain(|it| !listed_files.contains(&it.path));
         for file in &mut self.left_out {
             if self.declarations.exclude(&file.path) {
@@ -156,13 +165,13 @@ impl Project {
             }
         }
 
-        for (at, DiscoveredStack { stack, facts, .. }) in found.into_iter().enumerate() {
+        for (index, DiscoveredStack { stack, facts, .. }) in found.into_iter().enumerate() {
             // An entry hides no deploy of its files under another name.
             let has_unlisted_name = facts.evidence == DeployEvidence::Deployed
                 && stack.name.is_some()
-                && named.iter().all(|it| it.stack.name != stack.name);
+                && listed_stacks.iter().all(|it| it.stack.name != stack.name);
             let is_listed = !has_unlisted_name
-                && !unlisted.contains(&at)
+                && !unlisted.contains(&index)
                 && stack.files.iter().all(|file| listed_files.contains(file));
             if is_listed {
                 continue;

@@ -41,7 +41,11 @@ pub(super) enum PathWordMeaning {
     Vendored,
 }
 
-/// Returns all meanings of a lowercase word.
+/// Returns what a lowercase word of a path can say about the purpose of a file. For example, `examples/stack.yml` is a
+/// sample, and `stack.prod.yml` is for production.
+///
+/// A word can have several meanings, and each caller asks for the one that fits its position: `test` can name an
+/// environment, or a directory of samples.
 fn meanings(word: &str) -> &'static [PathWordMeaning] {
     use PathWordMeaning::{
         Environment, Illustration, Local, Retired, RetiredIfAlone, SampleDirectory, SampleFile,
@@ -108,7 +112,10 @@ pub(crate) struct PathPurposes {
 }
 
 impl PathPurposes {
-    /// Collects the environments of the stacks that a script or a tool deploys.
+    /// Collects the names of the environments that the repository really deploys to, from its stacks and their scripts.
+    ///
+    /// A file in `test/` or `demo/` normally counts as a sample. If a script deploys `shop-test`, however, `test` is an
+    /// environment here, and such files must not be skipped.
     pub(super) fn of(stacks: &[DiscoveredStack], scripts: &[&ScriptFile]) -> Self {
         let mut purposes = Self::default();
         let mut deploying = BTreeSet::new();

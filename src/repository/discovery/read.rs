@@ -40,7 +40,10 @@ pub(super) struct ClassifiedFiles {
     pub(super) tools: BTreeMap<String, Tool>,
 }
 
-/// Reads the stack files of a tree, and its scripts and documents if the caller `needs_scripts`.
+/// Reads the relevant files of `tree`, and sorts them into stack files, scripts, and files that are skipped.
+///
+/// `needs_scripts` is false if the settings list all stacks. Only YAML files are then read, and no script is kept. A
+/// *possible caller* is a script that has no relevant command itself, but may run one that has.
 pub(super) fn read(tree: &Tree, needs_scripts: bool) -> ClassifiedFiles {
     let mut files = ClassifiedFiles::default();
     let mut wanted: Vec<(&String, ScriptFormat)> = Vec::new();
@@ -102,7 +105,8 @@ enum FileClass {
     NoServices,
 }
 
-/// Reads a file. Returns `None` if it is unreadable, or has nothing to do with a deploy.
+/// Reads a file, and decides whether it is a stack file, a script, or a possible caller of another script. `kind` is
+/// the format that its name suggests. Returns `None` if it is unreadable, or has nothing to do with a deploy.
 fn classify(tree: &Tree, path: &str, kind: ScriptFormat) -> Option<FileClass> {
     let kind_by_name = discover::kind_of(path::name(path).as_ref());
     let is_called_stack = kind_by_name == Some(discover::Kind::Stack);
@@ -134,6 +138,7 @@ fn classify(tree: &Tree, path: &str, kind: ScriptFormat) -> Option<FileClass> {
     } else if is_relevant {
         Some(FileClass::Script(script))
     } else {
+        // A file with a name such as `stack.yml` is reported as skipped, while any other is ignored.
         is_called_stack.then_some(FileClass::NoServices)
     }
 }

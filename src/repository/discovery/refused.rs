@@ -28,7 +28,8 @@ pub(super) fn record(tree: &Tree, facts: &ScriptFacts, stacks: &mut [DiscoveredS
         .collect();
 
     for DiscoveredStack { facts, .. } in stacks {
-        // A route has no line number. Its run and its position identify the command.
+        // A route is one way in which a stack is deployed. It has no line number, so it is matched with a command by
+        // its `run` (the script or CI job) and its `position` among the deploys of that run.
         let leads_to = |route: &DeployRoute, ways: &[&DeployCommand]| {
             ways.iter().any(|it| it.run == route.run && it.position == route.position)
         };

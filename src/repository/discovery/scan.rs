@@ -16,9 +16,12 @@ struct Service {
     deploy: Option<usize>,
 }
 
-/// Returns the same result as [`StackFile::parsed`], or `None` if the file needs the YAML parser.
+/// Summarizes a stack file line by line, which is faster than parsing its YAML. Indentation shows the enclosing keys.
+///
+/// Returns the same result as [`StackFile::parsed`], or `None` if the file needs the real parser, as for an alias. Each
+/// `?` below gives up in that way.
 pub(super) fn scan(text: &str) -> Option<StackFile> {
-    let mut found = Scan::default();
+    let mut summary = Scan::default();
     // The keys that enclose the current line, and their columns.
     let mut path: Vec<&str> = Vec::new();
     let mut columns: Vec<usize> = Vec::new();
@@ -50,16 +53,17 @@ pub(super) fn scan(text: &str) -> Option<StackFile> {
         let Some((key, value)) = pair(content) else {
             // A line without a key must be an item of a list.
             let item = item?;
-            found.item(&path, item)?;
+            summary.item(&path, item)?;
             skipped_key_column = item.starts_with(['|', '>']).then_some(column);
             continue;
         };
         let value = plain(value)?;
         if item.is_some() {
-            found.item(&path, "")?;
+            summary.item(&path, "")?;
         }
-        found.pair(&path, key, value)?;
+        summary.pair(&path, key, value)?;
 
+        // In `- key: value`, the key starts after the dash.
         let column = line.len() - content.len();
         if !matters(&path, key) {
             skipped_key_column = Some(column);
@@ -68,7 +72,7 @@ pub(super) fn scan(text: &str) -> Option<StackFile> {
         columns.push(column);
     }
 
-    found.stack_file()
+    summary.stack_file()
 }
 
 /// Returns the lines of `text`, including an empty one after a final line break.

@@ -323,6 +323,7 @@ impl ScriptFacts {
     /// Scripts are also interpreted without a caller. Then `-c "stacks/$1.yml"` matches every file in `stacks`,
     /// although the workflow that runs `./deploy.sh web` shows which one is meant.
     fn drop_uncalled(&mut self) {
+        // The indexes are kept to restore the order at the end.
         let (mut called, mut uncalled): (Vec<_>, Vec<_>) =
             self.deploys.drain(..).enumerate().partition(|(_, it)| it.reached == Reached::ByCall);
         let mut by_place: FxHashMap<(String, usize), Vec<usize>> = FxHashMap::default();
@@ -338,6 +339,7 @@ impl ScriptFacts {
             let mut is_replaced = false;
             for &index in by_place.get(&(direct.path.clone(), direct.line)).into_iter().flatten() {
                 let (_, call) = &mut called[index];
+                // `absorb` holds if the direct command deploys the same stack as the call, or an unknown one.
                 is_replaced |= call.absorb(direct);
             }
             !is_replaced
@@ -358,6 +360,8 @@ impl ScriptFacts {
         last: &'f GeneratedFile,
         deploy: &DeployCommand,
     ) -> Vec<&'f ProgramOutput> {
+        // A *rendering* is a replacement of variables, as by `envsubst`. Without one, or without a known time of
+        // writing (`moment`), only one version is followed.
         if last.moment.is_none() || last.from.renderings.is_empty() {
             return vec![&self.latest_write(last, deploy).from];
         }
@@ -387,6 +391,7 @@ impl ScriptFacts {
             writes.retain(|it| it.from.sources == last_write.from.sources);
         }
 
+        // Keep only the last `MAX_VERSIONS`.
         let excess = writes.len().saturating_sub(MAX_VERSIONS);
         writes.into_iter().skip(excess).map(|it| &it.from).collect()
     }
@@ -476,7 +481,12 @@ impl ScriptFacts {
         }
     }
 
-    /// Records a deploy whose command starts at the byte offset `at`, unless the budget is exceeded.
+    /// Records a deploy of `files` as the stack `name`, together with the variables, logins and earlier commands that
+    /// apply in `state`. The command starts at the byte offset `at` of the script `place`, and `method` has its tool
+    /// and flags.
+    ///
+    /// Returns the new record, so that the caller can add to it, or `None` if the work limit for the script is
+    /// exceeded.
     pub(super) fn deploy(
         &mut self,
         place: &ScriptSource,
@@ -499,12 +509,14 @@ impl ScriptFacts {
         method.loaded_env_files = loaded;
         method.absent_env_files = absent_env_files;
         method.logins.clone_from(&self.logins);
+        // Note whether a `docker stack rm` of the same stack came first. Documentation does not count for that.
         if !self.is_example {
             method.removal = method.removal.or_else(|| state.run_state.removal(name.as_deref()?));
         }
 
         let line = place.line(at);
-        // The commands of a document can be alternatives.
+        // A run is one execution of a script or CI job. The commands of a document can be alternatives, so each is a
+        // run of its own.
         let run =
             if place.is_document { format!("{}:{line}", place.path) } else { self.run.clone() };
         let is_described = place.is_document || self.is_example;
@@ -535,6 +547,7 @@ impl ScriptFacts {
         });
 
         let deploy = self.deploys.last_mut()?;
+        // Networks, secrets and configs that the script has already created exist when the deploy starts.
         let created = self.created.iter().filter(|it| it.is_ready_for(deploy));
         deploy.method.created_objects = created.map(|it| (it.object, it.name.clone())).collect();
         Some(deploy)

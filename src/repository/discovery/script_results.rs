@@ -49,10 +49,11 @@ struct Followed {
 }
 
 impl Search {
-    /// Returns the results of this search that still hold in `world`, by the path of their script.
+    /// Returns the results of the previous search, `self`, that can be reused for the files in `world`, by the path of
+    /// their script. `diff` and the editor thus need not interpret unchanged scripts again.
     ///
-    /// A result holds if every file that the script read, and every lookup that it made, gives the same answer.
-    /// This takes the file lists out of `self`, and drops its outdated `answers`.
+    /// A result holds if every file that the script read (its `questions`), and every search that it made (its
+    /// `lookups`), gives the same answer. This takes the file lists out of `self`, and drops its outdated `answers`.
     fn unaffected(&mut self, world: &DiscoveryFiles) -> FxHashMap<String, Rc<Followed>> {
         let tree = Tree::new(self.root.clone(), std::mem::take(&mut self.files), world.tree.texts);
         let old_world = DiscoveryFiles::new(
@@ -139,10 +140,11 @@ fn outlines(world: &DiscoveryFiles) -> BTreeMap<String, StackFile> {
 
 thread_local!(static LAST: RefCell<Search> = RefCell::default());
 
-/// Returns the facts in the scripts. Only those that `may_deploy` are followed with every combination of values.
+/// Interprets `scripts`, and returns their deploy commands and related facts. A script for which `may_deploy` is false
+/// is *auxiliary*, and is not followed with every combination of values.
 ///
-/// `diff` searches two revisions, and the editor searches again after edits. Most scripts find the same each time,
-/// so a result is reused if nothing that it depends on has changed.
+/// `diff` searches two revisions, and the editor searches again after edits. Most scripts find the same each time, so a
+/// result is reused if nothing that it depends on has changed.
 pub(super) fn follow(
     world: &DiscoveryFiles,
     scripts: &[&ScriptFile],
@@ -165,6 +167,7 @@ pub(super) fn follow(
     let tree = Tree::new(world.tree.root.clone(), world.tree.files.clone(), &recording);
     let mut recorded_world = DiscoveryFiles::new(&tree, outlines(world), world.scripts.clone());
 
+    // The parsed forms of scripts are reused too.
     let mut parsed = last_search.parsed;
     let mut spent = 0;
     let mut results = Vec::with_capacity(scripts.len());
@@ -192,6 +195,7 @@ pub(super) fn follow(
         results.push(followed);
     }
 
+    // If no result has changed, neither has their combination.
     let is_all_reused =
         results.iter().map(Rc::as_ptr).eq(last_search.scripts.iter().map(Rc::as_ptr));
     let facts = if is_all_reused {

@@ -121,8 +121,11 @@ impl SettingsFile {
         named.filter(is_absent).collect()
     }
 
-    /// Returns a mistake for each path of an entry that leads to no file. `is_in_stack` tests an absolute path: a
-    /// pattern remains among the files of a stack only if it matches nothing.
+    /// Returns a mistake for each path in the `files` or `env_files` of a `[[stacks]]` entry that leads to no file.
+    ///
+    /// A pattern such as `stacks/*.yml` is allowed only with a `*` in the entry's name, and then stands for one stack
+    /// per match. One that matches nothing stays among the files of a stack as it is. `is_in_stack` tests an absolute
+    /// path for that.
     pub(crate) fn missing_files(
         &self,
         entry: &StackSetting,

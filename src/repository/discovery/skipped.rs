@@ -67,7 +67,7 @@ impl DiscoveryResults<'_, '_> {
         let knows_all_deploys = !has_unknown_source
             && !self.stacks.is_empty()
             && self.stacks.iter().all(|it| it.facts.evidence > DeployEvidence::Resembles);
-        // The base of an overlay is in its directory, or in one above it.
+        // These directories may have the base of a skipped production override, such as `compose.prod.yml`.
         let above_overlays: BTreeSet<String> = left_out
             .iter()
             .filter(|it| it.reason == Reason::Override && is_for_production(&it.path))
@@ -80,6 +80,7 @@ impl DiscoveryResults<'_, '_> {
             let is_unlisted = self.declarations.are_complete_at(file);
             match reason {
                 Reason::Excluded | Reason::NoServices => false,
+                // A command deploys it, together with a file that exists only at deploy time.
                 Reason::MadeBase(_) => true,
                 // With `discover = false`, a file that needs a swarm may have been forgotten in the list.
                 _ if is_unlisted && is_for_swarm => true,
@@ -88,7 +89,10 @@ impl DiscoveryResults<'_, '_> {
                     !self.context.purposes.is_illustration(file)
                         && has_containers(file, &self.world.stack_text(file))
                 }
+                // Compose loads a file such as `compose.override.yml` by itself, so its name suggests local use.
                 Reason::Override => is_for_swarm || !is_read_by_compose(file),
+                // The file has no hint of Swarm. It is ruled out only if it has a default name of Compose and all
+                // deploys are known.
                 Reason::NoSign => is_unlisted || !(knows_all_deploys && is_read_by_compose(file)),
                 Reason::Development if knows_all_deploys || is_named_local(file) => false,
                 // A `compose.yml` that looks local can still be the base of a skipped `compose.prod.yml`.

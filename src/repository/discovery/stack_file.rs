@@ -109,7 +109,10 @@ pub(super) const KEYS: [&str; 18] = [
 ];
 
 impl StackFile {
-    /// Summarizes a file, or returns `None` if it cannot be part of a stack.
+    /// Summarizes the YAML `text` of a file for discovery, which decides from the summary whether it is a stack.
+    /// Returns `None` if it cannot be part of one, as for a CI workflow or an inventory of nodes.
+    ///
+    /// A template that must be rendered first, such as one with a Jinja loop, is only marked as such.
     pub(super) fn read(text: &str) -> Option<Self> {
         let has_services = has_key(text, "services");
         let has_stack_key = has_services
@@ -122,12 +125,12 @@ impl StackFile {
             return has_services.then_some(stack_file);
         }
 
-        // The scanner would take a placeholder for a flow mapping.
+        // The line scanner is faster than the YAML parser, but would take `{{ tag }}` for a flow mapping.
         let has_placeholder = text.contains("{{") && !template_marks(text).is_empty();
         let scanned = if has_placeholder { None } else { scan(text) };
         let mut stack_file = scanned.or_else(|| Self::parsed(text))?;
 
-        // A deploy command in a comment is strong evidence.
+        // `signs` counts the hints of Swarm. A deploy command in a comment is strong evidence, and counts as two.
         if script::mentions_deploy(text) {
             let lines = text.lines().zip(1..);
             stack_file.comments =
@@ -140,11 +143,16 @@ impl StackFile {
         Some(stack_file)
     }
 
-    /// Like [`Self::read`], but always uses the YAML parser, and ignores comments and variables.
+    /// Summarizes a file for discovery with the full YAML parser. Returns `None` if it cannot be part of a stack.
+    /// Unlike [`Self::read`], it ignores comments and variables.
+    ///
+    /// A file with `services` and invalid YAML can still get a summary, marked `is_unreadable`, so that its mistake is
+    /// not overlooked.
     pub(super) fn parsed(text: &str) -> Option<Self> {
         let has_services = has_key(text, "services");
 
-        // A template can become valid YAML if its placeholders are taken for words.
+        // Invalid YAML may be a template. If it has placeholders (*marks*) such as `{{ tag }}`, parse it again with
+        // those taken for plain words.
         let mut document = yaml::parse(SourceId::default(), text);
         let mut placeholders =
             if document.errors.is_empty() { Vec::new() } else { template_marks(text) };

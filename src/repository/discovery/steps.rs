@@ -21,10 +21,10 @@ pub(super) struct UnreadStep {
     pub(super) moment: RunMoment,
 }
 
-/// Whether the effect of a filter on a stack file is known: it has none, or replaces marks or variables.
+/// Returns whether we know what the filter command `words` does to a stack file: nothing, or it only replaces variables
+/// or *marks*, which are placeholders such as the `__TAG__` in `sed s/__TAG__/1/`.
 ///
-/// A *mark* is a placeholder such as the `__TAG__` in `sed s/__TAG__/1/`. A filter that is not understood could
-/// change anything, which makes errors in the file uncertain.
+/// A filter that is not understood could change anything, which makes errors in the file uncertain.
 pub(super) fn is_understood(words: &[String]) -> bool {
     let Some((program, arguments)) = words.split_first() else { return true };
     // The arguments that look like editing commands. Paths such as `./stack.yml` pass this test too.
@@ -36,6 +36,7 @@ pub(super) fn is_understood(words: &[String]) -> bool {
         | ProgramAction::FillsMarks
         | ProgramAction::Recodes
         | ProgramAction::RunsRemotely => true,
+        // Every `sed` script replaces only a word or a mark.
         ProgramAction::Edits
             if program == "sed"
                 && scripts.clone().next().is_some()
@@ -44,6 +45,8 @@ pub(super) fn is_understood(words: &[String]) -> bool {
             true
         }
         _ => {
+            // Otherwise, it must be `sed` or `perl` with patterns that we can read, and each argument must be a
+            // substitution or a relative path.
             substitutions(program, arguments).is_some()
                 && scripts.all(|script| {
                     script.starts_with(['s', '.'])
@@ -88,7 +91,11 @@ impl<'f> UnreadSteps<'f> {
         }
     }
 
-    /// Returns the programs that may change the `files` of a deploy, or their copies, earlier in its run.
+    /// Returns the names of the programs of unknown effect that may change the stack `files` before `deploy` reads
+    /// them, such as `render.py` after `python render.py stack.yml`. Errors in such files are uncertain.
+    ///
+    /// `processing` has the filters through which the files are piped, and the names of the copies in which they are
+    /// saved. A *step* is one such program with one path that it gets.
     pub(super) fn before(
         &self,
         deploy: &DeployCommand,
@@ -118,6 +125,7 @@ impl<'f> UnreadSteps<'f> {
             steps.extend(steps_with_name_of(path).filter(|it| it.file.path == *path));
         }
 
+        // Keep the steps that can run earlier in the same script or CI job.
         steps.retain(|it| it.moment.before(deploy).is_some());
         // The references point into one list that is in execution order, so sorting by address restores that order.
         steps.sort_by_key(|it| std::ptr::from_ref(*it));

@@ -47,6 +47,7 @@ pub(super) fn record(
         .filter(|it| it.kind == ScriptFormat::Code && it.text.contains("eplace("))
         .collect();
     let submodules = submodules(world);
+    // These are the stack files that might be merged into a stack without our knowing.
     let (candidates, candidate_count) = candidates(world, left_out);
     let shared = shared_files(stacks, left_out);
     let rewrites = Rewrites::of(world, script_facts);
@@ -55,12 +56,14 @@ pub(super) fn record(
 
     record_namesakes(stacks);
     for found in stacks {
+        // Marks are placeholders such as `__TAG__`.
         found.facts.unknown.substitution_markers =
             replaced_marks(world, &rewrites, &replacing_programs, found);
         add_suspected_marks(world, scripts, found);
         found.facts.unknown.files =
             files_elsewhere(world, scripts, &submodules, found, &mut downloads);
 
+        // The real deploy may have more files if the stack is guessed, or a script generates the deployed file.
         let may_be_part = may_be_part(found);
         let DiscoveredStack { stack, facts, .. } = found;
         let unknown = &mut facts.unknown;
@@ -87,7 +90,11 @@ fn may_be_part(found: &DiscoveredStack) -> bool {
     found.stack.from == Origin::Look || programs.any(|it| is_own_program(it))
 }
 
-/// Returns the paths that the repository lacks, but that might exist during the deploy.
+/// Returns the paths that the repository lacks, but that might exist when the stack `found` is deployed. Rules then do
+/// not treat a missing `env_file` or config file there as a certain error.
+///
+/// These are the files in `submodules` that are not fetched, those that the deploy creates, and those that may be on a
+/// server. `downloads` caches the download commands of each script.
 fn files_elsewhere<'s>(
     world: &DiscoveryFiles,
     scripts: &[&'s ScriptFile],
@@ -100,22 +107,22 @@ fn files_elsewhere<'s>(
     let missing = missing_files(world, stack, &found.facts.method);
     let misplaced = written_from_root(world, stack, &missing);
 
-    let mut created = submodules.to_vec();
-    created.extend(stack.made.iter().map(|it| tree.path(it)));
+    let mut may_exist = submodules.to_vec();
+    may_exist.extend(stack.made.iter().map(|it| tree.path(it)));
     // A sample such as `app.env.example` suggests that the user creates the real file.
-    created.extend(missing.iter().filter(|it| has_sample(world, it)).map(|it| tree.path(it)));
-    created.extend(files_beside_copy(world, scripts, stack, missing));
+    may_exist.extend(missing.iter().filter(|it| has_sample(world, it)).map(|it| tree.path(it)));
+    may_exist.extend(files_beside_copy(world, scripts, stack, missing));
     // A path that is wrongly written from the root is a mistake wherever the deploy runs.
-    created.retain(|it| !misplaced.contains(it));
+    may_exist.retain(|it| !misplaced.contains(it));
 
     if may_be_part(found) {
-        created.extend(files_in_other_directory(world, stack));
+        may_exist.extend(files_in_other_directory(world, stack));
     }
     // The root stands for every path in the repository.
     if runs_elsewhere(scripts, stack, downloads) {
-        created.push(tree.root.clone());
+        may_exist.push(tree.root.clone());
     }
-    Elsewhere { repository: Some(tree.root.clone()), created }
+    Elsewhere { repository: Some(tree.root.clone()), created: may_exist }
 }
 
 /// Adds the placeholders that a step might replace although none is seen to, and decides whether the stack is a template.
@@ -164,8 +171,10 @@ fn record_foreign_aliases(
     }
 }
 
-/// Returns the strings in the stack's files that are replaced before Docker reads them. `programs` are the
-/// scripts in other languages that replace text.
+/// Returns the *marks* in the files of the stack `found`: text that is replaced before Docker reads it, such as the
+/// `__TAG__` of `sed -i s/__TAG__/1/ stack.yml`. Rules treat values with a mark as unknown.
+///
+/// `rewrites` has the shell commands that edit files, and `programs` the scripts in other languages that replace text.
 fn replaced_marks(
     world: &DiscoveryFiles,
     rewrites: &Rewrites,
@@ -175,19 +184,23 @@ fn replaced_marks(
     let mut found_marks = BTreeSet::new();
     for file in &found.stack.files {
         let commands = writes::rewriters(world, rewrites, found, file);
-        let mut code = programs.iter().filter(|it| it.text.contains(path::name(file))).peekable();
+        let mut programs_naming_file =
+            programs.iter().filter(|it| it.text.contains(path::name(file))).peekable();
+        // A template such as `stack.yml.j2` has its `{{ … }}` replaced, even if no command shows how.
         let is_rendered = is_rendered_elsewhere(world, found, file);
-        if commands.is_empty() && code.peek().is_none() && !is_rendered {
+        if commands.is_empty() && programs_naming_file.peek().is_none() && !is_rendered {
             continue;
         }
 
         let text = world.stack_text(file);
         for (words, is_in_deploy) in commands.into_iter().take(MAX_COMMANDS) {
-            // Another script may just maintain the file, for example by raising its versions.
+            // A script outside the deploy may just maintain the file, as by raising its versions, so its replacements
+            // count only if they look like placeholders.
             let replaced = marks::replaced_by(words, &text).into_iter();
             found_marks.extend(replaced.filter(|it| is_in_deploy || marks::looks_like_mark(it)));
         }
-        found_marks.extend(code.flat_map(|it| marks::replaced_in_code(&it.text, &text)));
+        found_marks
+            .extend(programs_naming_file.flat_map(|it| marks::replaced_in_code(&it.text, &text)));
         if is_rendered {
             found_marks.extend(marks::template_marks(&text));
         }
@@ -251,14 +264,16 @@ fn suspected_marks(
     found
 }
 
-/// Returns the absolute paths of the missing files that exist if their paths start in a directory above the
-/// stack file, as they do for some tools. If no command deploys the stack, a path that starts with a tool's
-/// placeholder can lead anywhere.
+/// Returns the absolute paths of missing files that a stack refers to, but that a deploy tool may find elsewhere.
+///
+/// Docker resolves `env_file: app.env` in `stacks/web.yml` to `stacks/app.env`. Some tools start in a directory above,
+/// so the file is not certainly missing if the root has `app.env`. A path can also start with a tool's own sign for the
+/// root, such as `@/`. In a stack that no command deploys, that can lead anywhere.
 fn files_in_other_directory(world: &DiscoveryFiles, stack: &StackDefinition) -> Vec<PathBuf> {
     let tree = world.tree;
     let may_exist = |file: &str| tree.has(file) || tree.texts.is_ignored(&tree.path(file));
     let directory = stack.files.first().map_or("", |it| path::folder(it));
-    let named =
+    let referenced_paths =
         stack.files.iter().filter_map(|it| world.stack_files.get(it)).flat_map(|it| &it.files);
     let may_exist_above = |relative: &str| {
         let files = path::ancestors(directory).into_iter().map(|it| path::join(&it, relative));
@@ -266,7 +281,7 @@ fn files_in_other_directory(world: &DiscoveryFiles, stack: &StackDefinition) -> 
     };
 
     let mut found = Vec::new();
-    for written in named {
+    for written in referenced_paths {
         let expected = path::join(directory, written);
         let is_relative = !written.starts_with('/') && !written.starts_with("~/");
         if !is_relative || written.contains('$') || may_exist(&expected) {
@@ -308,11 +323,11 @@ fn written_from_root(
     missing.iter().filter(is_from_root).map(|it| world.tree.path(it)).collect()
 }
 
-/// Returns the absolute paths of the missing files that may exist where a script copies the stack file.
-/// A file is left out if the script also copies one of its directories, since it should then be here, or
-/// a file of nearly its name.
+/// Returns the absolute paths of those `missing` files that may exist where a script copies the stack file. After
+/// `scp stack.yml host:/srv/shop/`, Docker looks for `./app.env` on the server, where it may well exist.
 ///
-/// After `scp stack.yml host:/srv/shop/`, Docker looks for `./app.env` on the server, where it may well exist.
+/// A file still counts as missing if the script copies a directory that should contain it, or a file of nearly its
+/// name, which suggests a typo.
 fn files_beside_copy(
     world: &DiscoveryFiles,
     scripts: &[&ScriptFile],

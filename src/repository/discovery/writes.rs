@@ -139,7 +139,11 @@ pub(super) struct Rewrites<'f> {
 }
 
 impl<'f> Rewrites<'f> {
-    /// Indexes the in-place edits and the filtered copies that the scripts make.
+    /// Indexes the commands of all scripts that change files, so that each stack can quickly find those for its own
+    /// files and learn which placeholders they replace.
+    ///
+    /// There are edits in place, such as `sed -i … stack.yml`, and filtered copies, such as
+    /// `sed … stack.yml > out.yml`.
     pub(super) fn of(world: &DiscoveryFiles, facts: &'f ScriptFacts) -> Self {
         let edits = || facts.edits.iter().filter(|it| it.is_in_place);
         let mut by_name: FxHashMap<_, Vec<_>> = FxHashMap::default();
@@ -148,7 +152,8 @@ impl<'f> Rewrites<'f> {
             let name = path::name(&edit.file.path);
             by_name.entry(name).or_default().push(edit);
 
-            // The default of a variable can name the file.
+            // An edit of `$FILE` could be for any file of its script or CI job (its `run`), unless a default names an
+            // existing file, as in `${FILE:-stack.yml}`.
             let has_default = || {
                 is_specific(path::name(&written(&edit.file)))
                     && matches!(Referent::of(world, &edit.file), Referent::Existing(_))

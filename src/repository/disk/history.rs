@@ -42,8 +42,10 @@ pub(crate) fn steps_to(root: &Path, tip: &str) -> Vec<CommitChanges> {
     steps_changing(root, tip, MAX_LOOK_BACK, &[]).unwrap_or_default()
 }
 
-/// Like [`steps_to`], for the last `most` commits that match one of Git's `pathspecs`, if there are any. Other paths are
-/// left out of their changes. Returns `None` if Git fails.
+/// Returns the last `most` commits up to `tip`, newest first, each with the files that it changes. It follows first
+/// parents only, so a merge counts as one change. Returns `None` if Git fails.
+///
+/// With Git `pathspecs`, only the commits and the paths that match them are included.
 pub(crate) fn steps_changing(
     root: &Path,
     tip: &str,

@@ -108,7 +108,10 @@ impl TreeChanges {
         output.and_then(|it| Self::parse(&it)).unwrap_or_default()
     }
 
-    /// Reads the raw format of a diff, with NUL after each field.
+    /// Reads the output of a Git diff with `--raw -z`. Returns `None` if it is malformed.
+    ///
+    /// Besides the changed and renamed paths, the result has the old tree's entries for them (`replaced`), and the
+    /// paths that pre-commit would not pass to a hook (`unpassed`).
     pub(super) fn parse(output: &str) -> Option<Self> {
         let mut changes = Self::default();
         let mut replaced = TreeListing::new();
@@ -132,6 +135,7 @@ impl TreeChanges {
                 changes.unpassed.insert(new_path.to_owned());
             }
 
+            // A name that was not UTF-8 has lost bytes in decoding, and so identifies no entry.
             let was_utf8 = !path.contains(char::REPLACEMENT_CHARACTER);
             if was_utf8 {
                 replaced.extend(TreeEntry::new(old_mode, old_hash).map(|it| (path.to_owned(), it)));
@@ -140,8 +144,10 @@ impl TreeChanges {
         Some(Self { replaced: Some(replaced), ..changes })
     }
 
-    /// Compares the files with these `paths` in two trees, of which Git does not have both. Only an unedited YAML file
-    /// counts as renamed.
+    /// Finds the changes among `paths` by reading each file in the `old` and the `new` tree. This replaces `git diff`
+    /// if Git does not have both trees, as when one is a plain directory.
+    ///
+    /// A YAML file counts as renamed if it disappears, and another with exactly its content appears.
     pub(super) fn of_contents(
         root: &Path,
         paths: BTreeSet<String>,

@@ -485,7 +485,11 @@ impl Revision {
         self.origin_in_listing(path)
     }
 
-    /// Looks up a clean absolute path among the entries that Git lists. Each link starts the lookup again.
+    /// Returns where the content of a normalized absolute `path` is in this revision: in the commit, in a submodule,
+    /// only on the disk, or nowhere.
+    ///
+    /// Git stores a symbolic link as an entry of its own, so links are resolved here as the file system would, by
+    /// starting again with the target. A path with too many links is missing.
     fn origin_in_listing(&self, mut path: PathBuf) -> io::Result<Origin<'_>> {
         // A tree that cannot be listed must not look empty.
         if self.descendant.is_none() {
@@ -498,6 +502,7 @@ impl Revision {
             let text = inside.to_str().ok_or(ErrorKind::NotFound)?;
             let text = if cfg!(windows) { text.replace('\\', "/") } else { text.to_owned() };
 
+            // Find the entry for the path itself, or for a link or submodule on the way to it.
             let Some((length, kind)) = self.listed_prefix(&text) else {
                 let Some(listed) = self.in_other_case(&text) else {
                     return Ok(self.origin_of_unlisted(path));
@@ -603,12 +608,13 @@ impl Revision {
         }
     }
 
-    /// Returns the content that a checkout gives a file of the commit. For a filtered file, that is
-    /// today's content: a filter is a program, and none is run.
+    /// Returns the content that a checkout of this commit would give the file at `path`, which is relative to the root.
     ///
-    /// `today` is the content in the tree that this commit is compared with. Filters are those of `.gitattributes`,
-    /// such as `git-crypt`.
+    /// `today` is the file's content in the tree that this commit is compared with. It is used if the file is
+    /// unchanged, and for a file with a `.gitattributes` filter such as `git-crypt`, because we never run filter
+    /// programs.
     fn check_out(&self, path: &str) -> io::Result<Vec<u8>> {
+        // Commits that have the same version of a file share the cache of the newest among them.
         let newest = self.newest_with(path);
         if let Some(content) = locked(&newest.unchanged).get(path).and_then(|it| it.content.clone())
         {
@@ -636,7 +642,8 @@ impl Revision {
             Ok((blob, conversion)) => self.convert(path, blob, conversion, today),
             Err(error) if error.kind() == ErrorKind::FileTooLarge => Err(error),
             Err(_) => {
-                // Content that Git cannot give matters only if the file still exists, or has changed.
+                // Content that Git cannot give matters only if the file still exists, or has changed. The first such
+                // path is kept in `lost`.
                 let is_changed =
                     || self.is_compared_by_git() && self.staged().changed.contains(path);
                 if today.is_ok() || is_changed() {
@@ -658,6 +665,7 @@ impl Revision {
         conversion: CheckoutConversion,
         today: io::Result<Vec<u8>>,
     ) -> io::Result<Vec<u8>> {
+        // A revision `is_shown` if it is checked in place of the work tree, instead of being the base of a comparison.
         if self.is_shown && !conversion.is_filtered && !conversion.is_converted {
             return Ok(blob);
         }
@@ -665,7 +673,8 @@ impl Revision {
         let is_normalized = |content: &Vec<u8>| {
             differs_only_by_crlf(content, &blob) && self.objects.normalizes(conversion)
         };
-        // Filters are never run, so a filtered file counts as unchanged.
+        // Filters are never run, so a filtered file counts as unchanged. So does one that differs only in line endings
+        // that Git normalizes.
         if conversion.is_filtered || today.as_ref().is_ok_and(is_normalized) {
             return today;
         }

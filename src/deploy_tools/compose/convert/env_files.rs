@@ -55,8 +55,9 @@ impl ComposeConverter<'_, '_> {
     /// Compose removes quotes and expands variables in env files, and `docker stack deploy` does not. A line that
     /// needs a variable or a line break can move to the service's `environment`.
     pub(super) fn env_files(&mut self, service: &mut Node) -> Result<(), InvalidProject> {
-        let mut kept = Vec::new();
-        // The values so far, for which later lines can ask, and those that no env file can hold.
+        let mut kept_paths = Vec::new();
+        // `earlier_values` has the variables so far, to which later lines can refer. `moved` has the lines that must go
+        // to `environment`.
         let mut earlier_values = ComposeVariables::new();
         let mut moved = Vec::<Line>::new();
 
@@ -84,7 +85,8 @@ impl ComposeConverter<'_, '_> {
                 );
             }
 
-            // A later file wins, so its variables replace those that were to move.
+            // A file with `format: raw` is already read as Docker reads it. In both cases a later file wins, so its
+            // variables replace those that were to move.
             if self.value(item.get("format")) == "raw" {
                 let lines = env_file::parse(self.sources.get(source).text.as_bytes());
                 let lines = lines.unwrap_or_default();
@@ -93,6 +95,7 @@ impl ComposeConverter<'_, '_> {
                 let lines = self.read_and_inline_env_file(source, &mut earlier_values)?;
                 moved.retain(|it| lines.iter().all(|line| line.name != it.name));
                 if self.reads_the_same(source, &lines) {
+                    // A bare `NAME` takes its value from the environment, so the deploy needs that variable.
                     let without_value = lines.into_iter().filter(|it| it.text.is_none());
                     self.used.extend(without_value.map(|it| it.name));
                 } else {
@@ -100,10 +103,10 @@ impl ComposeConverter<'_, '_> {
                     tree::set_text(&mut path_node, copy);
                 }
             }
-            kept.push(path_node);
+            kept_paths.push(path_node);
         }
 
-        nodes::set_items(service, "env_file", kept);
+        nodes::set_items(service, "env_file", kept_paths);
         self.move_to_environment(service, moved, &earlier_values);
         Ok(())
     }
@@ -171,7 +174,11 @@ impl ComposeConverter<'_, '_> {
         literal.is_ok_and(|it| it.len() == lines.len() && it.iter().zip(lines).all(is_same))
     }
 
-    /// Writes an env file in the syntax of Docker, and returns its path. Adds the other lines to `moved`.
+    /// Adds to the conversion a copy of the env file at `path` that Docker reads as Compose reads the original. For
+    /// example, `A="x y"` becomes `A=x y`, because Docker would keep the quotes. Returns the path of the copy.
+    ///
+    /// `item` is the file's entry in `env_file`. Those of its `lines` that Docker's syntax cannot express are added to
+    /// `moved`, for the service's `environment`.
     fn copy_in_docker_syntax(
         &mut self,
         path: &Path,
@@ -190,6 +197,7 @@ impl ComposeConverter<'_, '_> {
         }
 
         for line in lines {
+            // A later line overrides an earlier one of the same name.
             moved.retain(|it| it.name != line.name);
             let text = match &line.text {
                 Some(text) if !is_exported => text,
@@ -234,7 +242,11 @@ impl ComposeConverter<'_, '_> {
         copy
     }
 
-    /// Copies `label_file` into `labels`, and keeps variables working in the names of labels and of `environment`.
+    /// Copies the lines of a service's `label_file`, which Docker does not support, into its `labels`.
+    ///
+    /// It also keeps variables working in the names of labels and of `environment`, as in
+    /// `- traefik.http.routers.${NAME}.rule=…`. Merging files can turn such a list into a mapping, whose keys are not
+    /// interpolated.
     pub(super) fn labels(&mut self, service: &mut Node) -> Result<(), InvalidProject> {
         let files = tree::remove(service, "label_file").map(|it| it.node);
         let mut earlier_values = ComposeVariables::new();

@@ -66,10 +66,12 @@ impl ComposeConverter<'_, '_> {
         }
     }
 
-    /// Returns the data directory of a well-known server, unless a setting moves it to one of the `targets`.
+    /// Returns the directory in which a well-known image keeps its data, so that the user can be told if no volume is
+    /// mounted there. Returns `None` if the service does not run the image's server, or a setting moves the data into a
+    /// mount.
     ///
-    /// `name` is the image, and `targets` are the paths that the service mounts. The kind of note is a decision if
-    /// the data is meant to last, as for a database or for Redis with `--appendonly yes`.
+    /// `name` is the image, and `targets` are the paths that the service mounts. The note asks for a decision if the
+    /// data is meant to last, as for a database or for Redis with `--appendonly yes`, and is otherwise a remark.
     fn known_data(
         &self,
         name: &str,
@@ -95,11 +97,15 @@ impl ComposeConverter<'_, '_> {
             return None;
         }
 
-        let is_kept =
+        let is_meant_to_last =
             known.is_keeper() || settings.windows(2).any(|it| it == ["--appendonly", "yes"]);
         Some((
             path,
-            if is_kept { ConversionNoteKind::Decision } else { ConversionNoteKind::Remark },
+            if is_meant_to_last {
+                ConversionNoteKind::Decision
+            } else {
+                ConversionNoteKind::Remark
+            },
         ))
     }
 

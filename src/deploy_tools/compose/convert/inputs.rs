@@ -28,9 +28,15 @@ const IGNORED_OVERRIDE: ConversionTopic = (
 );
 
 impl ComposeConverter<'_, '_> {
-    /// Loads the project, and adds its variables to the request.
+    /// Reads the Compose project to convert: its files, its `.env`, and what they `include` or extend. Fails at the
+    /// first mistake that Compose would refuse.
+    ///
+    /// It also sets up the converter with the project's name, directory and variables. Those of env files are added to
+    /// `self.request.variables`, and their names are kept in `self.from_files`.
     pub(super) fn read_project(&mut self) -> Result<ComposeProject, InvalidProject> {
+        // These are the variables of the process, before any env file is read.
         let exported = self.request.variables.clone();
+        // There is at least one file, and Compose takes its directory for that of the project.
         let paths = self.find_files(&exported)?;
         paths[0].parent().unwrap_or(&paths[0]).clone_into(&mut self.project_directory);
         self.read_dotenv(&self.project_directory.clone())?;
@@ -62,18 +68,24 @@ impl ComposeConverter<'_, '_> {
         self.request.variables.append(&mut project.variables);
         let added = self.request.variables.keys().filter(|it| !exported.contains_key(*it));
         self.from_files = added.cloned().collect();
+        // Compose files can use `${COMPOSE_PROJECT_NAME}`.
         self.request.variables.insert(PROJECT.to_owned(), self.name.clone());
         Ok(project)
     }
 
-    /// Returns the tree of the whole project, with paths that start at the stack file.
+    /// Merges all files of a Compose project into one YAML tree, as Compose does, but without replacing variables.
+    /// Relative paths are rewritten to start in the directory of the new stack file.
+    ///
+    /// The top-level `name` and `version` are removed, each with a note for the user.
     pub(super) fn merge_project(
         &mut self,
         project: &ComposeProject,
     ) -> Result<Node, InvalidProject> {
+        // The following notes are about the whole file, not about one service.
         self.enter(&[]);
         let mut roots = Vec::new();
-        // The merge takes one root for each document, so a file that may not be copied gets an empty one.
+        // The merge takes one root for each document, so a file whose text must stay out of the stack file gets an
+        // empty one.
         let nothing = nodes::mapping([], Span::default());
         for (source, document) in &project.documents {
             let is_kept = self.may_copy(*source)?;
@@ -98,7 +110,11 @@ impl ComposeConverter<'_, '_> {
         Ok(root)
     }
 
-    /// Reports the files and services that were merged in, and the variables that this renamed.
+    /// Tells the user where the conversion has merged in an override file, an `include` or an `extends`, since the
+    /// stack file no longer shows that.
+    ///
+    /// If included projects give one variable different values, one was renamed, as from `TAG` to `TAG_2`. The user
+    /// must review that.
     fn note_merges(&mut self, project: &ComposeProject) {
         for RenamedVariable { span, old, new } in &project.renamed {
             self.note_decision_needed(
@@ -124,6 +140,7 @@ impl ComposeConverter<'_, '_> {
                     "the extended service is merged in",
                 ),
             };
+            // Skip the files whose text is not copied. `enter` selects the object that the note is about.
             if self.compose_files.contains(&span.source) {
                 self.enter(&owner);
                 self.note_translation(key, span, message);

@@ -121,7 +121,11 @@ impl ComposeConverter<'_, '_> {
         Ok(())
     }
 
-    /// Translates an entry of the mapping at `parent`. Returns whether it stays.
+    /// Adapts one entry of the Compose tree, and everything below it, to Docker's schema. Returns `false` if the caller
+    /// must remove it.
+    ///
+    /// `parent` is the path of its mapping, such as `["services", "web"]`, and `shapes` are what the schema allows for
+    /// that mapping. Fails for a key that neither Compose nor Docker has.
     fn entry(
         &mut self,
         entry: &mut Entry,
@@ -131,10 +135,12 @@ impl ComposeConverter<'_, '_> {
         let name = entry.key.text.clone();
         let span = nodes::extent(entry);
         let path = [parent, &[&name]].concat();
+        // This is the key under which notes about the entry are listed.
         let key = self.locate(&path);
         // Docker refuses a key such as `8080` unless it is in quotes.
         entry.key.is_text = true;
 
+        // A record is a mapping with fixed keys, unlike `labels`, for example.
         let record =
             shapes.iter().find_map(|it| if let Shape::Record(it) = it { Some(*it) } else { None });
         let is_unknown = record.is_some_and(|record| {
@@ -150,7 +156,8 @@ impl ComposeConverter<'_, '_> {
             self.note_decision_needed(key, span, "", OOM_SCORE);
         }
 
-        // A setting of an object goes once all its keys have gone.
+        // If all keys of a setting were removed, the setting goes too. A whole service or network stays even if it is
+        // empty.
         let was_filled = !tree::entries(&entry.node).is_empty();
         self.visit(&mut entry.node, &path)?;
         let is_emptied = was_filled && nodes::is_blank(&entry.node);
@@ -158,8 +165,11 @@ impl ComposeConverter<'_, '_> {
         Ok(!(is_setting && is_emptied))
     }
 
-    /// Whether the entry at `path` has an effect in Swarm. If not, reports its removal under `key`.
-    /// Fails if it `is_unknown` to Docker, and Compose does not have it either.
+    /// Returns whether an `entry` of the Compose file stays in the stack file. If not, adds a note about its removal
+    /// under `key`.
+    ///
+    /// `path` is `parent` followed by the entry's name. `is_unknown` means that Docker's schema lacks the key. That is
+    /// an error unless it is a known key of Compose, or an `x-` extension.
     fn is_key_kept(
         &mut self,
         entry: &Entry,
@@ -174,6 +184,7 @@ impl ComposeConverter<'_, '_> {
         let needs_value = !shapes.is_empty() && !takes(&shapes, Type::Null);
         let lacks_value = needs_value && entry.node.is_null();
 
+        // `lost` knows the Compose keys that Swarm lacks, and returns what the user can do instead.
         match lost(parent, name) {
             // A key that Swarm lacks, and whose loss the user has to make up for.
             Some(choices) if choices != NO_CHOICE && !nodes::is_blank(&entry.node) => {
@@ -206,6 +217,7 @@ impl ComposeConverter<'_, '_> {
 
         let value = if is_duration && let Some(length) = read_long_duration(&self.value(Some(node)))
         {
+            // `fixed` tells the user if a variable is replaced by its present value.
             self.fixed(key, node);
             Some(Value::Text(duration::format(length)))
         } else if is_accepted(&node.value, path, shapes)
@@ -213,6 +225,7 @@ impl ComposeConverter<'_, '_> {
         {
             None
         } else if node.as_text().is_some() {
+            // Docker wants another type than text here, such as a number.
             from_text(&self.fixed(key, node), path, shapes)
         } else if takes(shapes, Type::Text) {
             let span = node.span();

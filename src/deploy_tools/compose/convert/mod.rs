@@ -121,7 +121,8 @@ impl ConversionNote {
     }
 }
 
-/// Converts a project. Adds the files that it reads to `sources`, and the variables of `.env` to the request.
+/// Converts a Compose project into a stack file, with notes about what differs in a swarm. Adds the files that it reads
+/// to `sources`, and the variables of `.env` to the request.
 ///
 /// # Errors
 ///
@@ -137,7 +138,8 @@ pub(crate) fn convert(
     let left_out = converter.choose_services(&mut merged)?;
     let left_out: Vec<_> = left_out.iter().map(String::as_str).collect();
 
-    // What the rules find in the first result can lead to one more attempt.
+    // The rules of `check` run on the result. If `learn` finds that another translation avoids a finding, as by keeping
+    // a bind mount instead of making it a config, the translation is repeated once.
     let notes_before_attempts = converter.notes.len();
     let mut is_second_attempt = false;
     loop {
@@ -177,13 +179,15 @@ impl ComposeConverter<'_, '_> {
     fn translate(&mut self, root: &mut Node) -> Result<(), InvalidProject> {
         let mut services =
             tree::get_mut(root, &["services"]).map(std::mem::take).unwrap_or_default();
+        // These are the services whose completion another one waits for, with `service_completed_successfully`.
         let awaited = self.awaited(&services);
         let links = self.links(&services);
         self.rename_dotted(root, &mut services);
 
         for entry in tree::entries_mut(&mut services) {
+            // Each call below rewrites one group of keys, and its notes are attached to this service.
             self.enter(&["services", &entry.key.text]);
-            // A service that was renamed is still known by the place of its name.
+            // `awaited` and `links` identify a service by the position of its name, which survives a rename.
             let name_span = entry.key.span;
             // `image` removes `build`, so the Dockerfile has to be read first.
             let built = self.dockerfile(&entry.node);
@@ -195,6 +199,7 @@ impl ComposeConverter<'_, '_> {
             let always_restarts =
                 matches!(&*self.value(service.get("restart")), "always" | "unless-stopped");
             self.restart(service, is_awaited);
+            // A service that is meant to end, such as a migration, becomes a Swarm job.
             if is_awaited || !always_restarts {
                 self.one_shot(service, is_awaited);
             }

@@ -83,7 +83,11 @@ impl Mount {
 }
 
 impl ComposeConverter<'_, '_> {
-    /// Translates the mounts of a service. A bind mount of a small file can become a config or secret in `root`.
+    /// Translates the `volumes` of a Compose service for Swarm. A read-only bind mount of a small file can become a
+    /// config or secret, which is declared in `root`.
+    ///
+    /// Other mounts stay, with a note if they behave differently in a swarm. For example, the data of a local volume
+    /// does not follow a task to another node.
     pub(super) fn mounts(
         &mut self,
         service: &mut Node,
@@ -120,6 +124,7 @@ impl ComposeConverter<'_, '_> {
         if list.is_some() {
             nodes::set_items(service, "volumes", kept);
         }
+        // `tmpfs` and `shm_size` become mounts too, unless their path is already among the `targets`.
         self.memory_mounts(service, targets)
     }
 
@@ -174,7 +179,10 @@ impl ComposeConverter<'_, '_> {
         target.rsplit(':').find(|it| it.starts_with('/')).unwrap_or(&target).to_owned()
     }
 
-    /// Reads an item of `volumes` in the long or the short syntax.
+    /// Reads an item of a service's `volumes`: a mapping, or a string such as `./data:/data:ro`.
+    ///
+    /// `source` and `target` keep their `${…}`, but the present values of the variables decide the type. `kind` is
+    /// `None` if the type cannot be told.
     fn read_mount(&self, item: &Node) -> Mount {
         let Some(text) = item.as_text() else {
             let written = |key| item.get(key).and_then(tree::scalar_text).unwrap_or_default();
@@ -200,10 +208,12 @@ impl ComposeConverter<'_, '_> {
                     is_read_only: false,
                 };
             }
+            // A lone path is an anonymous volume.
             _ => ("", text, ""),
         };
 
         let value = self.expand(source);
+        // In `C:\data:/data`, splitting at colons leaves only the drive letter as the source.
         let is_windows_path = value.contains(':') || value.len() == 1;
         let is_path = value.starts_with(['.', '/', '~', '\\']) || is_windows_path;
         Mount {
@@ -302,8 +312,13 @@ impl ComposeConverter<'_, '_> {
         }
     }
 
-    /// Removes the options that Docker ignores from the mount at `span`, if it has the long syntax.
+    /// Removes the options that `docker stack deploy` does not support from a mount in the long syntax, such as
+    /// `tmpfs.mode`, and tells the user about them. `span` is the location of the mount.
+    ///
+    /// Only `bind.propagation`, `volume.nocopy`, `volume.subpath` and `tmpfs.size` stay. A group that becomes empty is
+    /// removed too.
     fn remove_long_options(&mut self, item: &mut Node, span: Span) {
+        // Each group is paired with its supported option. `image` has none.
         for (group, supported) in
             [("bind", "propagation"), ("volume", "nocopy"), ("tmpfs", "size"), ("image", "")]
         {

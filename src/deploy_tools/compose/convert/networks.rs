@@ -111,7 +111,10 @@ impl ComposeConverter<'_, '_> {
             .is_some_and(|it| it.as_map().is_some() || self.value(Some(it)) == "true")
     }
 
-    /// Translates the keys that connect a service. `aliases` are the names that others know it by.
+    /// Translates the networking keys of a Compose service. Fails if it uses a network that `root` does not declare.
+    ///
+    /// Swarm ignores `links` and `container_name`, so the names that they provide become network aliases. `aliases` has
+    /// those that the `links` of other services give to this one.
     pub(super) fn attachments(
         &mut self,
         service: &mut Node,
@@ -144,10 +147,12 @@ impl ComposeConverter<'_, '_> {
             );
             aliases.push(name.node);
         }
+        // The service's own name, `owner`, needs no alias.
         aliases.retain(|it| it.as_text() != Some(self.owner()) && !self.value(Some(it)).is_empty());
 
-        let has_no_names = self.network_mode(service, root)?;
-        if !has_no_names && !aliases.is_empty() {
+        // This holds for `network_mode: host` and `none`.
+        let cannot_have_aliases = self.network_mode(service, root)?;
+        if !cannot_have_aliases && !aliases.is_empty() {
             self.add_aliases(service, &aliases);
         }
         Ok(())
@@ -214,7 +219,11 @@ impl ComposeConverter<'_, '_> {
         Ok(true)
     }
 
-    /// Reports what becomes of a mode. Returns the name and the declaration of its network, if any.
+    /// Returns the name and the declaration of a network that stands in for a Compose `network_mode`, which Swarm
+    /// ignores. Also adds a note about the mode at `span`.
+    ///
+    /// `host` becomes the external network `host`, and `none` an internal network for this service alone. Any other
+    /// mode, such as `service:vpn`, has no stand-in.
     fn network_for_mode(&mut self, mode: &str, span: Span) -> Option<(String, Node)> {
         let yes = || nodes::new(Value::Bool(true), span);
         match mode {

@@ -90,13 +90,18 @@ impl ComposeConverter<'_, '_> {
         })
     }
 
-    /// Translates the top-level `configs` and `secrets`. Fails if a service uses an undeclared one.
+    /// Translates the top-level `configs` and `secrets` of a Compose project. Fails if one of the `services` uses an
+    /// undeclared one.
+    ///
+    /// Those with a `file` stay, with a remark that Swarm cannot change their content. Those with `content` or
+    /// `environment`, which Docker does not support, become a file or an external object.
     pub(super) fn objects(
         &mut self,
         root: &mut Node,
         services: &Node,
     ) -> Result<(), InvalidProject> {
         for (section, word) in [("configs", "config"), ("secrets", "secret")] {
+            // Pairs of the name of an object and a service that uses it.
             let users = self.users(root, services, section, word)?;
 
             for object in tree::get_mut(root, &[section]).into_iter().flat_map(tree::entries_mut) {
@@ -165,6 +170,8 @@ impl ComposeConverter<'_, '_> {
         let names = template::names_in(&text);
         let is_set =
             |it: &&str| *it != template::PROJECT && self.request.variables.contains_key(*it);
+        // The text needs no variable that has a value, so it can be written out. If defaults were filled in, the user
+        // must review that.
         if entry.key.text == "content" && !names.iter().any(is_set) {
             let file = self.add_file(&object.key.text, self.expand(&text), word == "secret");
             nodes::set(&mut object.node, &["file"], nodes::text(file, span));
@@ -185,6 +192,7 @@ impl ComposeConverter<'_, '_> {
             return Some((span, WITH_VARIABLES));
         }
 
+        // With `environment: TOKEN`, the step pipes the value of `TOKEN` to the command.
         let variable = self.expand(&text);
         if template::is_name(&variable) {
             self.steps.insert(SetupStep::Piped {

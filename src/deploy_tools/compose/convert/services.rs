@@ -66,11 +66,15 @@ fn find_cycle(mut waiting: BTreeMap<&str, Vec<Dependency>>) -> Option<Span> {
 }
 
 impl ComposeConverter<'_, '_> {
-    /// Removes the services that Compose would not start, and what only they use. Returns their names.
+    /// Removes from the Compose tree `root` the services that the stack will not have: those of inactive profiles, and
+    /// those with a `provider`. Also removes the objects that only they use.
+    ///
+    /// Returns the names of the removed services. Fails if no service remains.
     pub(super) fn choose_services(
         &mut self,
         root: &mut Node,
     ) -> Result<Vec<String>, InvalidProject> {
+        // An error about the whole project points at the start of the file.
         let start = root.span().part(0, 0);
         let mut services =
             tree::get_mut(root, &["services"]).map(std::mem::take).unwrap_or_default();
@@ -100,6 +104,9 @@ impl ComposeConverter<'_, '_> {
     }
 
     /// Removes and returns the services of inactive profiles. Fails if a requested profile is unknown.
+    ///
+    /// Swarm has no profiles, so the choice is made now, and the `profiles` key is removed from every service. As in
+    /// Compose, `--profile` takes precedence over `COMPOSE_PROFILES`, and `*` activates all profiles.
     fn remove_inactive(&mut self, services: &mut Node) -> Result<Vec<Entry>, InvalidProject> {
         let mut active = self.request.profiles.to_vec();
         if active.is_empty() {
@@ -180,7 +187,10 @@ impl ComposeConverter<'_, '_> {
             .collect()
     }
 
-    /// Removes `build` and `pull_policy`. A built service without `image` gets `PROJECT-SERVICE`, as in Compose.
+    /// Makes sure that a Compose service has an `image`, and removes `build` and `pull_policy`, because a swarm only
+    /// pulls images. The user is told which images must be built and pushed.
+    ///
+    /// A built service without `image` gets `PROJECT-SERVICE`, as in Compose. Fails if it has neither key.
     pub(super) fn image(&mut self, entry: &mut Entry) -> Result<(), InvalidProject> {
         let service = &mut entry.node;
         let build = tree::remove(service, "build").filter(|it| !it.node.is_null());
@@ -201,6 +211,7 @@ impl ComposeConverter<'_, '_> {
         }
 
         if let Some(policy) = tree::remove(service, "pull_policy") {
+            // These policies expect an image that exists only on this machine.
             if build.is_none() && matches!(&*self.value(Some(&policy.node)), "never" | "build") {
                 self.note_decision_needed("pull_policy", nodes::extent(&policy), "", BUILD);
             } else {
@@ -269,7 +280,7 @@ impl ComposeConverter<'_, '_> {
         }
 
         let condition = match restart.split(':').next() {
-            // It no longer waits for what it needs, so its first attempt may fail.
+            // Swarm ignores `depends_on`, so the first attempt may fail because a dependency is not ready.
             Some("no") if !nodes::names(service.get("depends_on")).is_empty() => "on-failure",
             Some("no") => "none",
             // Docker reads `restart` only if there is no policy.
@@ -278,6 +289,7 @@ impl ComposeConverter<'_, '_> {
             }
             Some("on-failure") => "on-failure",
             _ if is_awaited => "on-failure",
+            // `jobs` has the services whose command ends, according to the rules.
             Some("") if self.jobs.contains(self.owner()) => "on-failure",
             _ => return,
         };
@@ -292,7 +304,11 @@ impl ComposeConverter<'_, '_> {
         self.note_translation("restart", span, &message);
     }
 
-    /// Makes a job of a service that is meant to end, such as a migration.
+    /// Sets `mode: replicated-job` on a service that is meant to end, such as a migration, so that each deploy runs it
+    /// once.
+    ///
+    /// That applies if its command looks like a one-off task, or if it `is_awaited`: another service waits for it with
+    /// `service_completed_successfully`.
     pub(super) fn one_shot(&mut self, service: &mut Node, is_awaited: bool) {
         let words = |key: &&str| match service.get(key).and_then(Node::as_list) {
             Some(items) => items.iter().map(|it| self.value(Some(it))).collect(),
@@ -301,11 +317,11 @@ impl ComposeConverter<'_, '_> {
         let words: Vec<String> = ["entrypoint", "command"].iter().flat_map(words).collect();
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
 
-        // Swarm refuses a job with an `update_config`.
-        let is_open = ["mode", "update_config"]
+        // A `mode` that the user wrote stays, and Swarm refuses a job with an `update_config`.
+        let can_become_job = ["mode", "update_config"]
             .iter()
             .all(|it| nodes::get(service, &["deploy", it]).is_none());
-        if is_open && (is_awaited || one_shot_word(&words).is_some()) {
+        if can_become_job && (is_awaited || one_shot_word(&words).is_some()) {
             let span = service.span().part(0, 0);
             nodes::set(
                 service,

@@ -67,7 +67,10 @@ impl ComposeConverter<'_, '_> {
         }
     }
 
-    /// Rewrites the variables of a string under `key`. `is_templated` says that Swarm would read `{{` in it as a template.
+    /// Rewrites the `${…}` in a string from Compose's syntax into the smaller one that Docker supports, and adds a note
+    /// under `key` if that changes it.
+    ///
+    /// `is_templated` says that Swarm would read `{{` in this setting as a Go template, so it is escaped.
     fn scalar(&mut self, key: &str, node: &mut Node, is_templated: bool) {
         let Some((text, parts)) = node.as_text().and_then(|it| Some((it, template::parse(it)?)))
         else {
@@ -76,6 +79,7 @@ impl ComposeConverter<'_, '_> {
 
         let mut writer = Writer { variables: &self.request.variables, lost: Vec::new() };
         let mut new = writer.parts(&parts);
+        // These variables no longer affect the value, as when `${A:-${B}}` had to become `${B}`.
         let mut lost = writer.lost;
         lost.dedup();
         if !lost.is_empty() {
@@ -93,6 +97,7 @@ impl ComposeConverter<'_, '_> {
             );
         }
 
+        // Remember which variables the deploy needs.
         self.used.extend(template::names_in(&new).into_iter().map(str::to_owned));
         if new != text {
             tree::set_text(node, new);

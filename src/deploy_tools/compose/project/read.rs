@@ -22,7 +22,8 @@ const MAX_FILES: usize = 200;
 /// The maximum length of a chain of `extends`.
 const MAX_EXTENDS: usize = 64;
 
-/// Reads all files of a project, and adds them to `sources`.
+/// Reads a Compose project: the files of `request`, and those that their `include` and `extends` add. The new files are
+/// added to `sources`. Mistakes are recorded in the result, and do not stop the loading.
 pub(in crate::deploy_tools::compose) fn load(
     sources: &mut Sources,
     request: &ProjectRequest,
@@ -36,26 +37,28 @@ pub(in crate::deploy_tools::compose) fn load(
         included: 0,
     };
 
-    let mut outer = ComposeVariables::clone(request.environment);
+    let mut command_variables = ComposeVariables::clone(request.environment);
     for source in request.files {
         reader.parse(*source);
     }
 
-    let name = reader.name(&outer);
+    let name = reader.name(&command_variables);
     if !name.is_empty() {
-        outer.insert(PROJECT.to_owned(), name.clone());
+        command_variables.insert(PROJECT.to_owned(), name.clone());
     }
 
-    let outer = Rc::new(outer);
-    reader.scopes = vec![Rc::clone(&outer); request.files.len()];
+    // `scopes` has the variables of each document. The files of the command share one set.
+    let command_variables = Rc::new(command_variables);
+    reader.scopes = vec![Rc::clone(&command_variables); request.files.len()];
+    // These files have no location that names them, unlike included ones.
     let files = (0..request.files.len()).map(|it| (it, None)).collect();
     let parts = reader.follow_documents(files, request.directory, &mut BTreeSet::new());
 
     let mut project = ComposeProject { name, parts, ..reader.project };
     // An included project can have its own `.env`, but a stack is interpolated with one set of variables.
-    let has_own_variables = reader.scopes.iter().any(|it| !Rc::ptr_eq(it, &outer));
+    let has_own_variables = reader.scopes.iter().any(|it| !Rc::ptr_eq(it, &command_variables));
     if has_own_variables {
-        variables::join(&mut project, &outer, &reader.scopes);
+        variables::join(&mut project, &command_variables, &reader.scopes);
     }
     project
 }
@@ -207,14 +210,15 @@ impl Reader<'_> {
         for (document, named_at) in documents {
             let (source, _) = self.project.documents[document];
             // `open` is the chain of files whose `include` is being followed.
-            if let Some(at) = self.open.iter().position(|it| *it == source) {
-                let cycle = self.open[at..].iter().chain([&source]);
+            if let Some(cycle_start) = self.open.iter().position(|it| *it == source) {
+                let cycle = self.open[cycle_start..].iter().chain([&source]);
                 let cycle: Vec<_> = cycle.map(|it| self.sources.get(*it).name.as_str()).collect();
                 let message = format!("`include` has a cycle: {}", cycle.join(" includes "));
                 self.refuse(named_at, message);
                 continue;
             }
 
+            // Each document after the first is merged over the earlier ones.
             if !parts.is_empty() {
                 self.project.merges.push(MergePoint::File(source));
             }
@@ -224,6 +228,7 @@ impl Reader<'_> {
             let includes = items.iter().map(|it| self.include(it, &file, services)).collect();
             self.open.pop();
 
+            // These are the services that the `extends` of this file lead to.
             let bases = self.all_bases(&file, services);
             services.extend(self.services(document).iter().map(|it| it.key.text.clone()));
             parts.push(ProjectFile { file, includes, bases });
@@ -337,7 +342,11 @@ impl Reader<'_> {
         if scope == *outer { Rc::clone(outer) } else { scope }
     }
 
-    /// Returns the services to which the `extends` of a service of `file` leads, the nearest first.
+    /// Follows the `extends` of a service in `file`, and returns the services that it inherits from, the nearest first.
+    /// If `web` extends `app`, and that extends `base`, these are `app` and `base`.
+    ///
+    /// `included` names the services that an `include` has brought in. A missing base is reported, and ends the chain.
+    /// A chain of `MAX_EXTENDS` is reported as a cycle.
     fn extends_chain(
         &mut self,
         mut extends: Entry,

@@ -25,10 +25,11 @@ pub(in crate::deploy_tools::compose) fn assignments(
     }
 }
 
-/// Adds the variables of an env file, except those that `is_set` already. If the environment `is_open`, a
-/// value that needs an unknown variable keeps its `${…}`. Fails at the first line that Compose refuses.
+/// Adds the assignments of the env file `source` to `variables`, as Compose reads them. A value can refer to earlier
+/// variables. A name for which `is_set` holds keeps its value. Fails at the first line that Compose refuses.
 ///
-/// An open environment is one to which the deploy may add variables that we cannot see.
+/// `is_open` means that the deploy may add variables that we cannot see. In `URL=${HOST}/api` without a known `HOST`,
+/// the reference then stays, instead of becoming empty.
 pub(in crate::deploy_tools::compose) fn assign(
     sources: &Sources,
     source: SourceId,
@@ -164,13 +165,14 @@ fn for_each_passed(root: &mut Node, visit: &mut dyn FnMut(&str, Span) -> Option<
     }
 }
 
-/// Visits the names without a value in one `environment`. If `visit` returns `B` for `A`, that becomes `A=${B}`.
+/// Calls `visit` for each variable that an `environment` key passes on by its bare name, as in `- TAG` or `TAG:`.
 ///
-/// An item such as `- TAG` uses a variable without any `$`, so it has to follow when that variable is renamed.
+/// Such a use has no `$`, but must follow when the variable is renamed. If `visit` returns the new name `TAG_2`, the
+/// item becomes `TAG=${TAG_2}`.
 fn visit_environment(node: &mut Node, visit: &mut dyn FnMut(&str, Span) -> Option<String>) {
     let span = node.span();
     match &mut node.value {
-        // The content of a secret or config.
+        // A secret or config with `environment: NAME` takes its content from that variable.
         Value::Text(name) => {
             if let Some(new) = visit(name, span) {
                 tree::set_text(node, new);

@@ -110,12 +110,12 @@ fn add_keywords(namesakes: &[usize], stacks: &[StackDefinition], facts: &mut [De
     }
 }
 
-/// Adds to the `keywords` of each of the `ambiguous` deploys the words that set it apart from its `rivals`,
-/// which include it.
+/// Chooses the `keywords` by which a user selects one of several deploys of the same name. Each of the `ambiguous`
+/// deploys gets the words that set it apart from its `rivals`, which include it. Deploys are given by their indexes,
+/// and `describe` returns the words of one property of a deploy.
 ///
-/// Each level of recursion tries one of the `properties`. For example, two deploys of `stack.yml` get no word for
-/// their files, but `prod` and `staging` for their env files. Each is then alone in its group, which ends the
-/// recursion.
+/// Each level of recursion tries one of the `properties`. For example, two deploys of `stack.yml` get no word for their
+/// files, but `prod` and `staging` for their env files. Each is then alone in its group, which ends the recursion.
 fn tell_apart(
     ambiguous: &[usize],
     rivals: &[usize],
@@ -128,16 +128,16 @@ fn tell_apart(
         return;
     }
 
-    let mut counts: FxHashMap<String, usize> = FxHashMap::default();
-    for word in rivals.iter().flat_map(|at| describe(*property, *at)) {
-        *counts.entry(word).or_default() += 1;
+    let mut rivals_per_word: FxHashMap<String, usize> = FxHashMap::default();
+    for word in rivals.iter().flat_map(|index| describe(*property, *index)) {
+        *rivals_per_word.entry(word).or_default() += 1;
     }
 
     // A word that all rivals have sets none of them apart.
     let mut groups: BTreeMap<String, Vec<usize>> = BTreeMap::new();
     for &deploy in ambiguous {
         let mut words = describe(*property, deploy);
-        words.retain(|word| counts.get(word).is_some_and(|count| *count < rivals.len()));
+        words.retain(|word| rivals_per_word.get(word).is_some_and(|count| *count < rivals.len()));
         groups.entry(words.join(" ")).or_default().push(deploy);
     }
 
@@ -147,8 +147,8 @@ fn tell_apart(
             tell_apart(&group, rivals, later_properties, describe, keywords);
             continue;
         }
-        for at in &group {
-            keywords.entry(*at).or_default().push(text.clone());
+        for index in &group {
+            keywords.entry(*index).or_default().push(text.clone());
         }
         tell_apart(&group, &group, later_properties, describe, keywords);
     }

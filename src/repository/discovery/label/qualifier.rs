@@ -41,21 +41,22 @@ pub(super) fn add_to(namesakes: &[usize], stacks: &[StackDefinition], facts: &mu
     }
 }
 
-/// Returns the descriptions of a deploy, the most helpful first.
+/// Returns the texts that could tell a deploy from others of its name, as in `shop (staging)`, the most helpful first.
 ///
-/// The caller takes the first that no other deploy of this name has. They range from an environment such as
-/// `staging`, through file names, to `deployed by deploy.sh:12`.
+/// The caller takes the first that no other deploy of this name has. They range from an environment such as `staging`,
+/// through file names, to `deployed by deploy.sh:12`.
 fn candidates(stack: &StackDefinition, facts: &DeployFacts) -> Vec<Qualifier> {
     let file_words = telling_words(&stack.files);
-    let settings = distinguishing_names(stack, facts);
+    // Five lists of names: from the env files, the destination, the inventory, the script, and the arguments.
+    let name_lists = distinguishing_names(stack, facts);
 
     let mut descriptions =
-        Vec::from_iter(environment_name([&file_words].into_iter().chain(&settings)));
-    // A base file is the last file of only one deploy, even if others add to it.
+        Vec::from_iter(environment_name([&file_words].into_iter().chain(&name_lists)));
+    // The last file tells `base.yml` alone from `base.yml` with `prod.yml`.
     descriptions.extend(stack.files.last().into_iter().flat_map(|it| path_endings(it)));
 
     // Deploys of the same files can still differ in their env files, destination, inventory, script or arguments.
-    let names = settings.iter().flatten();
+    let names = name_lists.iter().flatten();
     descriptions.extend(names.clone().cloned());
     if let Some(last) = stack.files.last() {
         descriptions.extend(names.map(|it| format!("{it}, {}", path::name(last))));
@@ -63,11 +64,12 @@ fn candidates(stack: &StackDefinition, facts: &DeployFacts) -> Vec<Qualifier> {
     descriptions.extend((stack.files.len() > 1).then(|| stack.files.join(" + ")));
     descriptions.extend(stack.env_files.last().cloned());
 
-    let [.., script_words, _] = &settings;
+    // Mark the texts that come only from the name of the script, and so identify a command, not an environment.
+    let [.., script_words, _] = &name_lists;
     let only_names_script = |text: &String| {
         script_words.contains(text)
             && environment(text).is_none()
-            && settings.iter().filter(|it| it.contains(text)).count() == 1
+            && name_lists.iter().filter(|it| it.contains(text)).count() == 1
     };
     let mut descriptions: Vec<_> = descriptions
         .into_iter()

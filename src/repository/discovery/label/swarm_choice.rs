@@ -12,7 +12,11 @@ use crate::deploy_tools::Tool;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::repository::discovery::{DeployFacts, EnvironmentSet, StackDefinition};
 
-/// Gives a placeholder to each deploy that could be for any of several swarms.
+/// Keeps the commands that reports suggest from going to the wrong swarm.
+///
+/// A plain `docker service rm` uses the current context. If a deploy could be for any of several swarms, as with `shop`
+/// for staging and for production, its commands get a placeholder for the context or host, which the user must fill in.
+/// `stacks` and `facts` have the same indexes.
 pub(super) fn mark_ambiguous(stacks: &[StackDefinition], facts: &mut [DeployFacts]) {
     let has_several_swarms = has_several_targets(facts) || has_several_inventories(facts);
     let mut by_name: FxHashMap<&String, Vec<DeployVariant>> = FxHashMap::default();
@@ -23,9 +27,10 @@ pub(super) fn mark_ambiguous(stacks: &[StackDefinition], facts: &mut [DeployFact
     }
 
     for (stack, facts) in stacks.iter().zip(facts).filter(|(_, it)| !selects_swarm(it)) {
-        let own = DeployVariant::of(stack, facts);
+        let variant = DeployVariant::of(stack, facts);
         let namesakes = stack.name.as_ref().and_then(|it| by_name.get(it)).into_iter().flatten();
-        let mut alternatives = namesakes.filter(|it| it.is_alternative_to(&own));
+        // These deploys would overwrite this one on the same swarm, so they must be meant for another.
+        let mut alternatives = namesakes.filter(|it| it.is_alternative_to(&variant));
 
         // A script that runs plain `docker` on the user's machine does mean the current context, unless the script for
         // another swarm does the same.

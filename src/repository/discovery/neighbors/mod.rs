@@ -120,12 +120,13 @@ pub fn neighbors(
     related.neighbors.iter().map(|it| Arc::new(it.all())).collect()
 }
 
-/// Returns the neighbors of the first `chosen` members. All members are grouped into swarms if one has an
-/// inventory, or if the caller `needs_swarms`. `load` is called once.
+/// Works out which stacks share a swarm, so that rules can find conflicts between them, such as a port that two
+/// publish. The first `chosen` of `members` are the stacks that are being checked, and the result has their neighbors.
+/// It also groups all members into swarms, if one has an inventory or if the caller `needs_swarms`.
 ///
 /// A *bond* is something that stacks have in common, such as an inventory or a deploy script. Unless the caller
-/// `needs_swarms`, only the stacks in a group with a chosen one are loaded, so checking one stack need not load
-/// all.
+/// `needs_swarms`, only the stacks that have a bond with a chosen one are parsed. `load` is called once, with their
+/// indexes.
 pub(crate) fn related_stacks(
     members: Arc<[NeighborCandidate]>,
     chosen: usize,
@@ -153,18 +154,20 @@ pub(crate) fn related_stacks(
     let mut names = stacks.iter().flat_map(|it| &it.services).flat_map(|it| &it.names);
     let has_unknown_network = names.any(|(network, _)| network.is_empty());
     let needs_neighbors: Vec<bool> = (0..chosen)
-        .map(|at| has_unknown_network || !bonds[at].is_empty() || may_lack_network(&stacks[at]))
+        .map(|index| {
+            has_unknown_network || !bonds[index].is_empty() || may_lack_network(&stacks[index])
+        })
         .collect();
 
     let is_grouped = needs_swarms || members.iter().any(|it| it.home.nodes.is_some());
-    let mut ties = Ties::new(members, traits, bonds);
-    let swarms = if is_grouped { ties.assign_swarms() } else { Vec::new() };
+    let mut relations = Ties::new(members, traits, bonds);
+    let swarms = if is_grouped { relations.assign_swarms() } else { Vec::new() };
 
-    let left_out = left_out(&ties.members);
+    let left_out = left_out(&relations.members);
     let directory = StackDirectory::new(
         stacks,
         left_out,
-        Box::new(move |one, other| ties.relation(one, other)),
+        Box::new(move |one, other| relations.relation(one, other)),
     );
     let neighborhood_of = |index| {
         if needs_neighbors[index] { directory.around(index) } else { Neighborhood::default() }
@@ -319,11 +322,13 @@ impl Ties {
         let are_apart = || one.site().is_apart_from(other.site());
 
         let weaker_evidence = one.evidence.min(other.evidence);
-        // On known nodes, two alternatives would take room from each other, and that would be an error.
+        // Variants, such as a draft and its original, are alternatives if only one can be meant to run. That is assumed
+        // on known nodes, where they would take room from each other and cause an error.
         let compete_for_nodes = one.home.nodes.is_some() && weaker_evidence == self.strongest;
         let are_alternatives = || compete_for_nodes || is_other_environment() || replaces();
 
-        // Stacks have no tie if they have the same name, or are known to run in different places.
+        // A tie is the evidence that both share a swarm. There is none if they have the same name, or are known to run
+        // in different places.
         match one.tie(other) {
             Some(tie) if self.are_variants(index, other_index, tie) => !are_alternatives(),
             // Unrelated commands that need the same port must have different targets.
@@ -366,8 +371,10 @@ fn by_network<'a>(
     networks.into_iter().filter_map(|(name, (is_external, all))| is_external.then_some((name, all)))
 }
 
-/// Puts each member into the first swarm in which it can run next to all others. The result does not
-/// depend on the order of the members, so it is the same whichever stacks the user chooses.
+/// Divides stacks into groups that can run on one swarm together, and returns the indexes of each group's `members`.
+///
+/// Each goes into the first group in which it has the same inventory as all others and `can_meet` them. They are sorted
+/// first, so the result is the same whichever stacks the user chooses.
 fn swarms(
     members: &[NeighborCandidate],
     can_meet: impl Fn(usize, usize) -> bool,
@@ -375,22 +382,23 @@ fn swarms(
     let mut order: Vec<usize> = (0..members.len()).collect();
     // Place the strongest evidence first, so that a guess can't push a deployed stack out of its swarm. Within a
     // run, keep the order of the deploys.
-    order.sort_by_key(|at| {
-        let NeighborCandidate { home, routes, evidence, place, .. } = &members[*at];
+    order.sort_by_key(|index| {
+        let NeighborCandidate { home, routes, evidence, place, .. } = &members[*index];
         let in_run = routes.first().map(|it| (it.run.as_str(), it.position));
         let in_file = place.as_ref().map(|(file, line)| (file.as_str(), *line));
         (std::cmp::Reverse(*evidence), in_run.or(in_file), &home.files, &home.name)
     });
 
     let mut swarms = Vec::<Vec<usize>>::new();
+    // Stacks with the same number are always deployed together by one script, and need no comparison.
     let runs = plain_runs(members);
     for newcomer in order {
-        let can_run_beside = |at: &usize| {
-            runs[newcomer] == runs[*at]
-                || members[newcomer].home.nodes == members[*at].home.nodes
-                    && can_meet(newcomer, *at)
+        let can_run_beside = |index: &usize| {
+            runs[newcomer] == runs[*index]
+                || members[newcomer].home.nodes == members[*index].home.nodes
+                    && can_meet(newcomer, *index)
         };
-        match swarms.iter_mut().find(|all| all.iter().all(can_run_beside)) {
+        match swarms.iter_mut().find(|swarm_members| swarm_members.iter().all(can_run_beside)) {
             Some(swarm) => swarm.push(newcomer),
             None => swarms.push(vec![newcomer]),
         }

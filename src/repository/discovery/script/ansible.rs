@@ -107,6 +107,7 @@ pub(super) fn task(
         ..DeployMethod::with_tool(Tool::Ansible)
     };
 
+    // If Jinja decides the keys of an inline stack, only a part of it is known. `partial` has the reason.
     let is_templated = items.iter().any(|it| it.as_map().is_some() && has_generated_part(it));
     let partial =
         is_templated.then(|| format!("Ansible generates parts of the stack in `{playbook}`"));
@@ -148,6 +149,7 @@ pub(super) fn record_write(
     facts: &mut ScriptFacts,
 ) {
     let argument = |key: &str| raw_argument(key).map(|it| state.resolve(&it, &facts.budget));
+    // `ansible.builtin.copy` is the same as `copy`.
     let module = module.rsplit('.').next().unwrap_or_default();
     let Some(mut target) = argument("dest").or_else(|| argument("path")) else { return };
 
@@ -174,7 +176,8 @@ pub(super) fn record_write(
         if is_directory {
             target = format!("{}/{}", target.trim_end_matches('/'), path::name(&source));
         } else if uses_loop_item("dest") && source.starts_with(path::ROOTED) {
-            // Filters, which are not evaluated, reduce the path of a template to the name of its result.
+            // As in `dest: "/srv/{{ item | basename }}"` in a loop over files of the repository. Jinja filters are not
+            // evaluated, so assume that they reduce the path of a template to the name of its result.
             target = target.replace(&source, without_template_ending(path::name(&source)));
         }
 

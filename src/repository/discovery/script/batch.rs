@@ -24,7 +24,7 @@ pub(super) fn translate(script: &str) -> String {
             line_count += 1;
         }
 
-        translated.push_str(&translator.command(&command, 0));
+        translated.push_str(&translator.translate_command(&command, 0));
         translated.push_str(&"\n".repeat(line_count));
     }
     translated
@@ -50,14 +50,18 @@ fn split_word(text: &str) -> (&str, &str) {
 }
 
 /// Returns the text after a keyword in any letter case, if the text starts with it.
-fn after<'t>(text: &'t str, keyword: &str) -> Option<&'t str> {
+fn strip_keyword<'t>(text: &'t str, keyword: &str) -> Option<&'t str> {
     let (word, rest) = split_word(text);
     word.eq_ignore_ascii_case(keyword).then_some(rest)
 }
 
 impl Translator {
-    /// Translates one command. Labels and comments become the empty string.
-    fn command(&mut self, text: &str, depth: usize) -> String {
+    /// Translates one command of a Windows batch file into the POSIX shell, so that the shell interpreter can find its
+    /// deploys. For example, `cd /d stacks` becomes `cd stacks`. Labels and comments become the empty string.
+    ///
+    /// `depth` counts the commands on the same line that enclose this one, such as `if` and `for`, to limit the
+    /// recursion.
+    fn translate_command(&mut self, text: &str, depth: usize) -> String {
         let text = text.trim_start_matches([' ', '\t', '@']);
         if depth > MAX_DEPTH || text.starts_with(':') {
             return String::new();
@@ -66,7 +70,7 @@ impl Translator {
         // Batch ends every block with `)`, but the shell needs `fi` or `done`, depending on what opened it.
         if let Some(rest) = text.strip_prefix(')') {
             let closer = self.closers.pop().unwrap_or_default();
-            return match after(rest.trim_start(), "else") {
+            return match strip_keyword(rest.trim_start(), "else") {
                 Some(body) => format!("else {}", self.body(body, "fi", depth)),
                 None => closer.to_owned(),
             };
@@ -78,11 +82,11 @@ impl Translator {
             // Labels can be reached with `goto`, so `exit` does not end the script.
             "" | "rem" | "goto" | "exit" | "setlocal" | "endlocal" => String::new(),
             "set" => self.set(rest, depth),
-            "if" => self.condition(rest, depth),
-            "for" => self.each(rest, depth),
-            "call" => self.command(rest, depth + 1),
+            "if" => self.translate_if(rest, depth),
+            "for" => self.translate_for(rest, depth),
+            "call" => self.translate_command(rest, depth + 1),
             "cd" | "chdir" | "pushd" => {
-                format!("cd {}", self.words(after(rest, "/d").unwrap_or(rest)))
+                format!("cd {}", self.words(strip_keyword(rest, "/d").unwrap_or(rest)))
             }
             "type" => format!("cat {}", self.words(rest)),
             "docker" | "docker.exe" => format!("docker {}", self.words(rest)),
@@ -97,20 +101,20 @@ impl Translator {
             Some(inner) => {
                 let Some((first, rest)) = inner.split_once(')') else {
                     self.closers.push(closer);
-                    return self.command(inner, depth + 1);
+                    return self.translate_command(inner, depth + 1);
                 };
-                if let Some(other) = after(rest.trim_start(), "else") {
-                    let first = self.command(first, depth + 1);
+                if let Some(other) = strip_keyword(rest.trim_start(), "else") {
+                    let first = self.translate_command(first, depth + 1);
                     return format!("{first} ; else {}", self.body(other, closer, depth + 1));
                 }
                 first
             }
         };
-        format!("{} ; {closer}", self.command(command, depth + 1))
+        format!("{} ; {closer}", self.translate_command(command, depth + 1))
     }
 
     fn set(&mut self, text: &str, depth: usize) -> String {
-        let computed = after(text, "/p").or_else(|| after(text, "/a"));
+        let computed = strip_keyword(text, "/p").or_else(|| strip_keyword(text, "/a"));
         let text = computed.unwrap_or(text);
         let (assignment, rest) = match text.strip_prefix('"') {
             Some(quoted) => quoted.split_once('"').unwrap_or((quoted, "")),
@@ -127,14 +131,18 @@ impl Translator {
             None => self.words(&value.trim_end().replace('"', "")),
         };
         let name = self.spelling(name.trim());
-        let rest = self.command(rest.trim_start_matches([' ', '&']), depth + 1);
+        let rest = self.translate_command(rest.trim_start_matches([' ', '&']), depth + 1);
         format!("export {name}=\"{value}\" ; {rest}")
     }
 
-    /// Translates the text after `if`. Only a comparison with `==` is kept, and other conditions become unknown.
-    fn condition(&mut self, text: &str, depth: usize) -> String {
-        let text = after(text, "/i").unwrap_or(text);
-        let negated = after(text, "not");
+    /// Translates the text after the `if` of a batch file into the POSIX shell, including its body.
+    ///
+    /// `"%1"=="prod" …` becomes `if [ "${1}" = "prod" ] ; then …`. Any other kind of condition becomes the command
+    /// `unknown`, for which the interpreter follows both branches. `depth` limits the recursion.
+    fn translate_if(&mut self, text: &str, depth: usize) -> String {
+        // `/i` makes the comparison case-insensitive, which is not modeled.
+        let text = strip_keyword(text, "/i").unwrap_or(text);
+        let negated = strip_keyword(text, "not");
         let (first, rest) = split_word(negated.unwrap_or(text));
         let (second, after_second) = split_word(rest);
 
@@ -163,11 +171,11 @@ impl Translator {
         format!("if {condition} ; then {}", self.body(body, "fi", depth))
     }
 
-    fn each(&mut self, text: &str, depth: usize) -> String {
+    fn translate_for(&mut self, text: &str, depth: usize) -> String {
         let parts = text.split_once("%%").and_then(|(options, rest)| {
             let (_, from_list) = rest.split_once('(')?;
             let (list, body) = from_list.split_once(')')?;
-            Some((options, rest.chars().next()?, list, after(body.trim_start(), "do")?))
+            Some((options, rest.chars().next()?, list, strip_keyword(body.trim_start(), "do")?))
         });
         let Some((options, name, list, body)) = parts else { return String::new() };
 

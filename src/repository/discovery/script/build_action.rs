@@ -28,9 +28,10 @@ impl DockerBuildAction {
         }
     }
 
-    /// Records a step with these inputs, which runs once for each of `turns`.
+    /// Records the images of a GitHub step that uses `docker/build-push-action` or `docker/metadata-action`, so that
+    /// rules can link the image of a service to its Dockerfile, and know whether it is pushed.
     ///
-    /// A *turn* is the state for one row of the job's matrix.
+    /// `inputs` is the step's `with`. `turns` has the variables for each row of the job's matrix.
     pub(super) fn record(
         self,
         inputs: &Node,
@@ -38,7 +39,7 @@ impl DockerBuildAction {
         world: &DiscoveryFiles,
         facts: &mut ScriptFacts,
     ) {
-        // A checkout usually has the name of its repository.
+        // `${{ github.repository }}` is `OWNER/NAME`. A checkout usually has that name, and `*` stands for the owner.
         let name = world.tree.root.file_name().unwrap_or_default().to_string_lossy();
         let repository = [("github.repository".to_owned(), format!("*/{name}"))];
 

@@ -131,8 +131,11 @@ fn gathered(lines: &[&str]) -> (String, usize) {
     (filled(code), used)
 }
 
-/// Reads a command from a list of words, such as `["docker", "stack", "deploy", "-c", file, name]`.
-/// Also returns the number of lines that it takes.
+/// Turns a list of arguments in a program, such as Python's `["docker", "stack", "deploy", "-c", file, name]`, into a
+/// shell command. Items that are not string literals become placeholders for unknown values.
+///
+/// The first of `lines` must contain the quoted word `stack`. Returns the command, and the number of lines that the
+/// list takes.
 fn command_from_list(lines: &[&str]) -> (String, usize) {
     const MAX_LIST_LINES: usize = 30;
 
@@ -143,7 +146,7 @@ fn command_from_list(lines: &[&str]) -> (String, usize) {
     let mut words = Vec::new();
     let mut word = String::new();
     let mut quote = None;
-    let mut depth = 0_i32;
+    let mut bracket_depth = 0_i32;
     let mut line_count = 0;
     'lines: for line in lines.iter().take(MAX_LIST_LINES) {
         line_count += 1;
@@ -159,15 +162,15 @@ fn command_from_list(lines: &[&str]) -> (String, usize) {
                     quote = Some(character);
                 }
                 // An item without quotes is a variable or an expression.
-                (None, ',') if depth == 0 => {
+                (None, ',') if bracket_depth == 0 => {
                     let name = std::mem::take(&mut word);
                     if !name.trim().is_empty() {
                         words.push(placeholder::variable(name.trim(), None));
                     }
                 }
-                (None, '(' | '[') => depth += 1,
-                (None, ')' | ']') if depth == 0 => break 'lines,
-                (None, ')' | ']') => depth -= 1,
+                (None, '(' | '[') => bracket_depth += 1,
+                (None, ')' | ']') if bracket_depth == 0 => break 'lines,
+                (None, ')' | ']') => bracket_depth -= 1,
                 _ => word.push(character),
             }
         }

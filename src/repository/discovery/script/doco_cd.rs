@@ -52,11 +52,13 @@ fn deployments_with_lines(
     found
 }
 
-/// Records the deployments of a file, unless they are Compose projects.
+/// Records the stacks that a configuration of the GitOps tool doco-cd, such as `.doco-cd.yml`, deploys.
 fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
     let found = deployments_with_lines(world, &script.text, &facts.budget);
 
-    // doco-cd also serves plain Compose. On a swarm, every deployment is a stack.
+    // doco-cd also serves plain Compose, and its file does not say which applies. Skip it if some stack file looks like
+    // Compose and none looks like Swarm. `signs` counts hints such as `deploy.placement`, and a file that `is_unread`
+    // was not examined for them.
     let is_for_swarm =
         |file: &String| world.stack_file(file).is_some_and(|it| it.signs > 0 || it.is_unread);
     let is_for_compose = |file: &String| {
@@ -74,6 +76,7 @@ fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptF
         script.path.trim_start_matches(".doco-cd.").rsplit_once('.').map(|(target, _)| target);
     for (line, Deployment { name, files, mut state, prunes, directory }) in found {
         state.run_state.host = target.map(|it| format!("doco-cd/{it}"));
+        // The paths already start at the root of the repository.
         let file = |path: String| {
             StackFileArgument::File(ScriptPath { path, folders: vec![String::new()].into() })
         };
@@ -90,8 +93,10 @@ fn is_enabled(option: Option<&Node>) -> bool {
     option.is_some_and(|it| it.get("enabled").unwrap_or(it).as_bool() == Some(true))
 }
 
-/// Returns the deployment of one YAML document, or those that it has doco-cd discover.
+/// Returns the stacks that one YAML document of `.doco-cd.yml` deploys: the one in its `working_dir`, or with
+/// `auto_discovery`, one for each directory below that which has a stack file.
 fn deployments(world: &DiscoveryFiles, root: &Node, budget: &ScriptBudget) -> Vec<Deployment> {
+    // Such a document removes its stack, or takes the files from another repository.
     if is_enabled(root.get("destroy")) || root.get("repository_url").is_some() {
         return Vec::new();
     }
@@ -110,6 +115,7 @@ fn deployments(world: &DiscoveryFiles, root: &Node, budget: &ScriptBudget) -> Ve
     let depth = discovery.and_then(|it| it.get("depth")).and_then(scalar);
     let depth = depth.and_then(|it| it.parse().ok()).filter(|it| *it > 0).unwrap_or(usize::MAX);
     let prefix = if directory.is_empty() { String::new() } else { format!("{directory}/") };
+    // The scan of all stack files counts towards the work limit.
     if !budget.spend(world.stack_paths().len() * 16) {
         return Vec::new();
     }
@@ -119,6 +125,7 @@ fn deployments(world: &DiscoveryFiles, root: &Node, budget: &ScriptBudget) -> Ve
     let directories: BTreeSet<&str> = below.map(|it| path::folder(it)).collect();
 
     let found = directories.into_iter().filter_map(|child| match child {
+        // The root of the repository has no directory name to call the stack by, and no nested configuration.
         "" => deployment(world, &[root], child, name.clone(), budget),
         _ => discovered_deployment(world, root, child, budget),
     });
@@ -144,7 +151,11 @@ fn discovered_deployment(
     if is_enabled(nested.get("destroy")) { None } else { found }
 }
 
-/// Returns the deployment in a directory. Later `configs` override earlier ones.
+/// Returns the stack that doco-cd deploys from `directory`, with its files and variables, or `None` if none of its
+/// files exists.
+///
+/// `configs` are the YAML documents that apply: one from the `.doco-cd.yml` at the root, and possibly one from
+/// `directory`, which overrides it. Each item of a list is charged to `budget`, the work limit.
 fn deployment(
     world: &DiscoveryFiles,
     configs: &[&Node],
@@ -183,6 +194,7 @@ fn deployment(
         state.export(&entry.key.text, "");
     }
 
+    // doco-cd removes the services that are no longer in the files, unless this is turned off.
     let prunes = setting("remove_orphans").and_then(Node::as_bool) != Some(false);
     Some(Deployment { name, files, state, prunes, directory: directory.to_owned() })
 }

@@ -7,11 +7,15 @@ use crate::repository::discovery::script::{ScriptFile, may_write, mentions_deplo
 use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource};
 use crate::repository::discovery::shell::{ShellInterpreter, ShellState};
 
-/// Interprets the code blocks of a document in order. Each starts in the same directory.
+/// Records the deploy commands in the code blocks of a document, such as a README.
+///
+/// The blocks are interpreted in order. Each starts in the same directory, whatever an earlier one has changed to, but
+/// keeps the variables that earlier blocks export.
 pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
     let mut state = start(&script.path);
     let folders = state.folders.clone();
-    for (dialect, block) in blocks(&script.text) {
+    for (dialect, block) in code_blocks(&script.text) {
+        // Blocks in PowerShell or batch syntax are translated into the POSIX shell.
         let text = dialect.translate(block.iter().map(|(_, code)| code.clone() + "\n").collect());
         if !matters_to_deploy(world, &text) {
             continue;
@@ -26,14 +30,16 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
         };
         state.folders.clone_from(&folders);
         facts.begin_run(format!("{}:{}", script.path, place.lines[0]));
-        let after = ShellInterpreter::new(world, &place, facts).script(state.clone(), &text);
-        if !facts.budget.spend(after.iter().map(ShellState::size).sum::<usize>() / 4) {
+        let end_states = ShellInterpreter::new(world, &place, facts).script(state.clone(), &text);
+        // Stop once the work limit for the document is reached.
+        if !facts.budget.spend(end_states.iter().map(ShellState::size).sum::<usize>() / 4) {
             return;
         }
 
-        // The reader runs the next block in the same shell.
-        state.given.extend(after.iter().flat_map(|it| it.given.iter()));
-        if let Some(end) = after.first() {
+        // The reader runs the next block in the same shell. `given` has the names of the exported variables, and
+        // `others` says that there may be more.
+        state.given.extend(end_states.iter().flat_map(|it| it.given.iter()));
+        if let Some(end) = end_states.first() {
             state.keep_env_files_of(end);
             state.others |= end.others;
         }
@@ -52,20 +58,23 @@ fn matters_to_deploy(world: &DiscoveryFiles, code: &str) -> bool {
 /// A code block: its language, and its lines with their numbers.
 type Block = (Dialect, Vec<(usize, String)>);
 
-/// Returns the fenced and indented blocks, and the inline code that mentions a deploy.
-fn blocks(text: &str) -> Vec<Block> {
+/// Returns the code in a Markdown text: fenced and indented blocks, and inline code that mentions a deploy. Each block
+/// has its shell dialect, and its lines with their one-based numbers.
+///
+/// Prompts such as `$ ` are removed, and blanks such as `<stack-name>` become placeholders for unknown values.
+fn code_blocks(text: &str) -> Vec<Block> {
     let mut blocks: Vec<Block> = Vec::new();
     let mut dialect = Dialect::Posix;
     let mut is_fenced = false;
     // Whether the next line of code continues the last block.
-    let mut is_open = false;
+    let mut continues_block = false;
 
     for (line, number) in text.lines().zip(1..) {
         let trimmed = line.trim_start();
         if let Some(language) = fence_language(trimmed) {
             is_fenced = !is_fenced;
             dialect = Dialect::from_name(language);
-            is_open = false;
+            continues_block = false;
             continue;
         }
 
@@ -73,17 +82,17 @@ fn blocks(text: &str) -> Vec<Block> {
         let code = if is_in_block {
             Some(trimmed.trim_start_matches("$ ").trim_start_matches("> "))
         } else {
-            is_open = false;
+            continues_block = false;
             line.split('`').skip(1).find(|it| mentions_deploy(it))
         };
         let Some(code) = code else { continue };
 
         let entry = (number, placeholders(code));
         match blocks.last_mut() {
-            Some((_, block)) if is_open => block.push(entry),
+            Some((_, block)) if continues_block => block.push(entry),
             _ => blocks.push((dialect, vec![entry])),
         }
-        is_open = is_in_block;
+        continues_block = is_in_block;
     }
     blocks
 }

@@ -37,35 +37,37 @@ struct Recipe<'t> {
     body: Vec<(usize, &'t str)>,
 }
 
-/// Follows each recipe, with its dependencies, as a run of its own.
+/// Records the deploys in a justfile. A user can start any recipe, so each is interpreted as if by `just RECIPE`: its
+/// dependencies first, and then its own commands.
 pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
     let justfile = parse(&script.text);
     let budget = facts.budget.clone();
     let directory = path::folder(&script.path);
     let mut scope =
         Scope { justfile: &justfile, directory, parameters: BTreeMap::new(), budget: &budget };
-    let base = scope.state(world, &script.path);
+    let base = scope.initial_state(world, &script.path);
 
     for goal in &justfile.recipes {
-        let mut order = Vec::new();
-        justfile.add_in_order(goal, &mut Vec::new(), &mut order, &budget);
+        let mut recipes_in_order = Vec::new();
+        justfile.add_in_order(goal, &mut Vec::new(), &mut recipes_in_order, &budget);
         facts.begin_run(format!("{} {}", script.path, goal.name));
 
-        // Recipes run in separate shells, so no variable passes between them. Only the trail does, which has
-        // effects such as a `docker stack rm`.
-        let mut trail = base.run_state.clone();
-        for recipe in order {
-            // A deploy in a dependency counts as reached by a call.
+        // Recipes run in separate shells, so no variable passes between them. Only effects such as a `docker stack rm`
+        // do.
+        let mut run_state = base.run_state.clone();
+        for recipe in recipes_in_order {
+            // A deploy in a dependency is marked as called, so that it can replace the one that is found when that
+            // recipe is interpreted by itself.
             if recipe.name != goal.name {
                 facts.calls.push(recipe.name.to_owned());
             }
 
             let mut state = base.clone();
             scope.bind_parameters(recipe, &mut state);
-            state.run_state = trail;
+            state.run_state = run_state;
             scope.run_body(world, &script.path, recipe, &mut state, facts);
 
-            trail = state.run_state;
+            run_state = state.run_state;
             facts.calls.clear();
         }
     }
@@ -110,6 +112,7 @@ fn parse(text: &str) -> Justfile<'_> {
     let mut justfile = Justfile::default();
     let mut is_in_recipe = false;
     for (index, line) in text.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
+        // An indented line belongs to the body of the recipe above it.
         if line.starts_with([' ', '\t']) {
             if is_in_recipe && let Some(recipe) = justfile.recipes.last_mut() {
                 recipe.body.push((index + 1, line.trim()));
@@ -120,6 +123,7 @@ fn parse(text: &str) -> Justfile<'_> {
         // The line is `name parameters: dependencies`, `[export] name := value` or `set name [:= value]`.
         let line = split_unquoted(line, "#")[0].trim_end();
         let parts = split_unquoted(line, ":");
+        // Splitting at `:` cuts `:=` in two, so the second part of an assignment starts with `=`.
         let is_assignment = parts.get(1).is_some_and(|it| it.starts_with('='));
         let value = is_assignment.then(|| line[parts[0].len() + ":=".len()..].trim());
         let mut words = split_unquoted(parts[0], " ");
@@ -217,25 +221,32 @@ impl<'s> Scope<'s> {
         }
     }
 
-    /// Returns the state in which recipes start.
-    fn state(&self, world: &DiscoveryFiles, path: &str) -> ShellState {
+    /// Returns the shell state in which the recipes of the justfile at `path` start: their working directory, and the
+    /// variables that just exports to them.
+    ///
+    /// Those come from an env file, as after `set dotenv-load`, and from assignments such as `export TAG := "1"`.
+    fn initial_state(&self, world: &DiscoveryFiles, path: &str) -> ShellState {
         let settings = &self.justfile.settings;
         let is_on = |name: &str| settings.get(name) == Some(&"true");
-        let text = |name: &str| {
+        // This gives `None` if the setting is absent, or its value is not known.
+        let setting_text = |name: &str| {
             placeholder::settled(&self.evaluate(settings.get(name)?, 0)).map(Into::<String>::into)
         };
 
         let mut state = start(path);
-        if let Some(directory) = text("working-directory") {
+        if let Some(directory) = setting_text("working-directory") {
+            // `folders` has the possible working directories, the most likely first.
             state.folders.insert(0, path::join(self.directory, &directory));
         }
 
+        // Naming an env file turns loading on too.
         let is_loaded = is_on("dotenv-load") || is_on("dotenv-required");
-        let name = text("dotenv-path").or_else(|| text("dotenv-filename"));
+        let name = setting_text("dotenv-path").or_else(|| setting_text("dotenv-filename"));
         if let Some(name) = name.or_else(|| is_loaded.then(|| ".env".to_owned())) {
             let mut candidates = state.folders.iter().map(|it| path::join(it, &name));
             match candidates.find(|it| world.has_file(it)) {
                 Some(file) => state.read_env_file(world, &file, EnvFileSyntax::Dotenv, self.budget),
+                // The file may exist at the deploy, and then set any variable.
                 None => state.miss_env_file(&name),
             }
         }

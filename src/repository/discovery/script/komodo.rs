@@ -144,9 +144,13 @@ impl Config {
     }
 }
 
-/// Records a deploy for each stack that names a swarm. One that names a server is started with Compose.
+/// Records the stacks in a TOML resource file of the deploy tool Komodo.
+///
+/// A `[[stack]]` with `swarm` is a deploy. One with `server` runs with Compose on that machine, so its files are only
+/// recorded as started by Compose.
 fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
     let Ok(resources) = toml::from_str::<Resources>(&script.text) else {
+        // An invalid file is worth reporting only if it might deploy to a swarm.
         if script.text.contains("swarm") {
             facts.unreadable.push(script.path.clone());
         }
@@ -175,7 +179,7 @@ fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptF
         method.flags = config.flags();
         if let Some(destroy) = config.destroy_before_deploy.filter(|it| *it.get_ref()) {
             let line = lines.line_of(destroy.span().start) + 1;
-            // Komodo decides when the deploy starts.
+            // The stack is removed first. Komodo decides when the deploy starts, so it counts as waiting for that.
             method.removal = Some(StackRemoval { path: script.path.clone(), line, waits: true });
         }
 

@@ -143,9 +143,14 @@ fn tool_reader(path: &str, kind: ScriptFormat, text: &str) -> Option<&'static To
     readers.iter().find(|it| (it.recognizes)(path, text))
 }
 
-/// Fills the empty `facts` with those of one file, within their budget.
+/// Records the deploys and related commands of one file in `facts`, which must start empty.
+///
+/// The configuration of a deploy tool, such as Komodo, has a reader of its own. Any other file is read according to its
+/// format. If the work limit, `facts.budget`, is exceeded, only simple deploy commands are added, and the script is
+/// reported as not fully read.
 pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
     facts.begin_run(script.path.clone());
+    // The commands in documentation are weaker evidence than those of a script.
     facts.is_example = script.kind == ScriptFormat::Document;
 
     if script.text.len() > budget::MAX_SCRIPT {
@@ -175,6 +180,7 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
     // The part that was not followed may log in or export variables, so neither is known for certain.
     if facts.budget.is_exceeded() {
         facts.logins.clear();
+        // `others` says that the environment may have variables whose names we do not know.
         facts.deploys.iter_mut().for_each(|it| it.others = true);
         find_plain_deploys(world, script, facts);
         if script.kind != ScriptFormat::Document && mentions_deploy(&script.text) {
@@ -193,6 +199,7 @@ fn find_plain_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut S
     const MAX_COMMANDS: usize = 100;
 
     facts.budget.renew();
+    // An auxiliary script, one that is thought to deploy nothing, would be followed with less care.
     facts.is_auxiliary = false;
     let earlier_count = facts.deploys.len();
     let mut state = start(&script.path);

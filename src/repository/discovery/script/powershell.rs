@@ -95,7 +95,10 @@ impl<'t> Lexer<'t> {
         self.advance(self.rest.find(|it| !keep(it)).unwrap_or(self.rest.len()))
     }
 
-    /// Reads tokens up to and including a closing bracket, or to the end.
+    /// Reads PowerShell tokens up to the next unmatched `)` or `}`, which is consumed, or to the end of the text.
+    ///
+    /// `token` calls this again for the inside of each bracket, so the result is a tree. At `MAX_DEPTH`, nothing is
+    /// read, which limits the recursion.
     fn tokens(&mut self) -> Vec<Token> {
         let mut tokens: Vec<Token> = Vec::new();
         if self.depth >= MAX_DEPTH {
@@ -110,9 +113,10 @@ impl<'t> Lexer<'t> {
             }
 
             let line = self.line;
+            // There is no token for text such as a comment.
             let Some(kind) = self.token() else { continue };
 
-            // A line continues after a pipe or a comma.
+            // `Kind::End` ends a statement, but a line break after a pipe or a comma does not.
             let continues =
                 matches!(tokens.last().map(|it| &it.kind), Some(Kind::Pipe | Kind::Comma));
             if !(continues && matches!(kind, Kind::End)) {
@@ -192,7 +196,10 @@ impl<'t> Lexer<'t> {
         (if is_exported { name.to_owned() } else { name.to_ascii_lowercase() }, is_exported)
     }
 
-    /// Reads a word, and returns it with the quotes and variables of the shell.
+    /// Reads one PowerShell word, and returns it in the syntax of the POSIX shell, for the shell interpreter. For
+    /// example, `"stacks\$env:NAME.yml"` becomes `"stacks/${NAME}.yml"`.
+    ///
+    /// Both kinds of quotes become double quotes, with escapes for what single quotes kept literal.
     fn word(&mut self) -> String {
         // Splatting passes the elements of an array, as a variable without quotes does in the shell.
         let mut word = if self.eat("@") { self.variable(false) } else { String::new() };
@@ -215,7 +222,9 @@ impl<'t> Lexer<'t> {
                     word.push('"');
                 }
                 (None | Some('"'), '$') => word.push_str(&self.variable(quote.is_some())),
+                // The backtick is PowerShell's escape character.
                 (None | Some('"'), '`') => push_literal(&mut word, self.next().unwrap_or(' ')),
+                // The `&` of `2>&1` must not end the word.
                 (None, '>') if self.eat("&1") => word.push_str(">&1"),
                 _ => push_literal(&mut word, character),
             }
@@ -223,7 +232,10 @@ impl<'t> Lexer<'t> {
         if quote.is_some() { word + "\"" } else { word }
     }
 
-    /// Reads the variable or subexpression after `$`. In a string, a dot does not access a property.
+    /// Reads the PowerShell variable or `(…)` after a `$`, and returns its equivalent in the POSIX shell.
+    ///
+    /// Properties of files are translated too, because loops use them to name stacks: `$file.Name` becomes
+    /// `$(basename ${file})`. If the variable `is_quoted`, as in `"$name.yml"`, a dot is plain text instead.
     fn variable(&mut self, is_quoted: bool) -> String {
         if self.eat("(") {
             return value(&self.tokens()).join(" ");
@@ -231,6 +243,7 @@ impl<'t> Lexer<'t> {
 
         let (name, _) = self.name();
         let name = match name.as_str() {
+            // A lone `$` is literal.
             "" => return "\\$".to_owned(),
             "psscriptroot" => return "$(dirname $0)".to_owned(),
             "pwd" => "PWD",
@@ -360,10 +373,13 @@ impl Writer {
         }
     }
 
-    /// Translates a statement with a block. Each block starts with `true`, because the shell has no empty ones.
+    /// Writes the shell equivalent of a PowerShell statement with a block, such as `foreach ($f in $files) { … }`.
+    ///
+    /// `head` has the tokens before the block, and `keyword` is the first of them in lower case. The result goes on the
+    /// same `line` as in the original. Each block starts with `true`, because the shell has no empty ones.
     fn compound(&mut self, line: usize, keyword: &str, head: &[Token], block: &[Token]) {
-        let inner = head.iter().find_map(|token| match &token.kind {
-            Kind::Parentheses(inner) => Some(&inner[..]),
+        let in_parentheses = head.iter().find_map(|token| match &token.kind {
+            Kind::Parentheses(in_parentheses) => Some(&in_parentheses[..]),
             _ => None,
         });
         let is_piped_loop = head.last().is_some_and(|it| it.is("foreach-object") || it.is("%"));
@@ -372,7 +388,7 @@ impl Writer {
             (format!("for {name} in {} ; do true", value(list).join(" ")), "done")
         };
 
-        let (start, end) = match (keyword, inner) {
+        let (start, end) = match (keyword, in_parentheses) {
             // `foreach ($file in $files) { … }`
             ("foreach", Some([name, _, list @ ..])) => for_loop(name.word().unwrap_or("_"), list),
             // `$files | ForEach-Object { … }`, in which the item is `$_`.

@@ -26,11 +26,12 @@ pub(super) fn own_path(uses: &str) -> Option<&str> {
     OWN_REPOSITORY.iter().find_map(|it| uses.strip_prefix(it))
 }
 
-/// Returns `start` with the inputs of each call of the workflow `root`, or with their defaults if nothing calls it.
-/// `chain` has the paths of the workflows that it calls in turn, followed by its own.
+/// Returns the states in which a reusable GitHub workflow or a composite action starts: one for each call of it in the
+/// repository, with that call's inputs. If nothing calls it, the defaults apply. Any other file just gets `start`.
 ///
-/// A reusable workflow may deploy `${{ inputs.file }}`, so only the `with` of its callers shows which files are
-/// stacks.
+/// Such a workflow may deploy `${{ inputs.file }}`, so only the `with` of its callers shows which files are stacks.
+///
+/// `root` is its YAML. `chain` ends with its path, after those of the workflows that the recursion came from.
 pub(super) fn with_inputs(
     world: &DiscoveryFiles,
     chain: &[&str],
@@ -61,6 +62,8 @@ pub(super) fn with_inputs(
         let caller_states =
             with_inputs(world, &[chain, &[file.as_str()]].concat(), &caller, start, budget);
 
+        // `levels` has the mappings that enclose one call, ending with the one that has `uses`. A *turn* is the state
+        // for one row of their matrix.
         for levels in calls(&caller, uses_path) {
             let passed_inputs = levels.last().and_then(|it| it.get("with"));
             let turns =

@@ -39,9 +39,12 @@ pub(super) struct CommandScope {
 }
 
 impl CommandScope {
-    /// Applies the entries of a mapping that affect the commands next to and below them.
+    /// Applies the entries of a YAML mapping, such as a CI job or an Ansible task, that affect the commands in it.
+    /// Examples are `env`, `working-directory`, `strategy.matrix` and `hosts`.
+    ///
+    /// It stops early once the work limit, `budget`, is reached.
     pub(super) fn enter(&mut self, map: &Map, world: &DiscoveryFiles, budget: &ScriptBudget) {
-        // `env` can use `vars`, and takes precedence over `dotenv`.
+        // In a Taskfile, `env` can use `vars`, and takes precedence over `dotenv`, so those two are applied first.
         let rank = |entry: &&Entry| match entry.key.text.as_str() {
             "vars" => 0,
             "dotenv" => 1,
@@ -61,12 +64,17 @@ impl CommandScope {
 
             // A job can have `environment: prod` or `environment: {name: prod}`.
             if let Some(text) = scalar(entry.node.get("name").unwrap_or(&entry.node)) {
-                self.enter_trail(&entry.key.text, replace_template_expressions(&text), map);
+                self.record_target_or_condition(
+                    &entry.key.text,
+                    replace_template_expressions(&text),
+                    map,
+                );
             }
+            // `has_final_values` holds in Taskfiles and playbooks, but not in CI pipelines.
             if entry.key.text == "dotenv" && self.has_final_values {
                 self.read_dotenv(&entry.node, world, budget);
             } else if entry.key.text == "with_fileglob" {
-                self.choose_files(&entry.node, world, budget);
+                self.add_fileglob_loop(&entry.node, world, budget);
             } else {
                 apply_scope_entry(&entry.key.text, &entry.node, self, budget);
             }
@@ -74,7 +82,7 @@ impl CommandScope {
     }
 
     /// Applies an entry of `map` that says where or under which condition its commands run.
-    fn enter_trail(&mut self, key: &str, value: String, map: &Map) {
+    fn record_target_or_condition(&mut self, key: &str, value: String, map: &Map) {
         let has = |keys: &[&str]| keys.iter().any(|it| map.get(it).is_some());
         match key {
             "environment" if has(&["steps", "script", "uses"]) => {
@@ -123,7 +131,10 @@ impl CommandScope {
         }
     }
 
-    /// Applies what a step has written to `$GITHUB_ENV`. It `is_certain` if no condition decides that.
+    /// Gives the later steps of a GitHub job the variables that a step has `written` to `$GITHUB_ENV`.
+    ///
+    /// `is_certain` means that the write always happens. Otherwise the variables count as exported, but their exact
+    /// values are unknown.
     pub(super) fn receive(
         &mut self,
         written: &ProgramOutput,
@@ -131,6 +142,7 @@ impl CommandScope {
         world: &DiscoveryFiles,
         budget: &ScriptBudget,
     ) {
+        // First mark as unknown what is set in a form that we do not read, such as `NAME<<EOF`.
         unknown_variables(written).apply(&mut self.state);
 
         // Text that the step prints itself, as in `echo "TAG=1" >> "$GITHUB_ENV"`.
@@ -145,6 +157,7 @@ impl CommandScope {
 
         // A filter may remove the quotes, which GitHub would keep.
         let syntax = if written.is_changed { EnvFileSyntax::Dotenv } else { EnvFileSyntax::Lines };
+        // The values of a file stay known only if it passes through no other programs than these.
         let mut programs = written.processing.filters.iter().filter_map(|it| it.first());
         let is_certain = is_certain
             && programs.all(|it| matches!(it.as_str(), "sed" | "xargs") || only_reads(it, &[""]));
@@ -216,9 +229,16 @@ impl CommandScope {
         }
     }
 
-    /// Adds a loop over the files of Ansible's `with_fileglob`.
-    fn choose_files(&mut self, patterns: &Node, world: &DiscoveryFiles, budget: &ScriptBudget) {
+    /// Makes the commands of an Ansible task repeat for each file that its `with_fileglob` matches, with the path in
+    /// `{{ item }}`. For example, a task can deploy each of `stacks/*.yml` in this way.
+    fn add_fileglob_loop(
+        &mut self,
+        patterns: &Node,
+        world: &DiscoveryFiles,
+        budget: &ScriptBudget,
+    ) {
         let patterns = patterns.as_list().unwrap_or(std::slice::from_ref(patterns)).iter();
+        // Ansible looks in the directory `files` first.
         let folders: Vec<String> = self
             .state
             .folders
@@ -237,11 +257,12 @@ impl CommandScope {
             )
         });
 
+        // The iterations are stored like the rows of a CI matrix. `TURNS` limits their number.
         let rows = files.take(TURNS).map(|it| MatrixRow {
             values: [("item".to_owned(), path::rooted(&it.path))].into(),
             ..MatrixRow::default()
         });
-        choose(rows.collect(), self);
+        add_loop_rows(rows.collect(), self);
     }
 }
 
@@ -272,10 +293,14 @@ pub(super) fn exact(node: &Node) -> Option<String> {
     is_plain.then(|| replace_template_expressions(&text)).filter(|it| !it.contains(path::ROOTED))
 }
 
-/// Applies one entry that sets variables, the directory, the shell or a loop.
+/// Updates `scope` for one YAML entry that sets the variables, the directory, the shell or a loop for nearby commands,
+/// such as `working-directory: deploy`. Other keys are ignored.
+///
+/// CI systems, Ansible and Task share this function, so each arm lists their different names for one thing.
 fn apply_scope_entry(key: &str, node: &Node, scope: &mut CommandScope, budget: &ScriptBudget) {
     match key {
         "env" | "environment" | "variables" | "secrets" => {
+            // The values under `secrets` only name a secret, so they are not the values of the variables.
             scope.set_variables(node, key == "secrets", budget);
         }
         "vars" => set_template_variables(node, &mut scope.state),
@@ -292,6 +317,7 @@ fn apply_scope_entry(key: &str, node: &Node, scope: &mut CommandScope, budget: &
                 }
             }
         }
+        // PowerShell is the default shell on GitHub's Windows runners.
         "runs-on" if node.as_text().is_some_and(|it| it.starts_with("windows")) => {
             scope.dialect = Dialect::PowerShell;
         }
@@ -301,14 +327,16 @@ fn apply_scope_entry(key: &str, node: &Node, scope: &mut CommandScope, budget: &
                 scope.dialect = Dialect::from_name(shell);
             }
         }
-        "strategy" => choose(node.get("matrix").map(matrix::rows).unwrap_or_default(), scope),
+        "strategy" => {
+            add_loop_rows(node.get("matrix").map(matrix::rows).unwrap_or_default(), scope);
+        }
         "loop" | "with_items" | "with_list" => {
             let items = node.as_list().unwrap_or_default().iter().take(TURNS);
             let rows = items.map(|it| MatrixRow {
                 values: matrix::flatten("item", it),
                 ..MatrixRow::default()
             });
-            choose(rows.collect(), scope);
+            add_loop_rows(rows.collect(), scope);
         }
         _ => {}
     }
@@ -323,7 +351,7 @@ fn set_template_variables(vars: &Node, state: &mut ShellState) {
     }
 }
 
-fn choose(rows: Vec<MatrixRow>, scope: &mut CommandScope) {
+fn add_loop_rows(rows: Vec<MatrixRow>, scope: &mut CommandScope) {
     if !rows.is_empty() {
         scope.choices.push(rows.into());
     }

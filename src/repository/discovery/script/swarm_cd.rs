@@ -24,11 +24,15 @@ fn stacks(root: &Node) -> impl Iterator<Item = &Entry> {
     entries.filter(|it| it.node.get("repo").is_some() && it.node.get("compose_file").is_some())
 }
 
-/// Records a deploy for each stack. With a `values_file`, its `compose_file` is a template.
+/// Records a deploy for each stack in the configuration of the GitOps tool swarm-cd, such as `stacks.yaml`.
+///
+/// If an entry has a `values_file`, its `compose_file` is a Go template. That is rendered here only to see whether it
+/// can be checked.
 fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
     let root = yaml::parse(SourceId::default(), &script.text).root;
     let lines = source::Source::new("", script.text.as_str());
     let state = start(&script.path);
+    // Unless `auto_rotate` is off, swarm-cd adds a hash to the names of configs and secrets.
     let keeps_names = !rotates(world, &script.path);
 
     for stack in stacks(&root) {
@@ -39,7 +43,8 @@ fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptF
         let locate = |file| world.find(&state.folders, file, SearchAmong::Files).into_iter().next();
 
         let mut method = DeployMethod { keeps_names, ..DeployMethod::with_tool(Tool::SwarmCd) };
-        let mut wanted = StackFileArgument::File(state.source(file));
+        let mut stack_file = StackFileArgument::File(state.source(file));
+        // The reason why only a part of the stack is known, if that is so.
         let mut partial = None;
         if let Some(values_file) = text("values_file")
             && let Some(file) = locate(file).map(|it| it.path)
@@ -57,13 +62,14 @@ fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptF
                 partial = (!rendered.is_complete)
                     .then(|| format!("`{file}` is a template that cannot be evaluated completely"));
                 method.values_file = Some(values_file);
-                wanted = StackFileArgument::Exact(file);
+                // `Exact` accepts the template although it does not look like a stack file.
+                stack_file = StackFileArgument::Exact(file);
             }
         }
 
         let place = ScriptSource::line_of(&script.path, line + 1);
         let name = Some(stack.key.text.clone());
-        if let Some(deploy) = facts.deploy(&place, 0, &state, name, vec![wanted], method) {
+        if let Some(deploy) = facts.deploy(&place, 0, &state, name, vec![stack_file], method) {
             deploy.partial = partial;
         }
     }

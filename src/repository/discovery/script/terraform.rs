@@ -87,7 +87,10 @@ fn with_values(
     text
 }
 
-/// Reads one `portainer_stack`. `values` has the variables of its module.
+/// Records the deploy of one Terraform `resource "portainer_stack"`, whose text is `block`. `values` has the known
+/// variables of its module.
+///
+/// A `standalone` stack runs with Compose, so its file is only recorded as started by Compose.
 fn portainer_stack(
     block: &str,
     values: &BTreeMap<String, String>,
@@ -106,6 +109,7 @@ fn portainer_stack(
         _ => return,
     }
 
+    // The variables that Portainer passes are not read, so any variable may be set.
     state.others = true;
     state.run_state.host = text("endpoint_id").map(|it| format!("portainer/{it}"));
     let mut method = DeployMethod::with_tool(Tool::Portainer);
@@ -115,7 +119,8 @@ fn portainer_stack(
 
     let is_template =
         arguments.get("stack_file_content").is_some_and(|it| it.starts_with("templatefile"));
-    let wanted = if is_template {
+    // `templatefile(…)` changes the file on its way, so it is recorded like a filter in a pipeline.
+    let stack_file = if is_template {
         let mut output =
             ProgramOutput { sources: vec![state.source(&file)], ..ProgramOutput::default() };
         output.processing.filters.push(vec!["templatefile".to_owned()]);
@@ -126,7 +131,7 @@ fn portainer_stack(
 
     // Terraform applies all files of a module together.
     facts.run = format!("{}/", path::folder(&place.path));
-    facts.deploy(place, 0, &state, name, vec![wanted], method);
+    facts.deploy(place, 0, &state, name, vec![stack_file], method);
 }
 
 /// Adds the assignments `name = "value"` and the defaults of `variable` blocks to `values`.

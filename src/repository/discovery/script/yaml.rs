@@ -60,7 +60,9 @@ pub(super) const KEYS: [&str; 12] = [
     "deployment_file",
 ];
 
-/// Reads a workflow, a playbook or a Taskfile, once for each set of inputs with which it is called.
+/// Records the deploys in a YAML file such as a CI workflow, an Ansible playbook or a Taskfile.
+///
+/// A reusable workflow is read once for each set of inputs with which it is called, since they can select the stack.
 pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
     let mut sources = Sources::default();
     let document = yaml::parse(sources.add(&script.path, &script.text), &script.text);
@@ -79,7 +81,8 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
     }
 
     let is_taskfile = path::name(&script.path).to_ascii_lowercase().starts_with("taskfile");
-    // A list at the top level is taken for a playbook or its tasks.
+    // In a Taskfile or a playbook, variables have the values that the file gives them, while in a pipeline only literal
+    // values are known. A list at the top level is taken for a playbook or its tasks.
     let has_final_values = is_taskfile || document.root.as_list().is_some();
     let states = with_inputs(world, &[script.path.as_str()], &document.root, &state, &facts.budget);
 
@@ -219,7 +222,7 @@ impl<'r, 't> Reader<'r, 't> {
                     self.script(&items.iter().collect::<Vec<_>>(), scope);
                 }
             }
-            Value::Map(map) => self.map(map, scope, key),
+            Value::Map(map) => self.read_mapping(map, scope, key),
             _ => {}
         }
     }
@@ -265,35 +268,42 @@ impl<'r, 't> Reader<'r, 't> {
         }
     }
 
-    /// Reads the mapping under the key `name`. It can be a task of Ansible, a step with an action, or a listed stack.
-    fn map(&mut self, map: &Map, outer: &CommandScope, name: &str) {
+    /// Looks for deploys and related commands in a YAML mapping, and then in its children. `name` is the key above it,
+    /// and `outer` has the variables and directories of the enclosing mappings.
+    ///
+    /// The file's schema is not known, so the mapping is tried as each thing that it could be: an Ansible task, a CI
+    /// step that `uses` an action, or an entry in a list of stacks.
+    fn read_mapping(&mut self, map: &Map, outer: &CommandScope, name: &str) {
         let mut scope = outer.clone();
         scope.enter(map, self.world, &self.facts.budget);
 
+        // Ansible's module can have a prefix, as in `community.docker.docker_stack`.
         if let Some(index) = map.entries.iter().position(|it| it.key.text.ends_with("docker_stack"))
         {
-            self.module(index, &map.entries[index].node, &scope);
+            self.read_docker_stack_task(index, &map.entries[index].node, &scope);
             return;
         }
 
         let action = map.get("uses").and_then(Node::as_text).unwrap_or_default().to_lowercase();
         self.record_login(&action, map.get("with"), &scope);
         if let Some(inputs) = map.get("with")
-            && self.action(&action, inputs, &scope)
+            && self.read_action(&action, inputs, &scope)
         {
             return;
         }
+        // The name of the action says that it deploys, but no known input names the file. Record a deploy without
+        // files.
         if let Some(uses) = map.get("uses")
             && deploys_unnamed_file(&action, map.get("with"))
         {
-            self.entry(uses, &scope, None, "", &DeployMethod::default());
+            self.record_deploy(uses, &scope, None, "", &DeployMethod::default());
         }
 
         self.record_step(map, &action, name, &scope);
         self.record_module_writes(map, name, &scope);
         self.record_module_object(map, name, &scope);
-        self.listed(map, &scope, name);
-        self.children(map, &scope, name);
+        self.read_listed_stack(map, &scope, name);
+        self.read_children(map, &scope, name);
     }
 
     /// Records the network, secret or config that an Ansible module creates.
@@ -328,8 +338,12 @@ impl<'r, 't> Reader<'r, 't> {
         }
     }
 
-    /// Reads the entries of the mapping under the key `name`. Each job starts a run.
-    fn children(&mut self, map: &Map, scope: &CommandScope, name: &str) {
+    /// Looks for deploys in each entry of a YAML mapping, such as a workflow's `jobs`. `name` is the key above the
+    /// mapping.
+    ///
+    /// Each job starts a new *run*: a sequence of commands in which earlier effects, such as `docker stack rm`, carry
+    /// over to later steps.
+    fn read_children(&mut self, map: &Map, scope: &CommandScope, name: &str) {
         // CI systems run `before_script` and `script` in the same shell.
         let list = |key: &str| map.get(key).and_then(Node::as_list);
         let joined = list("before_script").zip(list("script"));
@@ -343,7 +357,8 @@ impl<'r, 't> Reader<'r, 't> {
                 continue;
             }
 
-            // A job is at the top level, or directly under `jobs` or the `tasks` of a Taskfile.
+            // A job is at the top level, or directly under `jobs` or the `tasks` of a Taskfile. `route` has an index
+            // for each level from the root to this mapping.
             if self.route.is_empty() || self.route.len() == 1 && matches!(name, "jobs" | "tasks") {
                 self.facts.begin_run(format!("{} {key}", self.path));
                 self.trail = RunState::default();
@@ -352,7 +367,8 @@ impl<'r, 't> Reader<'r, 't> {
                 Some(command)
                     if command.contains('\n') && ansible::runs_without_shell(name, key) =>
                 {
-                    // Without a shell, a line break only separates arguments, so all lines are one command.
+                    // Ansible's `command` uses no shell. A line break only separates arguments, so all lines are one
+                    // command.
                     let mut joined = entry.node.clone();
                     joined.value = Value::Text(command.replace("\\\n", " ").replace('\n', " "));
                     self.child(index, &joined, scope, key);
@@ -362,23 +378,27 @@ impl<'r, 't> Reader<'r, 't> {
         }
     }
 
-    /// Interprets the strings in `nodes` as consecutive lines of one shell script.
+    /// Interprets the strings in `nodes`, such as the items of a CI job's `script`, as consecutive lines of one shell
+    /// script, and records its deploys. A script that has nothing to do with a deploy is skipped.
     fn script(&mut self, nodes: &[&Node], scope: &CommandScope) {
         let mut strings: Vec<(&Node, &str)> = Vec::new();
         for node in nodes {
-            flat(node, &mut strings);
+            collect_strings(node, &mut strings);
         }
         if !strings.iter().any(|(_, code)| code.contains("docker") || self.matters(code)) {
             return;
         }
 
-        // The lines can come from several files. The place is in the one that deploys.
-        let main = strings.iter().find(|(_, code)| mentions_deploy(code)).or(strings.last());
-        let path = match main {
+        // With GitLab's `include`, the lines can come from several files. Attribute the script to the one that deploys.
+        let deploying_line =
+            strings.iter().find(|(_, code)| mentions_deploy(code)).or(strings.last());
+        let path = match deploying_line {
             Some((node, _)) => self.sources.get(node.span().source).name.clone(),
             None => self.path.to_owned(),
         };
 
+        // Join the lines, and keep the number that each has in its file. Expressions such as `${{ matrix.stack }}`
+        // become placeholders.
         let mut text = String::new();
         let mut lines = Vec::new();
         for (node, code) in strings {
@@ -435,7 +455,7 @@ impl<'r, 't> Reader<'r, 't> {
     }
 
     /// Reads the arguments of `docker_stack`, which are the entry at `index` of the current task.
-    fn module(&mut self, index: usize, arguments: &Node, scope: &CommandScope) {
+    fn read_docker_stack_task(&mut self, index: usize, arguments: &Node, scope: &CommandScope) {
         let route = [&self.route[..], &[index]].concat();
         let place = ScriptSource::line_of(self.path, self.line(arguments));
         self.steps += 1;
@@ -546,7 +566,7 @@ impl<'r, 't> Reader<'r, 't> {
     ///
     /// Many actions deploy stacks, so they are recognized by a word in their name and an input that names the
     /// files.
-    fn action(&mut self, action: &str, inputs: &Node, scope: &CommandScope) -> bool {
+    fn read_action(&mut self, action: &str, inputs: &Node, scope: &CommandScope) -> bool {
         self.record_writes(action, inputs, &scope.state);
         self.record_builds(action, inputs, scope);
 
@@ -582,45 +602,58 @@ impl<'r, 't> Reader<'r, 't> {
         }
 
         let node = KEYS.iter().find_map(|it| inputs.get(it)).unwrap_or(inputs);
-        self.entry(node, &scope, name.as_deref(), &files, &method);
+        self.record_deploy(node, &scope, name.as_deref(), &files, &method);
         true
     }
 
-    /// Reads an entry of a list of stacks, in a format that no known tool defines.
-    fn listed(&mut self, map: &Map, scope: &CommandScope, name: &str) {
+    /// Records a deploy if `map` looks like an entry in a list of stacks, in a format that no known tool defines. An
+    /// example is `{stack_name: shop, stack_file: shop.yml}`.
+    ///
+    /// `parent_key` is the key above the mapping. `KEYS` are the usual keys for a stack's file, and `NAMES` those for
+    /// its name.
+    fn read_listed_stack(&mut self, map: &Map, scope: &CommandScope, parent_key: &str) {
         let has = |it: &str| map.get(it).is_some();
-        let is_swarm = ["repo", "branch", "stack_name", "stack-name", "stack"].into_iter().any(has);
+        let has_swarm_hint =
+            ["repo", "branch", "stack_name", "stack-name", "stack"].into_iter().any(has);
 
         for entry in &map.entries {
             let key = entry.key.text.as_str();
             // The variables of an Ansible role can list stacks with `name` and `compose`.
-            let is_pair = key == "compose" && has("name") && name.contains("stack");
+            let is_ansible_entry = key == "compose" && has("name") && parent_key.contains("stack");
             // A key such as `compose_file` needs another sign that the entry is for Swarm.
-            let is_file_key =
-                KEYS.contains(&key) && (is_swarm || !key.to_lowercase().starts_with("compose"));
-            if !is_pair && !is_file_key {
+            let is_file_key = KEYS.contains(&key)
+                && (has_swarm_hint || !key.to_lowercase().starts_with("compose"));
+            if !is_ansible_entry && !is_file_key {
                 continue;
             }
 
             let Some(file) = entry.node.as_text().map(replace_template_expressions) else {
                 continue;
             };
-            let named = NAMES
+            let stack_name = NAMES
                 .iter()
                 .find_map(|it| map.get(it))
                 .and_then(Node::as_text)
                 .map(replace_template_expressions);
-            let named =
-                named.or_else(|| (has("repo") && !name.is_empty()).then(|| name.to_owned()));
+            let stack_name =
+                // An entry with a `repo` can be named by its key.
+                stack_name.or_else(|| (has("repo") && !parent_key.is_empty()).then(|| parent_key.to_owned()));
 
             let mut scope = scope.clone();
+            // A key such as `env_file` can supply variables whose names we do not know.
             scope.state.others |= map.entries.iter().any(|it| it.key.text.contains("env"));
-            self.entry(&entry.node, &scope, named.as_deref(), &file, &DeployMethod::default());
+            self.record_deploy(
+                &entry.node,
+                &scope,
+                stack_name.as_deref(),
+                &file,
+                &DeployMethod::default(),
+            );
         }
     }
 
     /// Records a deploy of `files`, which are separated by commas or whitespace.
-    fn entry(
+    fn record_deploy(
         &mut self,
         node: &Node,
         scope: &CommandScope,
@@ -732,10 +765,10 @@ fn prepares_deploy(text: &str) -> bool {
 }
 
 /// Collects the strings of a list, including those of nested lists, which aliases often create.
-fn flat<'n>(node: &'n Node, found: &mut Vec<(&'n Node, &'n str)>) {
+fn collect_strings<'n>(node: &'n Node, found: &mut Vec<(&'n Node, &'n str)>) {
     match &node.value {
         Value::Text(text) => found.push((node, text)),
-        Value::List(items) => items.iter().for_each(|it| flat(it, found)),
+        Value::List(items) => items.iter().for_each(|it| collect_strings(it, found)),
         _ => {}
     }
 }

@@ -20,7 +20,12 @@ use crate::repository::discovery::shell::state::ShellState;
 const MAX_CALL_DEPTH: usize = 8;
 
 impl ShellInterpreter<'_, '_> {
-    /// Returns whether the command calls a script or a Makefile that deploys, and follows it if so.
+    /// Interprets the script or Makefile that a command such as `./deploy.sh prod` or `make deploy` runs, so that its
+    /// deploys are recorded with the caller's arguments and variables.
+    ///
+    /// `command` says where the program starts in `words`, after wrappers such as `sudo`. Returns `true` if the command
+    /// is such a call, even if a limit keeps us from following it. With `false`, the caller treats it like any other
+    /// program.
     pub(super) fn follow_call(
         &mut self,
         state: &mut ShellState,
@@ -88,6 +93,7 @@ impl ShellInterpreter<'_, '_> {
         };
         self.facts.calls.pop();
 
+        // The callee is another process, so its variables are lost. Effects such as `docker stack rm` remain.
         state.resume(&end_states);
         true
     }

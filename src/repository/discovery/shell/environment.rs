@@ -74,17 +74,21 @@ impl ShellInterpreter<'_, '_> {
             state.declare(name);
         }
 
+        // The formula is the right side with the known variables filled in. It is a literal if none remains.
         let formula = assignment.formula(state, &self.facts.budget);
         let literal = formula.as_ref().and_then(UnexpandedValue::value);
         let literal = literal.as_deref();
+        // After `set -a`, every assignment is exported.
         if state.exports_all {
             state.give(name);
         }
 
         // A value such as `$(date +%s)` is unknown, but differs in every deploy. A named placeholder preserves that
         // fact.
-        let fresh = if literal.is_none() { state.fresh_value_in(right) } else { None };
-        let fresh = fresh.map(|it| placeholder::variable(it.variable(), None));
+        let fresh_placeholder = if literal.is_none() { state.fresh_value_in(right) } else { None };
+        let fresh_placeholder =
+            fresh_placeholder.map(|it| placeholder::variable(it.variable(), None));
+        // These shortcuts are for scripts only. An assignment in an env file must record the file that it comes from.
         if self.env_file.is_none() {
             // `NAME=${NAME:-value}` leaves the value of an env file as it is.
             let is_unchanged = literal.is_some() && state.literal(name) == literal;
@@ -93,8 +97,8 @@ impl ShellInterpreter<'_, '_> {
             }
             // A variable that affects no command only needs its exact value, for the stack file.
             if !self.relevant.contains(name) {
-                if let Some(fresh) = &fresh {
-                    state.variables.insert(name, fresh);
+                if let Some(fresh_placeholder) = &fresh_placeholder {
+                    state.variables.insert(name, fresh_placeholder);
                 } else if !uses_itself && state.fresh_value_of(name).is_some() {
                     state.variables.remove(name);
                 }
@@ -103,17 +107,19 @@ impl ShellInterpreter<'_, '_> {
             }
         }
 
+        // An element of an associative array is stored as a variable of its own.
         if let Some(key) = key {
             let key = self.string(state, key);
             let value = self.string(state, right);
-            entry(state, name, &key, &value, &self.facts.budget);
+            set_array_element(state, name, &key, &value, &self.facts.budget);
             return;
         }
 
         let mut value = self.assigned_value(state, assignment, literal);
-        if let Some(fresh) = &fresh {
-            value = value.replacen(&placeholder::unknown(), fresh, 1);
+        if let Some(fresh_placeholder) = &fresh_placeholder {
+            value = value.replacen(&placeholder::unknown(), fresh_placeholder, 1);
         }
+        // This fails for an overlong value, or if the work limit for the script is reached.
         if self.facts.budget.allocate(value.len()) {
             state.set(name, &value);
             match &self.env_file {
@@ -207,7 +213,7 @@ impl ShellInterpreter<'_, '_> {
         if let Some((key, value)) = word.strip_prefix('[').and_then(|it| it.split_once("]=")) {
             let key = self.string(state, key);
             let value = self.string(state, value);
-            entry(state, name, &key, &value, &self.facts.budget);
+            set_array_element(state, name, &key, &value, &self.facts.budget);
             elements.push(value);
         } else {
             for field in self.fields(state, word) {
@@ -216,7 +222,10 @@ impl ShellInterpreter<'_, '_> {
         }
     }
 
-    /// Interprets `export`, which makes variables visible to programs.
+    /// Interprets `export` with its unexpanded arguments `words`. Only exported variables reach `docker stack deploy`.
+    ///
+    /// Returns a state for each possible result. There can be several, as when `export $(cat "$STAGE.env")` matches
+    /// several env files.
     pub(super) fn export(&mut self, mut state: ShellState, words: &[String]) -> Vec<ShellState> {
         // `export -n` stops exporting its arguments.
         if words.first().is_some_and(|it| it == "-n") {
@@ -233,8 +242,8 @@ impl ShellInterpreter<'_, '_> {
                 distinct(states.into_iter().flat_map(|it| self.export_word(it, word)).collect());
 
             let Some((name, value)) = word.split_once('=') else { continue };
-            // The shell expands all arguments before it assigns the first, so `export A=1 B=$A` gives `B` the old
-            // `A`. We assign them in turn, and so can't trust the value of `B`.
+            // The shell expands all arguments before it assigns the first, so `export A=1 B=$A` gives `B` the old `A`.
+            // We assign them in turn, and so must mark the exact value of `B` as unknown.
             let uses_earlier_argument = self.facts.budget.spend(assigned.len())
                 && used(value).any(|it| assigned.contains(&it.as_str()));
             if uses_earlier_argument {
@@ -247,7 +256,10 @@ impl ShellInterpreter<'_, '_> {
         states
     }
 
-    /// Interprets one unexpanded argument of `export` or `env`.
+    /// Interprets one unexpanded argument of `export` or `env`, and returns a state for each possible result.
+    ///
+    /// The argument can be an assignment such as `TAG=1`, a name such as `TAG`, or a word that expands to assignments,
+    /// such as `$(cat .env)`. `give` marks a variable as exported, and `forget` exports it with an unknown value.
     fn export_word(&mut self, mut state: ShellState, word: &str) -> Vec<ShellState> {
         if let Some(name) = self.assign(&mut state, word) {
             state.give(&name);
@@ -268,14 +280,15 @@ impl ShellInterpreter<'_, '_> {
                 // An assignment that appears only after expansion is exported with an unknown value.
                 Some((name, _)) if is_shell_identifier(name) => state.forget(name),
                 None if is_shell_identifier(&field) => state.give(&field),
+                // Other known text exports nothing.
                 _ if placeholder::is_known(&field) => {}
-                // A loop exports the lines of its input.
+                // An unknown word is taken for a line of the input, as in `while read l; do export $l; done < .env`.
                 _ if !state.input.sources.is_empty() => {
                     let input = state.input.take();
                     return self.load(state, &input, LoadedTextUse::Unknown);
                 }
                 _ => {
-                    // `export $(command)` can set any variable.
+                    // `export $(command)` can add any variable, and overwrite those whose values we know.
                     state.others |= field == placeholder::unknown();
                     state.forget_literals();
                 }
@@ -323,7 +336,13 @@ fn exact(state: &ShellState, word: &str) -> Option<UnexpandedValue> {
 }
 
 /// Sets an element of an associative array, which is stored as a variable of its own.
-fn entry(state: &mut ShellState, name: &str, key: &str, value: &str, budget: &ScriptBudget) {
+fn set_array_element(
+    state: &mut ShellState,
+    name: &str,
+    key: &str,
+    value: &str,
+    budget: &ScriptBudget,
+) {
     let list = format!("!{name}");
     let keys = state.variables.get(&list).unwrap_or_default();
     if !budget.allocate(keys.len() + key.len() + value.len()) {

@@ -113,7 +113,11 @@ impl ShellInterpreter<'_, '_> {
         }
     }
 
-    /// Expands the quotes, escapes and substitutions of a word, and appends the result to `out`.
+    /// Expands the quotes, escapes and substitutions of a shell word, such as `"stacks/$1".yml`, and appends the result
+    /// to `out`. A part whose value is unknown becomes a placeholder.
+    ///
+    /// With `is_quoted`, the result of a substitution is not split at whitespace, as in an assignment. Nothing is
+    /// appended once the work limit for the script is reached.
     fn expand(&mut self, state: &mut ShellState, word: &str, is_quoted: bool, out: &mut Fields) {
         if self.nesting >= NESTING {
             self.facts.budget.exceed();
@@ -125,6 +129,7 @@ impl ShellInterpreter<'_, '_> {
         self.nesting += 1;
         let mut rest = word;
         while let Some(first) = rest.chars().next() {
+            // A piece is a stretch of plain text, or one whole escape, quoted string or substitution.
             let (piece, after) = rest.split_at(piece_length(rest, first));
             rest = after;
 
@@ -138,13 +143,15 @@ impl ShellInterpreter<'_, '_> {
                     if is_list && inner.starts_with('$') {
                         self.expand(state, inner, false, out);
                     } else {
-                        self.inside(state, inner, !is_list, out);
+                        self.expand_in_double_quotes(state, inner, !is_list, out);
                     }
                 }
                 '`' | '$' => {
+                    // For `$name`, the piece is only the `$`, so the name is consumed from `rest`.
                     let skipped = self.expand_substitution(state, piece, rest, is_quoted, out);
                     rest = &rest[skipped..];
                 }
+                // A process substitution, as in `-c <(envsubst < stack.yml)`.
                 '<' | '>' if rest.starts_with('(') => {
                     let (script, after) = rest[1..].split_at(quote::bracket(&rest[1..]));
                     let script = script.strip_suffix(')').unwrap_or(script);
@@ -166,7 +173,13 @@ impl ShellInterpreter<'_, '_> {
     }
 
     /// Expands the text between double quotes, in which single quotes have no special meaning.
-    fn inside(&mut self, state: &mut ShellState, text: &str, is_quoted: bool, out: &mut Fields) {
+    fn expand_in_double_quotes(
+        &mut self,
+        state: &mut ShellState,
+        text: &str,
+        is_quoted: bool,
+        out: &mut Fields,
+    ) {
         let mut rest = text;
         while let Some(at) = rest.find(['$', '`', '\\']) {
             out.push(&rest[..at]);
@@ -205,13 +218,14 @@ impl ShellInterpreter<'_, '_> {
     ) -> usize {
         let mut consumed = 0;
         let value = match piece.as_bytes() {
-            [b'`', ..] => self.substituted(state, piece[1..].trim_end_matches('`')),
+            [b'`', ..] => self.command_substitution(state, piece[1..].trim_end_matches('`')),
             // Arithmetic, `$((…))`, is not evaluated.
             [b'$', b'(', b'(', ..] => placeholder::unknown(),
-            [b'$', b'(', .., b')'] => self.substituted(state, &piece[2..piece.len() - 1]),
-            [b'$', b'(', ..] => self.substituted(state, &piece[2..]),
-            [b'$', b'{', .., b'}'] => self.parameter(state, &piece[2..piece.len() - 1]),
-            [b'$', b'{', ..] => self.parameter(state, &piece[2..]),
+            [b'$', b'(', .., b')'] => self.command_substitution(state, &piece[2..piece.len() - 1]),
+            // The closing bracket is missing.
+            [b'$', b'(', ..] => self.command_substitution(state, &piece[2..]),
+            [b'$', b'{', .., b'}'] => self.expand_parameter(state, &piece[2..piece.len() - 1]),
+            [b'$', b'{', ..] => self.expand_parameter(state, &piece[2..]),
             _ => {
                 // Special parameters such as `$1` and `$@` have one character.
                 consumed = match after.chars().next() {
@@ -226,6 +240,7 @@ impl ShellInterpreter<'_, '_> {
             }
         };
 
+        // Repeated lines such as `A=$A$A` grow exponentially, so give up on the script if a value gets too long.
         if value.len() > MAX_VALUE || out.current.len() > MAX_VALUE {
             self.facts.budget.exceed();
         }
@@ -233,6 +248,7 @@ impl ShellInterpreter<'_, '_> {
             return consumed;
         }
 
+        // Outside quotes, the shell splits the value into fields at whitespace.
         if is_quoted {
             out.push_owned(value);
         } else {
@@ -243,8 +259,11 @@ impl ShellInterpreter<'_, '_> {
         consumed
     }
 
-    /// Expands the inside of `${…}`, including operators such as `:-` and `%`.
-    fn parameter(&mut self, state: &mut ShellState, text: &str) -> String {
+    /// Returns the value of `${text}`, including operators such as `${TAG:-latest}` and `${file%.yml}`. What is unknown
+    /// until the deploy becomes a placeholder.
+    ///
+    /// The forms with and without a colon, such as `:-` and `-`, are treated alike.
+    fn expand_parameter(&mut self, state: &mut ShellState, text: &str) -> String {
         if self.facts.budget.is_exceeded() {
             return placeholder::unknown();
         }
@@ -266,9 +285,11 @@ impl ShellInterpreter<'_, '_> {
         }
         let current_value = current_value.map(str::to_owned);
 
+        // `${NAME:-word}` uses a default.
         if let Some(word) = operation.strip_prefix(":-").or_else(|| operation.strip_prefix('-')) {
             return self.or_default(state, &name, current_value, word);
         }
+        // `${NAME:=word}` also assigns the default, unless the variable is known to have a value.
         if let Some(word) = operation.strip_prefix(":=").or_else(|| operation.strip_prefix('=')) {
             if let Some(value) = state.literal(&name).filter(|it| !it.is_empty()) {
                 return value.to_owned();
@@ -277,6 +298,7 @@ impl ShellInterpreter<'_, '_> {
             state.set(&name, &value);
             return value;
         }
+        // `${NAME:+word}` gives the word only if the variable is set.
         if let Some(word) = operation.strip_prefix(":+").or_else(|| operation.strip_prefix('+')) {
             return if current_value.is_some() { self.string(state, word) } else { String::new() };
         }
@@ -287,8 +309,9 @@ impl ShellInterpreter<'_, '_> {
         if operation.starts_with([':', '?']) {
             return value;
         }
+        // An unknown value cannot be edited, so the result is another placeholder.
         if !placeholder::is_known(&value) {
-            return trimmed_hole(&value, operation);
+            return trimmed_placeholder(&value, operation);
         }
         self.edited_value(state, value, operation)
     }
@@ -307,7 +330,11 @@ impl ShellInterpreter<'_, '_> {
         }
     }
 
-    /// Applies an `operation` such as `%.yml`, `//a/b` or `,,` to a known value. It must not be empty.
+    /// Applies the `operation` of a Bash expansion to a known `value`, as `${file%.yml}` does to derive a stack name.
+    ///
+    /// `%` and `#` remove a suffix or a prefix, `/` replaces text, and `,` and `^` change the case of the whole value.
+    /// Doubled, `%` and `#` take the longest match, and `/` replaces all. Any other operator gives an unknown value.
+    /// `operation` must not be empty.
     fn edited_value(&mut self, state: &mut ShellState, value: String, operation: &str) -> String {
         let operator = operation.as_bytes()[0];
         let is_doubled = operation.as_bytes().get(1) == Some(&operator);
@@ -354,7 +381,7 @@ impl ShellInterpreter<'_, '_> {
     }
 
     /// Returns the result of the command substitution `$(script)`.
-    fn substituted(&mut self, state: &mut ShellState, script: &str) -> String {
+    fn command_substitution(&mut self, state: &mut ShellState, script: &str) -> String {
         let printed = self.printed(state, script);
         if let Some(text) = printed.text {
             return text.trim_end_matches('\n').to_owned();
@@ -408,7 +435,7 @@ fn name_length(text: &str) -> usize {
 /// Returns the placeholder for an unknown value with a prefix or suffix removed, as in
 /// `${file%.yml}`. It is named after the variable and the operator, so equal expressions get equal
 /// placeholders.
-fn trimmed_hole(value: &str, operator: &str) -> String {
+fn trimmed_placeholder(value: &str, operator: &str) -> String {
     match placeholder::parts(value).as_slice() {
         [StringPart::Variable(name, _)] if operator.starts_with(['%', '#']) => {
             placeholder::variable(&format!("{name}{operator}"), None)

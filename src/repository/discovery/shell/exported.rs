@@ -83,16 +83,21 @@ impl RenderCommand {
 }
 
 impl ExportedEnvironment {
-    /// Returns what a program gets in `state`. The values in a document are only examples.
+    /// Returns the environment that a program such as Docker gets if the script starts it in `state`.
+    ///
+    /// The result separates the values that the script sets, as with `export TAG=1`, from those of env files, as after
+    /// `set -a; . ./prod.env`. If the script `is_document`, such as a README, its own values are only examples and are
+    /// left out.
     pub(in crate::repository::discovery) fn of(state: &ShellState, is_document: bool) -> Self {
         let mut values = if is_document { BTreeMap::new() } else { state.known_values() };
         let mut loaded =
             LoadedEnvFiles { files: state.loaded_files.to_vec(), ..LoadedEnvFiles::default() };
         let mut env_files = state.env_files.to_vec();
 
-        // A value from an env file is kept with the path of that file, and not among the script's own values.
+        // `given` has the names of the exported variables. Those from an env file move from `values` to `loaded`.
         for (name, entry) in state.from_files.iter().filter(|(name, _)| state.given.contains(name))
         {
+            // An entry is the path of the env file, a NUL, and the value, which can still refer to other variables.
             let Some((path, formula)) = entry.split_once('\0') else { continue };
             values.remove(name);
             loaded

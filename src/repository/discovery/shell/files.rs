@@ -25,54 +25,59 @@ impl ShellInterpreter<'_, '_> {
     pub(super) fn filter(&mut self, state: &mut ShellState, program: &str, words: &[String]) {
         let action = ProgramAction::of(program);
         if let ProgramAction::Copies(with_value) = action {
-            return self.copy(state, &positionals(words, with_value));
+            return self.record_copies(state, &positionals(words, with_value));
         }
 
-        let mut printed = state.input.take();
+        let mut output = state.input.take();
         self.record_edits(state, program, words);
 
         // `tee` prints its input, but also writes files.
-        if let Some(text) = self.filtered_text(program, words, &printed)
+        if let Some(text) = self.filtered_text(program, words, &output)
             && program != "tee"
         {
-            state.output = ProgramOutput { text: Some(text), ..printed }.into();
+            state.output = ProgramOutput { text: Some(text), ..output }.into();
             return;
         }
 
+        // The output text stays known only if the program passes its input on. `grep -v` is taken to do so, because it
+        // merely drops lines.
         let drops_lines = program == "grep" && words.iter().any(|it| it.starts_with("-v"));
         let keeps_content =
             drops_lines || matches!(action, ProgramAction::Passes | ProgramAction::SplitsWords);
         if !keeps_content {
-            printed.text = None;
-            printed.is_changed = true;
+            output.text = None;
+            output.is_changed = true;
         }
         if action == ProgramAction::Renders {
             // `envsubst '$A $B'` replaces only the variables that it names.
             let format = words.iter().find(|it| it.contains('$') && placeholder::is_known(it));
             let names = format.map(|it| used(it).collect());
-            printed.renderings.push(self.rendering(state, Renderer::Envsubst(names)));
+            output.renderings.push(self.rendering(state, Renderer::Envsubst(names)));
         }
 
+        // These are the files that the program writes itself. `captures` counts the pipes, redirections and
+        // substitutions that receive its output.
         let targets = self.targets(program, words);
         let only_reaches_terminal = self.captures == 0 && targets.is_empty();
         if only_reaches_terminal {
             return;
         }
 
+        // Remember the command without its YAML files, to work out later what it does to them.
         if !matches!(program, "cat" | "tee") {
             let arguments = words.iter().filter(|it| !is_yaml(it)).cloned();
             let command = [program.to_owned()].into_iter().chain(arguments).collect();
-            printed.processing.filters.push(command);
+            output.processing.filters.push(command);
         }
 
         for file in input_files(program, words, &targets) {
-            printed.text = None;
-            printed.sources.push(state.source(file));
+            output.text = None;
+            output.sources.push(state.source(file));
         }
         for target in targets {
-            self.facts.wrote(self.place, state, &target, printed.clone());
+            self.facts.wrote(self.place, state, &target, output.clone());
         }
-        state.output = printed.into();
+        state.output = output.into();
     }
 
     /// Returns the text that a filter prints for an input, if both are known.
@@ -112,20 +117,23 @@ impl ShellInterpreter<'_, '_> {
         targets
     }
 
-    /// Records the copies of all `paths` but the last, which is the target.
-    fn copy(&mut self, state: &ShellState, paths: &[&String]) {
+    /// Records what a command such as `cp` or `scp` copies. The last of `paths` is the target.
+    ///
+    /// After `scp stack.yml host:/srv/shop/`, this lets a deploy of `/srv/shop/stack.yml` be traced to the `stack.yml`
+    /// of the repository.
+    fn record_copies(&mut self, state: &ShellState, paths: &[&String]) {
         let Some((target, sources)) = paths.split_last() else { return };
         // Strip the `host:` prefix of a remote target.
         let is_local = !target.contains(':');
         let target = target.split_once(':').map_or(target.as_str(), |(_, path)| path);
-        let is_here = || {
+        let is_repository_folder = || {
             self.repository_files
                 .has_folder(&path::join(state.folders.first().map_or("", |it| it), target))
         };
         let is_folder = target.ends_with('/')
             || sources.len() > 1
             || matches!(target, "" | "." | "~")
-            || is_local && is_here();
+            || is_local && is_repository_folder();
 
         for source in sources {
             let from =
@@ -136,7 +144,8 @@ impl ShellInterpreter<'_, '_> {
             } else {
                 format!("{}/{name}", target.trim_end_matches('/'))
             };
-            // Only the other host knows whether the target of `scp app.env host:/srv/app` is a directory.
+            // Only the other host knows whether the target of `scp app.env host:/srv/app` is a directory, so both
+            // possibilities are recorded.
             let might_be_folder =
                 !is_local && name.contains('.') && !path::name(target).contains('.');
             if might_be_folder && !is_folder {
@@ -155,7 +164,7 @@ impl ShellInterpreter<'_, '_> {
         // The step `python render.py` is named after its script.
         let is_interpreter = is_own_program(program) && !program.contains('.');
         let is_script = |it: &str| it.contains('.') && !it.contains([' ', '=']) && !is_yaml(it);
-        let step = match words.first() {
+        let step_name = match words.first() {
             Some(script) if is_interpreter && is_script(script) => path::name(script),
             _ => program,
         };
@@ -172,9 +181,10 @@ impl ShellInterpreter<'_, '_> {
             _ => None,
         };
 
+        // Documentation, and scripts that lead to no deploy, do not count as creating files.
         let is_in_deploy = !self.facts.is_example && !self.facts.is_auxiliary;
         for word in words.iter().filter(|it| !is_current_directory(it)).chain(&directory) {
-            self.facts.unread_step(state, step, word);
+            self.facts.unread_step(state, step_name, word);
 
             // It may also create a file that a stack needs.
             let file = word.rsplit('=').next().unwrap_or(word);
@@ -201,6 +211,7 @@ impl ShellInterpreter<'_, '_> {
         if !is_in_place && !only_prints && !only_reads(program, words) {
             self.record_unread_step(state, program, words);
         }
+        // Only an edit in place, or an interpreter or script such as `render.py`, is taken to change its files.
         if !is_in_place && !is_own_program(program) {
             return;
         }
@@ -209,6 +220,7 @@ impl ShellInterpreter<'_, '_> {
             self.facts.builds.rewrite(word);
         }
 
+        // Separate the files from the rest of the command.
         let (files, words) = split_edit(program, words, is_in_place);
         for file in files {
             let cost = words.iter().map(|it| SEARCH / 4 + it.len()).sum();
@@ -295,12 +307,17 @@ fn short_option_values(words: &[String], letter: char) -> Vec<String> {
 }
 
 /// Returns the files and directories that a program writes according to its arguments.
+///
+/// For example, `curl -O https://example.org/stack.yml` writes `stack.yml`. A file that the deploy creates in such a
+/// way must not be reported as missing from the repository. For a program that is not listed, options such as
+/// `--output` are taken to name its results.
 fn written_files(program: &str, words: &[String]) -> Vec<String> {
     let operands = positionals(words, &[]);
     let has_short_option =
         |letter: char| words.iter().any(|it| is_short_option(it) && it.contains(letter));
     let option_values = |letter: char| short_option_values(words, letter);
-    let downloads = || {
+    // A download or a clone is named after the last part of its URL.
+    let names_from_urls = || {
         let addresses = operands.iter().filter(|it| it.contains('/'));
         addresses.map(|it| path::name(it).trim_end_matches(".git").to_owned()).collect()
     };
@@ -309,12 +326,12 @@ fn written_files(program: &str, words: &[String]) -> Vec<String> {
         options(words, &["-o", "--output", "--out", "-out", "-keyout", "--output-document"]);
     match (program, operands.as_slice()) {
         ("tee" | "touch", _) => operands.into_iter().cloned().collect(),
-        ("curl", _) if has_short_option('O') => downloads(),
+        ("curl", _) if has_short_option('O') => names_from_urls(),
         ("curl", _) if named_outputs.is_empty() => option_values('o'),
         ("wget", _) if has_short_option('O') => option_values('O'),
-        ("wget", _) if named_outputs.is_empty() => downloads(),
+        ("wget", _) if named_outputs.is_empty() => names_from_urls(),
         ("git", [command, _, directory]) if *command == "clone" => vec![(*directory).clone()],
-        ("git", [command, ..]) if *command == "clone" => downloads(),
+        ("git", [command, ..]) if *command == "clone" => names_from_urls(),
         ("htpasswd", [file, ..]) if has_short_option('c') => vec![(*file).clone()],
         ("ssh-keygen", _) => {
             option_values('f').into_iter().flat_map(|it| [format!("{it}.pub"), it]).collect()

@@ -11,7 +11,10 @@ use crate::repository::discovery::script::budget::MAX_VALUE;
 /// The maximum number of commands in one `sed` script.
 const MAX_COMMANDS: usize = 32;
 
-/// Returns what a program prints for an input, or `None` if that is not known.
+/// Returns what a text filter such as `grep` or `sed` prints for the input `text`. `words` are its arguments.
+///
+/// Scripts use these to select env lines or stack names, as in `export $(grep -v '^#' .env)`. Returns `None` for a
+/// program or an option that is not modeled, so the caller must treat the output as unknown.
 pub(super) fn filtered(program: &str, words: &[String], text: &str) -> Option<String> {
     let (options, arguments): (Vec<&str>, Vec<&str>) =
         words.iter().map(String::as_str).partition(|it| it.starts_with('-'));
@@ -21,6 +24,7 @@ pub(super) fn filtered(program: &str, words: &[String], text: &str) -> Option<St
     match program {
         // An approximation: the order, repetition and layout of the lines are ignored.
         "cat" | "sort" | "tee" | "uniq" | "xargs" => Some(text.to_owned()),
+        // `-E` and `-r` select extended patterns, and `-e` only introduces a script.
         "sed" if letters.chars().all(|it| "Ere".contains(it)) => {
             sed(&arguments.join("\n"), letters.contains(['E', 'r']), text)
         }
@@ -36,6 +40,7 @@ pub(super) fn filtered(program: &str, words: &[String], text: &str) -> Option<St
         "yq" => yq(arguments, text),
         "tr" if options == ["-d"] => {
             let [characters] = arguments[..] else { return None };
+            // Escapes, classes and ranges are not modeled.
             let is_plain = characters.len() < 16 && !characters.contains(['\\', '[', '-']);
             is_plain.then(|| text.replace(|it| characters.contains(it), ""))
         }
@@ -94,8 +99,13 @@ fn cut(words: &[String], text: &str) -> Option<String> {
 }
 
 /// Returns what `xargs` prints without a command: the words of its input, without their quotes.
+///
+/// This is the idiom in `export $(cat .env | xargs)`. Returns `None` for an option that is not modeled, or for a quote
+/// that is not closed on its line.
 pub(super) fn xargs(arguments: &[String], text: &str) -> Option<String> {
+    // These do not change the output: `echo` is the default command, and the caller has removed the file of `-a`.
     let arguments = arguments.iter().filter(|it| !matches!(it.as_str(), "-r" | "-a" | "echo"));
+    // The words are joined, so that `-n 1` and `-n1` are the same.
     match arguments.map(String::as_str).collect::<String>().as_str() {
         // With an explicit delimiter, quotes have no special meaning.
         "-0" => return Some(text.to_owned()),
@@ -146,7 +156,10 @@ fn split_at_delimiter(text: &str, delimiter: char) -> Option<(&str, &str)> {
     })
 }
 
-/// Runs a script of the commands `d` and `s`, each with an optional line number or pattern as its address.
+/// Returns what `sed` prints for `text`, as needed for `export $(sed '/^#/d' .env)`. `is_extended` means `-E` or `-r`.
+///
+/// Only the commands `d` and `s` are modeled, each with an optional line number or pattern as its address. Returns
+/// `None` for anything else, or for a script with too many commands.
 fn sed(mut script: &str, is_extended: bool, text: &str) -> Option<String> {
     let mut text = text.to_owned();
     for _ in 0..MAX_COMMANDS {
@@ -180,7 +193,11 @@ fn sed(mut script: &str, is_extended: bool, text: &str) -> Option<String> {
     None
 }
 
-/// Runs `/from/to/g` on the lines to which it applies. Returns the result and the rest of the script.
+/// Runs one `s` command of `sed` on `text`. `script` starts after the `s`, as in `/from/to/g`. `applies` tests the
+/// command's address, given a one-based line number and the line.
+///
+/// Returns the new text and the rest of the script, or `None` if the command is invalid or the result could get too
+/// long. `is_extended` means `sed -E`.
 fn substitute<'s>(
     script: &'s str,
     is_extended: bool,
@@ -192,7 +209,7 @@ fn substitute<'s>(
     let (to, rest) = split_at_delimiter(rest, delimiter)?;
     let pattern = regex(from, is_extended)?;
 
-    // `sed` writes the match and its groups as `&` and `\1`.
+    // `sed` writes the match and its groups as `&` and `\1`, and the `regex` crate as `${0}` and `${1}`.
     let mut replacement = to.replace('$', "$$").replace('&', "${0}").replace("\\/", "/");
     for group in 1..10 {
         replacement = replacement.replace(&format!("\\{group}"), &format!("${{{group}}}"));
@@ -202,7 +219,8 @@ fn substitute<'s>(
     let mut result = Vec::new();
     let mut size = 0;
     for (index, line) in text.lines().enumerate() {
-        // Each byte can be a match, and each byte of the replacement can repeat one.
+        // Check the worst case before replacing: each byte can be a match, and each byte of the replacement can repeat
+        // one.
         if size + (line.len() + 1).saturating_mul(to.len() + 1) > MAX_VALUE {
             return None;
         }
@@ -249,10 +267,11 @@ pub(in crate::repository::discovery) fn substitutions(
     (!found.is_empty()).then_some(found)
 }
 
-/// Adds the substitutions in one line of a script. Returns `None` if a pattern is unknown or invalid.
+/// Adds to `found` the patterns that one line of a `sed` script replaces. Returns `None` if a pattern is unknown or
+/// invalid. `is_extended` means `sed -E`.
 ///
-/// Unlike `sed` above, this collects only the patterns, so it also works for `s/__TAG__/$TAG/` with an unknown
-/// `TAG`.
+/// The patterns show which text of a stack file is a placeholder. The replacement is not needed, so this also works for
+/// `s/__TAG__/$TAG/` with an unknown `TAG`.
 fn add_substitutions(
     line: &str,
     is_extended: bool,
@@ -260,10 +279,12 @@ fn add_substitutions(
 ) -> Option<()> {
     let mut rest = line;
     while !rest.is_empty() && found.len() < 8 * MAX_COMMANDS {
+        // Skip separators, braces and addresses that are line numbers.
         rest = rest.trim_start_matches(|it: char| it.is_ascii_digit() || "; ,{}".contains(it));
+        // An address such as `/image:/` limits the command to the matching lines.
         let addressed = split_address(rest);
 
-        // The ends of a range say nothing about the lines in it.
+        // For a range such as `/from/,/to/`, drop both ends, since they say nothing about the lines between them.
         if let Some((_, after)) = addressed
             && let Some(range_end) = after.strip_prefix(',')
         {

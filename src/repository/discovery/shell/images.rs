@@ -27,20 +27,24 @@ const SWITCHES: &[&str] = &[
 ];
 
 impl ShellInterpreter<'_, '_> {
-    /// Records the images that `docker compose build` leaves on this machine. `words` are its arguments.
+    /// Records the images that `docker compose build` leaves on this machine. Unless they are pushed later, other nodes
+    /// cannot pull them.
+    ///
+    /// `files` are the Compose files, and `words` are the arguments after `build`, which can select services.
     pub(super) fn record_compose_build(
         &mut self,
         state: &ShellState,
         files: &[String],
         words: &[String],
     ) {
+        // Documentation proves nothing, and an unknown word might be `--push`.
         if self.facts.is_example
             || words.iter().any(|it| it == "--push" || !placeholder::is_known(it))
         {
             return;
         }
 
-        let wanted = positionals(
+        let selected_services = positionals(
             words,
             &["--build-arg", "--builder", "--progress", "--ssh", "-m", "--memory"],
         );
@@ -49,7 +53,8 @@ impl ShellInterpreter<'_, '_> {
             let root = yaml::parse(SourceId::default(), &text).root;
 
             for Entry { key, node } in script::entries(root.get("services")) {
-                let is_wanted = wanted.is_empty() || wanted.contains(&&key.text);
+                let is_wanted =
+                    selected_services.is_empty() || selected_services.contains(&&key.text);
                 if is_wanted && let Some(image) = built_image(node) {
                     self.facts.builds.build_locally(&self.facts.run, image);
                 }
@@ -58,36 +63,43 @@ impl ShellInterpreter<'_, '_> {
     }
 
     /// Records a command that builds or pushes an image, updates a service, or creates a secret or a config.
+    ///
+    /// Rules use these facts to tell, for example, that an image is built but never pushed, or that the script creates
+    /// an external secret. `words` is the whole command. `subcommand` finds a pair of words in it, such as
+    /// `secret create`, and returns the index after them.
     pub(super) fn record_images(&mut self, state: &ShellState, words: &[String]) {
         let facts = &mut *self.facts;
         for object in [Object::Config, Object::Secret] {
-            let Some(at) = subcommand(words, &[object.word()], &["create"]) else { continue };
+            let Some(start) = subcommand(words, &[object.word()], &["create"]) else { continue };
             let with_value = ["-d", "--driver", "-l", "--label", "--template-driver"];
-            if let Some(name) = positionals(&words[at..], &with_value).first() {
+            if let Some(name) = positionals(&words[start..], &with_value).first() {
                 facts.builds.create(object.word(), name);
-                facts.create(&DockerCall::read(state, &words[..at]).aimed(), object, name);
+                facts.create(&DockerCall::read(state, &words[..start]).aimed(), object, name);
             }
         }
 
-        if let Some(at) = subcommand(words, &["docker", "buildx", "image"], &["build"]) {
+        if let Some(start) = subcommand(words, &["docker", "buildx", "image"], &["build"]) {
+            // `run` identifies the script or CI job. A build in documentation belongs to none.
             let run = (!facts.is_example).then_some(facts.run.as_str());
             facts.builds.build(
-                &build_command(&words[at..]),
+                &build_command(&words[start..]),
                 self.repository_files,
                 &state.folders,
                 run,
             );
-        } else if let Some(at) = subcommand(words, &["docker", "image"], &["push"]) {
-            for image in positionals(&words[at..], &["--platform"]) {
+        } else if let Some(start) = subcommand(words, &["docker", "image"], &["push"]) {
+            for image in positionals(&words[start..], &["--platform"]) {
                 facts.builds.push(image);
             }
-        } else if let Some(at) = subcommand(words, &["service"], &["update", "rm", "scale"]) {
-            for word in positionals(&words[at..], &["--image"]) {
+        } else if let Some(start) = subcommand(words, &["service"], &["update", "rm", "scale"]) {
+            for word in positionals(&words[start..], &["--image"]) {
+                // In `docker service scale web=3`, the name precedes the `=`.
                 facts.builds.update(&facts.run, word.split('=').next().unwrap_or_default());
             }
         } else if words.iter().any(|it| path::name(it).ends_with("compose"))
             && words.iter().any(|it| it == "push")
         {
+            // `docker compose push` might push any image.
             facts.builds.push("*");
         }
     }

@@ -94,7 +94,11 @@ impl ShellInterpreter<'_, '_> {
         })
     }
 
-    /// Runs the text of a file in the current shell. Reports list it among the env files if it `is_env_file`.
+    /// Interprets `text` as the content of a `file` that the script sources, as with `. ./prod.env`. Returns a state
+    /// for each possible path through it.
+    ///
+    /// `is_env_file` means that it holds settings, as opposed to being a library of functions. Its values are then
+    /// attributed to the file, and reports list it.
     fn run_file(
         &mut self,
         mut state: ShellState,
@@ -105,6 +109,7 @@ impl ShellInterpreter<'_, '_> {
         if self.depth >= DEPTH || !self.facts.budget.spend(COMMAND + 8 * text.len()) {
             return vec![state];
         }
+        // A file that SOPS has encrypted shows the names of its variables, but not their values.
         if is_env_file && is_encrypted(text) {
             state.doubt_assignments(text, state.exports_all);
             return vec![state];
@@ -113,26 +118,29 @@ impl ShellInterpreter<'_, '_> {
         // Only the text before a syntax error is run. What the rest assigns becomes uncertain.
         let (readable, unparsed) = text.split_at(first_syntax_error(text).unwrap_or(text.len()));
         let parsed = self.facts.parsed.get(readable);
+        // Start tracking the variables that can affect the commands of this file.
         parsed.mentions.add_to(&mut self.relevant);
 
+        // This is on after `set -a`.
         let exports = state.exports_all;
-        let was_opaque = std::mem::take(&mut state.may_have_unknown_variables);
+        // Clear the flag for now, to see whether a command of this file sets it. That command is reported by its line.
+        let had_unknown_variables = std::mem::take(&mut state.may_have_unknown_variables);
         // A sourced file can find its own directory with `dirname "$BASH_SOURCE"`.
         let outer_source = state.value("BASH_SOURCE");
         state.variables.insert("BASH_SOURCE", &path::rooted(&file.path));
 
         let outer_env_file =
             std::mem::replace(&mut self.env_file, is_env_file.then(|| file.path.clone()));
-        let (mut states, unread_at) = self.run_sourced(state, &parsed.commands);
+        let (mut states, unfollowed_offset) = self.run_sourced(state, &parsed.commands);
         self.env_file = outer_env_file;
-        if is_env_file && let Some(at) = unread_at {
+        if is_env_file && let Some(at) = unfollowed_offset {
             file.unread_line.get_or_insert_with(|| readable[..at].matches('\n').count() + 1);
         }
 
         // Return to the script that sourced the file.
         for state in &mut states {
             state.flow = ShellFlow::On;
-            state.may_have_unknown_variables |= was_opaque;
+            state.may_have_unknown_variables |= had_unknown_variables;
             state.variables.insert("BASH_SOURCE", &outer_source);
 
             // A shell may have stopped at a word that the parser skipped.
@@ -197,27 +205,28 @@ impl ShellInterpreter<'_, '_> {
         output: &ProgramOutput,
         usage: LoadedTextUse,
     ) -> Vec<ShellState> {
-        let exports = usage == LoadedTextUse::Export || state.exports_all;
+        let is_exported = usage == LoadedTextUse::Export || state.exports_all;
 
-        // The pattern of a filter can look like a path.
+        // A pattern such as the `^#.*` of `grep` can look like a path, and so be among the sources. Leave those out.
         let paths = output.sources.iter().map(|it| &it.path);
         let paths: Vec<_> =
             paths.filter(|it| !it.contains(['^', '#', '\\', '$', '=', '['])).collect();
         if paths.is_empty() {
             // Output from an unknown source can set any variable.
-            state.others |= exports;
+            state.others |= is_exported;
             state.forget_literals();
         }
 
         let load = |runner: &mut Self, state: ShellState, found: &PathMatch| {
             runner.load_file(state, &found.path, &output.processing.filters, &paths, usage)
         };
+        // A path such as `$STAGE.env` can mean several files, each of which gives a state of its own.
         let mut states = vec![state];
         for path in paths.iter().take(MAX_FILES) {
             for path in self.expanded_glob(&states, path) {
                 let next = states
                     .into_iter()
-                    .flat_map(|it| self.with_each_file(it, &path, exports, &load));
+                    .flat_map(|it| self.with_each_file(it, &path, is_exported, &load));
                 states = distinct(next.collect());
             }
         }
@@ -233,7 +242,11 @@ impl ShellInterpreter<'_, '_> {
         if files.is_empty() { vec![path.to_owned()] } else { files }
     }
 
-    /// Sets the variables that `filters` print for one file. Their arguments can include the `paths` that they read.
+    /// Sets the variables that the pipeline of `filters` prints for the env file at `path`, as in
+    /// `export $(grep -v '^#' .env)`. Returns a state for each possible result.
+    ///
+    /// Each filter is a program with its arguments. `paths` are the files that the pipeline reads, which are left out
+    /// of those arguments. `usage` says what the shell does with the output.
     fn load_file(
         &mut self,
         mut state: ShellState,
@@ -242,20 +255,23 @@ impl ShellInterpreter<'_, '_> {
         paths: &[&String],
         usage: LoadedTextUse,
     ) -> Vec<ShellState> {
-        let whole = read_script(self.repository_files.tree, path).unwrap_or_default();
-        let is_followed = self.facts.budget.spend(4 * (1 + filters.len()) * whole.len())
+        let file_text = read_script(self.repository_files.tree, path).unwrap_or_default();
+        let is_followed = self.facts.budget.spend(4 * (1 + filters.len()) * file_text.len())
             && usage != LoadedTextUse::Unknown
-            && !is_encrypted(&whole);
-        let text = if is_followed { apply(filters, paths, &whole) } else { None };
+            && !is_encrypted(&file_text);
+        let text = if is_followed { apply_filters(filters, paths, &file_text) } else { None };
+        // If the output is unknown, the variables of the file count as exported with unknown values.
         let Some(text) = text else {
             state.forget_literals();
-            state.doubt_assignments(&whole, true);
+            state.doubt_assignments(&file_text, true);
             return vec![state];
         };
 
         let file = filtered_file(path, filters, usage);
         match usage {
+            // `eval "$(cat .env)"` runs the lines.
             LoadedTextUse::Run => self.run_file(state, file, &text, true),
+            // Without the quotes, the shell joins them into one line.
             LoadedTextUse::RunWords => {
                 let line = text.split_ascii_whitespace().collect::<Vec<_>>().join(" ");
                 self.run_file(state, file, &line, true)
@@ -486,7 +502,7 @@ fn filtered_file(path: &str, filters: &[Vec<String>], usage: LoadedTextUse) -> L
 }
 
 /// Returns what a pipeline of filters prints for a text. Their arguments can include the `paths` that they read.
-fn apply(filters: &[Vec<String>], paths: &[&String], text: &str) -> Option<String> {
+fn apply_filters(filters: &[Vec<String>], paths: &[&String], text: &str) -> Option<String> {
     filters.iter().try_fold(text.to_owned(), |text, words| apply_filter(words, paths, text))
 }
 

@@ -12,7 +12,7 @@ use crate::repository::discovery::shell::run::{ShellInterpreter, distinct};
 use crate::repository::discovery::shell::state::{ShellFlow, ShellState};
 
 impl ShellInterpreter<'_, '_> {
-    pub(super) fn each(
+    pub(super) fn run_for_loop(
         &mut self,
         mut state: ShellState,
         name: &str,
@@ -28,7 +28,11 @@ impl ShellInterpreter<'_, '_> {
         self.run_iterations(state, name, &values, body)
     }
 
-    /// Runs the body of a loop once for each value.
+    /// Interprets the `body` of a loop once for each of `values`, which the variable `name` takes in turn. Returns a
+    /// state for each possible path through the loop.
+    ///
+    /// This is how `for s in web db; do docker stack deploy -c "$s.yml" "$s"; done` yields two deploys. The loop ends
+    /// early if the work limit for the script is reached.
     fn run_iterations(
         &mut self,
         state: ShellState,
@@ -41,8 +45,8 @@ impl ShellInterpreter<'_, '_> {
             if !self.facts.budget.spend(64 + value.len()) {
                 break;
             }
-            for it in &mut states {
-                it.set(name, value);
+            for state in &mut states {
+                state.set(name, value);
             }
 
             // An unknown value stands for a list that could not be read. Deploys in the body are marked, because
@@ -84,10 +88,15 @@ impl ShellInterpreter<'_, '_> {
 
     /// Returns the files or directories that match a glob, in the form in which the shell would
     /// print them.
+    ///
+    /// This supplies the values for `for file in stacks/*.yml`. The script's working directory is not always certain,
+    /// so each candidate is tried, the most likely first, and the first with a match wins. Directories are returned
+    /// only if the glob ends in `/` or matches no file.
     pub(super) fn glob(&self, state: &ShellState, word: &str) -> Vec<String> {
         let wants_folders = word.ends_with('/');
         for folder in &*state.folders {
             let pattern = path::join(folder, word);
+            // Searches count towards the work limit for the script, by a rough estimate of their cost.
             let cost = SEARCH + 64 * pattern.len() + self.repository_files.search_cost();
             if pattern.len() > MAX_PATH || !self.facts.budget.spend(cost) {
                 break;
@@ -120,7 +129,7 @@ impl ShellInterpreter<'_, '_> {
 
     /// Interprets a `while` loop. `while read name` runs once per line of its input, and other
     /// loops run once.
-    pub(super) fn repeat(
+    pub(super) fn run_while_loop(
         &mut self,
         state: ShellState,
         head: &[ShellCommand],

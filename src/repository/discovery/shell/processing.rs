@@ -41,7 +41,10 @@ impl OutputProcessing {
         self.saved_as.extend_from_slice(&later.saved_as);
     }
 
-    /// Returns `method` with the Compose pipeline, if the output comes from Compose.
+    /// Returns `method`, which describes a deploy command, with the effects of the programs that produce its input.
+    ///
+    /// For `docker compose config | sed … | docker stack deploy -c -`, the result has Compose as its tool, and what
+    /// `sed` does to that output. `edits` are the commands of all scripts that edit a file, such as `sed -i`.
     ///
     /// Without Compose, it only records whether variables are replaced twice, as when the output of
     /// `docker stack config` is deployed.
@@ -51,7 +54,7 @@ impl OutputProcessing {
         edits: &[FileEdit],
     ) -> DeployMethod {
         let Some(mut pipeline) = self.compose.as_deref().cloned() else {
-            // A filter may double the dollar signs again.
+            // A command with a `$` in it may escape the dollar signs again, as `sed 's/\$/$$/g'` does.
             let is_escaped = self
                 .filters
                 .iter()
@@ -73,6 +76,7 @@ impl OutputProcessing {
         // its effect.
         for words in self.filters.iter().chain(edits.map(|it| &it.words)) {
             pipeline.add_filter(words, |sample| match words.split_first()? {
+                // A renderer such as `envsubst` is taken to leave the sample as it is.
                 (program, _) if ProgramAction::of(program) == ProgramAction::Renders => {
                     Some(sample.to_owned())
                 }

@@ -17,7 +17,8 @@ use crate::repository::discovery::shell::state::ShellState;
 use crate::repository::discovery::shell::sudo::state_behind_sudo;
 
 impl ShellInterpreter<'_, '_> {
-    /// Interprets a command such as `TAG=1 docker stack deploy … < file`, and returns the states after it.
+    /// Interprets a simple command: optional assignments, a program with its arguments, and redirections, as in
+    /// `TAG=1 docker stack deploy … < file`. Returns a state for each possible path through it.
     pub(super) fn simple(
         &mut self,
         mut state: ShellState,
@@ -37,6 +38,7 @@ impl ShellInterpreter<'_, '_> {
         let (assignments, rest) = command.words.split_at(assignment_count);
 
         let mut states = match rest.first().map(String::as_str) {
+            // Without a program, the assignments stay in effect for the rest of the script.
             None => {
                 for assignment in assignments {
                     self.assign(&mut state, assignment);
@@ -54,6 +56,7 @@ impl ShellInterpreter<'_, '_> {
             Some(_) => self.invoke(&state, assignments, rest, output_file.as_deref()),
         };
 
+        // A redirected input is for this command alone.
         if !command.redirects.is_empty() {
             for state in &mut states {
                 state.input.clone_from(&outer_input);
@@ -101,20 +104,23 @@ impl ShellInterpreter<'_, '_> {
         output_file: Option<&str>,
     ) -> Vec<ShellState> {
         let mut command_state = state.clone();
+        // Set aside what earlier commands have printed, to collect the output of this one alone.
         let outer_output = std::mem::take(&mut command_state.output);
         for word in assignments {
             if let Some(name) = self.assign(&mut command_state, word) {
                 command_state.give(&name);
             }
         }
+        // Charge the work limit for the variables that the assignments had to copy.
         self.facts.budget.spend(command_state.copied_size(state.addresses()) / 4);
-        let (start_states, command) = self.env(command_state, words);
+        let (start_states, command) = self.apply_env_prefix(command_state, words);
 
+        // While `captures` is positive, output is kept instead of going to the terminal.
         self.captures += usize::from(output_file.is_some());
         let mut end_states = self.expand_and_run(start_states, command);
         self.captures -= usize::from(output_file.is_some());
 
-        // A function or a sourced file can set other variables for good.
+        // A function, a sourced file or `eval` can set other variables for good, so only the assignments are undone.
         let is_in_shell = matches!(words[0].as_str(), "." | "source" | "eval")
             || self.functions.contains_key(&words[0]);
         let has_own_environment = !assignments.is_empty() || command.len() < words.len();
@@ -149,8 +155,11 @@ impl ShellInterpreter<'_, '_> {
         after
     }
 
-    /// Applies the arguments of a leading `env`. Returns the states in which its command runs, and that command.
-    fn env<'c>(
+    /// Applies the arguments of a leading `env`, as in `env -u DEBUG TAG=1 docker …` or `env $(cat .env) docker …`.
+    ///
+    /// Returns the possible states in which its command runs, and the words of that command. If the unexpanded `words`
+    /// do not start with `env`, both are returned unchanged.
+    fn apply_env_prefix<'c>(
         &mut self,
         mut state: ShellState,
         words: &'c [String],
@@ -174,6 +183,7 @@ impl ShellInterpreter<'_, '_> {
             };
         }
 
+        // A substitution or an unknown value before the program is taken to expand to assignments.
         let is_setting = |word: &&String| {
             word.contains('=')
                 || word.starts_with('`')
@@ -184,7 +194,11 @@ impl ShellInterpreter<'_, '_> {
         (self.export(state, settings), command)
     }
 
-    /// Interprets a program, and stores what it prints in the `output` of the returned states.
+    /// Interprets the expanded `words` of a command. Returns a state for each possible path through it, with what it
+    /// prints in the state's `output`.
+    ///
+    /// As in a shell, a function takes precedence over a builtin, and that over an external program. A *wrapper* is a
+    /// program that starts another one, such as `sudo` or `time`.
     pub(super) fn program(&mut self, mut state: ShellState, words: &[String]) -> Vec<ShellState> {
         let Some(first) = words.first() else { return vec![state] };
         let size: usize = words.iter().map(String::len).sum();
@@ -204,25 +218,33 @@ impl ShellInterpreter<'_, '_> {
         }
 
         let command = without_wrappers(words);
+        // The wrappers start no program.
         if command.target == WrapperTarget::Nothing {
             return vec![state];
         }
+        // As in `dotenv -e prod.env docker …`.
         if let Some(states) = self.with_loaded_variables(&mut state, words, &command) {
             return states;
         }
 
-        let Some(inner) = state_behind_sudo(&state, words, &command) else {
+        // `sudo` resets the environment for its command alone, so the variables are restored afterward.
+        let Some(sudo_state) = state_behind_sudo(&state, words, &command) else {
             return self.external_program(state, words, &command);
         };
         self.facts.budget.spend(state.size() / 4);
-        let mut after = self.external_program(inner, words, &command);
+        let mut after = self.external_program(sudo_state, words, &command);
         for outcome in &mut after {
             outcome.restore_environment(&state);
         }
         after
     }
 
-    /// Interprets a command that is neither a function nor a builtin. It has at least one word.
+    /// Interprets a command that is neither a function nor a builtin, and returns a state for each possible path
+    /// through it. `words` must not be empty. `command` says where the program starts in them, after wrappers such as
+    /// `sudo`.
+    ///
+    /// The first of these that fits applies: a Docker command, a call of a script or Makefile of the repository, an
+    /// inline script as in `ssh host '…'`, and otherwise a program that copies or filters files.
     fn external_program(
         &mut self,
         mut state: ShellState,
@@ -245,8 +267,10 @@ impl ShellInterpreter<'_, '_> {
         if self.follow_call(&mut state, words, command) {
             return vec![state];
         }
-        if let Some((before, script)) = self.inner_script(&state, program, words, command) {
-            return self.within(state, before, &script);
+        if let Some((words_before_script, script)) =
+            self.inner_script(&state, program, words, command)
+        {
+            return self.run_inline_script(state, words_before_script, &script);
         }
 
         // A slow program gives an earlier `docker stack rm` time to finish. A command such as
@@ -277,7 +301,8 @@ impl ShellInterpreter<'_, '_> {
             |it: &String| ProgramAction::of(path::name(it)) == ProgramAction::LoadsEnvFiles;
         let has_loader = words[command.start..].iter().take(2).any(is_loader);
         let mut first_words = words.iter().take(MAX_LEADING_WORDS).enumerate();
-        let output = first_words.find_map(|(at, it)| Some((at, self.output_in(state, it)?)));
+        let output = first_words
+            .find_map(|(output_index, it)| Some((output_index, self.output_in(state, it)?)));
         if !has_loader && output.is_none() {
             return None;
         }
@@ -285,14 +310,15 @@ impl ShellInterpreter<'_, '_> {
             words.iter().position(|it| self.takes_variables(it)).unwrap_or_default();
 
         // Env files can be arguments of a wrapper, as in `sudo $(xargs < .env) docker …`.
-        if let Some((at, output)) = output
-            && at < receiver_index
+        if let Some((output_index, output)) = output
+            && output_index < receiver_index
             && receiver_index < MAX_LEADING_WORDS
         {
             let loaded_states = self.export_output(state.clone(), &output);
             let mut words = words.to_vec();
-            words.remove(at);
-            // `sudo` passes the variables that are its arguments.
+            words.remove(output_index);
+            // `sudo` passes the variables that are its arguments. They were just removed from the words, so an option
+            // with an unknown list stands in for them, and keeps them from counting as lost.
             if let Some(sudo) =
                 command.wrappers.iter().find(|it| it.variables == WrapperEnvironment::Dropped)
             {
@@ -340,7 +366,11 @@ impl ShellInterpreter<'_, '_> {
         Some((&words[..at], words[at..end].join(" ")))
     }
 
-    /// Interprets a `command` that runs with the env files that the words of a `loader` name.
+    /// Interprets a command such as `dotenv -e prod.env docker stack deploy …`, where `loader` has the words before
+    /// `docker`, and `command` the rest.
+    ///
+    /// The variables of the env files apply only to that command. Without an option that names a file, the loader reads
+    /// `.env`.
     fn with_env_files(
         &mut self,
         state: &ShellState,
@@ -352,20 +382,24 @@ impl ShellInterpreter<'_, '_> {
             files.push(".env".to_owned());
         }
 
-        let mut ways = vec![state.clone()];
+        // A path such as `$STAGE.env` can mean several files, each of which gives a state of its own.
+        let mut loaded_states = vec![state.clone()];
         for file in &files {
-            ways = distinct(ways.into_iter().flat_map(|it| self.env_file(it, file)).collect());
+            loaded_states = distinct(
+                loaded_states.into_iter().flat_map(|it| self.env_file(it, file)).collect(),
+            );
         }
 
-        // These tools differ in whether a file replaces a variable that is already set.
-        for way in &mut ways {
+        // These tools differ in whether a file replaces a variable that is already exported, so its value becomes
+        // unknown if the file changes it.
+        for loaded in &mut loaded_states {
             for name in state.given.iter() {
-                if way.literal(name) != state.literal(name) {
-                    way.set_literal(name, None);
+                if loaded.literal(name) != state.literal(name) {
+                    loaded.set_literal(name, None);
                 }
             }
         }
-        self.with_own_variables(state.clone(), ways, command)
+        self.with_own_variables(state.clone(), loaded_states, command)
     }
 
     /// Whether a word names a program whose variables can reach a stack.
@@ -391,7 +425,12 @@ impl ShellInterpreter<'_, '_> {
 
     /// Interprets a script that is passed as an argument, as in `ssh host '…'`, `bash -c '…'` or
     /// `sops exec-env FILE '…'`. `words` are those before it.
-    fn within(&mut self, mut state: ShellState, words: &[String], script: &str) -> Vec<ShellState> {
+    fn run_inline_script(
+        &mut self,
+        mut state: ShellState,
+        words: &[String],
+        script: &str,
+    ) -> Vec<ShellState> {
         let mut ways = vec![state.clone()];
         ways[0].start_process();
 
@@ -414,7 +453,10 @@ impl ShellInterpreter<'_, '_> {
     }
 }
 
-/// Makes the variables unknown that a command can set, or change on their way to Docker.
+/// Marks as unknown the variables that a command can set, or change on their way to Docker, so that a stack is not
+/// checked with outdated values. For example, after `TAG=1; read TAG`, the value is no longer known to be 1.
+///
+/// `words` is the whole command, and `program` its name without wrappers such as `sudo`.
 fn doubt_variables(
     state: &mut ShellState,
     program: &str,
@@ -422,6 +464,7 @@ fn doubt_variables(
     command: &UnwrappedCommand,
 ) {
     let action = ProgramAction::of(program);
+    // `others` says that the environment may have variables whose names we do not know.
     state.others |= action == ProgramAction::ProvidesVariables;
 
     if matches!(program, "read" | "getopts" | "mapfile") {
@@ -436,10 +479,11 @@ fn doubt_variables(
     if !is_direct
         && words[1..].iter().any(|it| it.contains("docker ") || path::name(it) == "docker")
     {
-        let is_opaque = state.may_have_unknown_variables;
+        // `forget_literals` drops the exact values, but also changes these two fields, which are put back below.
+        let had_unknown_variables = state.may_have_unknown_variables;
         let dropped = state.dropped_by_sudo.clone();
         state.forget_literals();
-        state.may_have_unknown_variables = is_opaque;
+        state.may_have_unknown_variables = had_unknown_variables;
         // Unlike an unknown wrapper, the shell in `sudo sh -c '…'` doesn't bring the variables back.
         if command.target == WrapperTarget::Script {
             state.dropped_by_sudo = dropped;

@@ -70,13 +70,15 @@ pub(in crate::repository::discovery) struct ShellInterpreter<'w, 't> {
 }
 
 impl<'w, 't> ShellInterpreter<'w, 't> {
+    /// Creates an interpreter for the script at `place`. It looks up paths in `repository_files`, and records the
+    /// deploys and other commands that it finds in `facts`.
     pub(in crate::repository::discovery) fn new(
-        world: &'w DiscoveryFiles<'t>,
+        repository_files: &'w DiscoveryFiles<'t>,
         place: &'w ScriptSource,
         facts: &'w mut ScriptFacts,
     ) -> Self {
         Self {
-            repository_files: world,
+            repository_files,
             place,
             facts,
             functions: FxHashMap::default(),
@@ -90,6 +92,8 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
             env_file: None,
             substitutions: BTreeMap::new(),
             captures: 0,
+            // Only the variables that can affect a deploy are tracked in full. These select the swarm, so they matter
+            // even if no command mentions them.
             relevant: ["DOCKER_HOST", "DOCKER_CONTEXT", "DOCKER_TLS_VERIFY", "DOCKER_CERT_PATH"]
                 .map(str::to_owned)
                 .into_iter()
@@ -99,8 +103,11 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         }
     }
 
-    /// Interprets a whole script, and returns the states at its end. Each function that it defines but never
-    /// calls is a run of its own.
+    /// Interprets a whole script, records its deploys in `self.facts`, and returns a state for each path that was
+    /// followed to its end. Nothing is interpreted once the work limit is reached.
+    ///
+    /// Functions that the script never calls are interpreted too, each by itself, since a dispatcher such as `"$@"` can
+    /// call them.
     pub(in crate::repository::discovery) fn script(
         &mut self,
         state: ShellState,
@@ -111,15 +118,17 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         }
 
         let parsed = self.facts.parsed.get(text);
+        // Start tracking the variables that can affect the commands of this script.
         parsed.mentions.add_to(&mut self.relevant);
 
-        let first = self.facts.deploys.len();
-        let trail = state.run_state.clone();
+        let first_new_deploy = self.facts.deploys.len();
+        let initial_run_state = state.run_state.clone();
         let states = self.list(vec![state], &parsed.commands);
-        self.run_uncalled_functions(&states, &trail);
+        self.run_uncalled_functions(&states, &initial_run_state);
 
-        // Only now is it known which variables the script expects from its environment.
-        for deploy in &mut self.facts.deploys[first..] {
+        // A variable that the script reads but never sets must come from its caller, so Docker gets it too. Only now
+        // are all of these `inputs` known.
+        for deploy in &mut self.facts.deploys[first_new_deploy..] {
             if self.facts.budget.spend(64 * self.inputs.len()) {
                 deploy.given.extend(self.inputs.iter().cloned());
             }
@@ -240,16 +249,18 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         }
     }
 
-    /// Runs one command in one state, and returns a state for each path through it.
+    /// Interprets one command of any kind, starting from `state`. Returns a state for each possible path through it: an
+    /// `if` whose condition depends on an unknown `$1` gives one for each branch.
     fn command(&mut self, mut state: ShellState, command: &ShellCommand) -> Vec<ShellState> {
         match command {
             ShellCommand::Simple(it) => self.simple(state, it),
             ShellCommand::Pipe(stages) => self.pipe(&state, stages),
             ShellCommand::If { arms, otherwise } => self.run_if(state, arms, otherwise),
-            ShellCommand::For { name, words, body } => self.each(state, name, words, body),
+            ShellCommand::For { name, words, body } => self.run_for_loop(state, name, words, body),
             ShellCommand::While { head, body } => {
+                // A loop may be waiting for an earlier `docker stack rm` to finish, so it counts as taking time.
                 state.wait();
-                self.repeat(state, head, body)
+                self.run_while_loop(state, head, body)
             }
             ShellCommand::Case { word, arms } => self.case(state, word, arms),
             ShellCommand::Function { name, body } => {
@@ -258,6 +269,8 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
             }
             ShellCommand::Group { body, is_subshell: false } => self.list(vec![state], body),
             ShellCommand::Group { body, is_subshell: true } => {
+                // The variables and the directory of `( … )` do not outlive it. Its output does, and so do effects such
+                // as `docker stack rm`, which `resume` takes over.
                 let after = self.list(vec![state.clone()], body);
                 state.resume(&after);
                 let output = after.into_iter().next().map(|it| it.output).unwrap_or_default();
@@ -365,50 +378,59 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         }
     }
 
-    /// Runs a pipeline. Returns a state for each different output that it can have.
+    /// Interprets a pipeline such as `envsubst < stack.yml | docker stack deploy -c - shop`, so that each stage knows
+    /// where its input comes from. Returns a state for each different output that the last stage can have.
     fn pipe(&mut self, state: &ShellState, stages: &[ShellCommand]) -> Vec<ShellState> {
-        let mut ways = vec![ShellState { output: StandardStream::default(), ..state.clone() }];
+        let mut stage_states =
+            vec![ShellState { output: StandardStream::default(), ..state.clone() }];
         for (index, stage) in stages.iter().enumerate() {
             // A stage reads what the previous one printed.
             if index > 0 {
-                for way in &mut ways {
-                    way.input = std::mem::take(&mut way.output);
+                for stage_state in &mut stage_states {
+                    stage_state.input = std::mem::take(&mut stage_state.output);
                 }
             }
 
+            // While `captures` is positive, output is kept instead of going to the terminal.
             let is_piped = index + 1 < stages.len();
             self.captures += usize::from(is_piped);
-            ways = self.list(ways, std::slice::from_ref(stage));
+            stage_states = self.list(stage_states, std::slice::from_ref(stage));
             self.captures -= usize::from(is_piped);
         }
 
-        // Each stage runs in a subshell, so its variables do not survive.
+        // Each stage runs in a subshell, so its variables do not survive. Effects such as `docker stack rm` do.
         let mut state = state.clone();
-        state.resume(&ways);
+        state.resume(&stage_states);
 
         let with_output = |printed| {
             let mut state = state.clone();
             state.output.add(printed);
             state
         };
-        distinct_outputs(ways).into_iter().map(with_output).collect()
+        distinct_outputs(stage_states).into_iter().map(with_output).collect()
     }
 
-    /// Runs an `if`. Each of its `arms` has a condition and a body.
+    /// Interprets an `if`, and returns a state for each possible path through it. `arms` has the condition and the body
+    /// of the `if` and of each `elif`, and `otherwise` is the body of `else`.
+    ///
+    /// If a condition cannot be decided, as with `[ "$1" = prod ]`, both outcomes are followed, so that every deploy is
+    /// found.
     fn run_if(
         &mut self,
         state: ShellState,
         arms: &[(Vec<ShellCommand>, Vec<ShellCommand>)],
         otherwise: &[ShellCommand],
     ) -> Vec<ShellState> {
+        // The states in which no condition has held so far.
         let mut remaining = vec![state];
         let mut end_states_by_arm = Vec::new();
-        for (head, body) in arms {
+        for (condition, body) in arms {
             self.facts
                 .budget
                 .spend(remaining.iter().map(|it| it.copied_size(it.addresses())).sum());
-            let (taken, not_taken) = self.split_by_condition(remaining, head);
-            let taken = if head.is_empty() { taken } else { self.list(taken, head) };
+            let (taken, not_taken) = self.split_by_condition(remaining, condition);
+            // The condition is a list of commands too, and can itself be a deploy.
+            let taken = if condition.is_empty() { taken } else { self.list(taken, condition) };
             end_states_by_arm.push(self.list(taken, body));
 
             remaining = not_taken;
@@ -421,13 +443,15 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         // After `if docker stack ls | grep shop; then docker stack rm shop; fi`, the stack is gone on both paths.
         let removes_stack =
             end_states_by_arm.iter().flatten().any(|it| it.run_state.has_removals());
-        if removes_stack && matches!(arms, [(head, _)] if asks_for_stack(head)) {
+        if removes_stack && matches!(arms, [(condition, _)] if asks_for_stack(condition)) {
             share_removals(&mut end_states_by_arm);
         }
         distinct(end_states_by_arm.into_iter().flatten().collect())
     }
 
-    /// Returns the states in which a condition holds, and those in which it does not. An undecided one is in both.
+    /// Divides `states`, the possible paths through a script, by the condition `head` of an `if`. Returns those in
+    /// which it holds, and those in which it does not. If it cannot be decided in a state, that state goes into both
+    /// lists.
     fn split_by_condition(
         &mut self,
         states: Vec<ShellState>,
@@ -444,8 +468,8 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
                     // Inside `if [ "$1" = prod ]`, the unknown `$1` is known to be `prod`.
                     let values = self.condition(&mut state, head);
                     let mut if_true = state.bound(&values, &self.facts.budget);
-                    // The trails record the branch, which later shows that deploys in the two arms exclude each
-                    // other.
+                    // Number the condition, and record the outcome in each state. That later shows that the deploys of
+                    // the two branches exclude each other.
                     let condition = self.facts.next_condition();
                     if_true.run_state.take(condition, true);
                     state.run_state.take(condition, false);
@@ -470,6 +494,8 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         let word = self.string(&mut state, word);
         let mut end_states = Vec::new();
         let mut has_certain_match = false;
+        // Each state records its arm under this number, which later shows that deploys in different arms exclude each
+        // other.
         let condition = self.facts.next_condition();
 
         for (patterns, body) in arms {

@@ -7,7 +7,7 @@ use crate::deploy_tools::StackRemoval;
 use crate::repository::discovery::placeholder::{self, StringPart};
 use crate::repository::discovery::route::{ConditionBranch, DeployTarget};
 
-/// The maximum number of branches, and of removed stacks, that a trail keeps.
+/// The maximum number of branches, and of removed stacks, that a `RunState` keeps.
 const MAX_ENTRIES: usize = 64;
 
 /// The part of a state that outlives a shell, and passes from one step or command of a run to the next.
@@ -120,7 +120,7 @@ impl RunState {
         }
     }
 
-    /// Whether [`Self::resume`] takes the same from both trails.
+    /// Whether [`Self::resume`] takes the same from both.
     pub(super) fn resumes_like(&self, other: &Self) -> bool {
         self.removed == other.removed && self.context == other.context
     }

@@ -23,11 +23,13 @@ pub(super) fn state_behind_sudo(
     let lists =
         words[sudo.words.clone()].iter().filter_map(|it| it.strip_prefix("--preserve-env="));
     let preserved: Vec<&str> = lists.flat_map(|it| it.split(',')).collect();
+    // `outer` is the state of the script. Its `given` has the exported names, and `others` says that there may be more.
     let mut state = outer.clone();
 
     // In `sudo $SETTINGS docker …`, the word that looks like the program can hold options or assignments.
     let program = words.get(command.start).map_or("", String::as_str);
     let hides_arguments = may_pass_variables(program) && !program.contains(['/', ' ']);
+    // If we cannot tell what is preserved, no variable counts as lost, but the values become uncertain.
     if hides_arguments || !preserved.iter().all(|it| placeholder::is_known(it)) {
         state.forget_literals();
         state.may_have_unknown_variables = outer.may_have_unknown_variables;

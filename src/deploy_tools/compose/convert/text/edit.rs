@@ -82,6 +82,7 @@ impl<'a> YamlEditor<'a> {
         region: &Lines,
         path: &[&str],
     ) -> Option<()> {
+        // A key with `via` comes from a merge key or an alias, and is not written here.
         let written: Vec<&Entry> =
             tree::entries(old).iter().filter(|it| it.key.via.is_none()).collect();
         let first = written.first().map_or(old.span(), |it| it.key.span).start();
@@ -97,6 +98,8 @@ impl<'a> YamlEditor<'a> {
         // Edit what is there. A child without an entry is a merge key.
         for Child { entry, lines } in &children {
             match entry {
+                // An edit has changed an anchor, so the rest of the parsed tree is out of date. The next round
+                // continues.
                 _ if self.is_over => return Some(()),
                 Some(entry) => self.entry(entry, new.get(&entry.key.text), lines, path),
                 None if is_merge_kept => {}
@@ -110,6 +113,7 @@ impl<'a> YamlEditor<'a> {
             let is_merged = is_merge_kept
                 && old.get(&entry.key.text).is_some_and(|it| is_same(it, &entry.node));
             if !is_merged && !self.is_over {
+                // Sections and services are separated by blank lines.
                 let gap = if matches!(path, [] | ["services"]) { "\n" } else { "" };
                 let lines = self.emitter.entry(&entry.key.text, "", &entry.node, column);
                 self.edits.push((end..end, format!("{gap}{lines}")));
@@ -162,7 +166,10 @@ impl<'a> YamlEditor<'a> {
             self.inlined.is_empty() && self.anchors_in(lines).any(|it| !it.uses.is_empty());
     }
 
-    /// Edits the value of an entry in place. Returns `None` if that is not possible.
+    /// Queues the text edits that give the entry `old` the value `new`, keeping the comments and layout inside it.
+    /// `lines` is the byte range of the entry, and `parent` the path of its mapping.
+    ///
+    /// Returns `None` if the caller must write the whole entry anew instead, as for `[a, b]` or an alias.
     fn edit_value(
         &mut self,
         old: &Entry,
@@ -170,12 +177,15 @@ impl<'a> YamlEditor<'a> {
         lines: &Lines,
         parent: &[&str],
     ) -> Option<()> {
+        // A key such as `8080` needs quotes, so it must be written anew.
         if !old.key.is_text {
             return None;
         }
 
         let body = self.next_line(lines.start)..lines.end;
         let start = old.node.span().start();
+        // Only a collection that is written on the lines below its key can be edited child by child. `via` marks an
+        // alias.
         let is_block = old.node.place.via.is_none()
             && body.contains(&start)
             && !self.text[start..].starts_with(['[', '{']);
@@ -222,7 +232,9 @@ impl<'a> YamlEditor<'a> {
         }
     }
 
-    /// Edits a block list item by item. Returns `None` if its layout does not allow that.
+    /// Queues the text edits that turn the block list `old`, which is written in the byte range `region`, into `new`.
+    /// Unchanged items keep their text and comments. Returns `None` unless each item starts a line with `-` in the same
+    /// column.
     ///
     /// `new` shrinks as its items are placed, and what remains is appended.
     fn edit_list(&mut self, old: &[Node], mut new: &[Node], region: &Lines) -> Option<()> {
@@ -239,10 +251,13 @@ impl<'a> YamlEditor<'a> {
         let emit_items =
             |items: &[Node]| items.iter().map(|it| emitter.item(it, column)).collect::<String>();
         for (index, (item, lines)) in old.iter().zip(&children).enumerate() {
-            if let Some(at) = new.iter().position(|it| it == item && !self.has_inlined(lines)) {
+            // An item with an alias that must be written out (`has_inlined`) cannot stay.
+            if let Some(new_index) =
+                new.iter().position(|it| it == item && !self.has_inlined(lines))
+            {
                 // The item stays, after the new ones that come before it.
-                self.edits.push((lines.start..lines.start, emit_items(&new[..at])));
-                new = &new[at + 1..];
+                self.edits.push((lines.start..lines.start, emit_items(&new[..new_index])));
+                new = &new[new_index + 1..];
             } else if let Some(next) = new.first().filter(|it| !old[index + 1..].contains(it)) {
                 // The next wanted item is none of the later ones, so it takes this place.
                 if self.scalar(item, next).is_none() {

@@ -61,7 +61,10 @@ impl YamlEmitter<'_> {
         format!("\n{}", items.chain(entries).collect::<String>())
     }
 
-    /// Returns a value on one line. `in_flow` says that it is between brackets.
+    /// Returns the YAML for a value on one line, with collections in flow style, as in `[a, {b: 1}]`. `in_flow` says
+    /// that the value is itself between brackets, where more characters need quotes.
+    ///
+    /// A scalar keeps the spelling of the user's file if that still means the same value.
     pub(super) fn line(&self, node: &Node, in_flow: bool) -> String {
         let written = self.written(node);
         match &node.value {

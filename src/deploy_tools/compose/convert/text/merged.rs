@@ -35,6 +35,8 @@ pub(super) fn add_comments(
         return text.to_owned();
     }
 
+    // Each comment is attached to a key of its own file. Find the path of that key in the merged tree, and then the
+    // line of that path in `text`. Comments whose key has no such path are dropped.
     let mut paths = BTreeMap::new();
     index(root, &[], &mut paths);
     let written = yaml::parse(SourceId::default(), text).root;

@@ -23,10 +23,11 @@ const BUDGET: usize = 64 << 20;
 /// The bytes that a round counts at least, which limits the number of rounds for a short text.
 const MIN_ROUND_COST: usize = 1 << 16;
 
-/// Returns a text that has the value `root`. The comments in the services of `left_out` go with them.
+/// Returns the text of the stack file whose YAML value is `root`. `documents` are the Compose files, and `left_out`
+/// names the removed services, whose comments are removed too.
 ///
 /// It edits the first Compose file, to keep its comments, anchors and order. Only if that fails is the tree written
-/// anew.
+/// anew. The comments of the other files are then copied in.
 pub(super) fn write(
     converter: &ComposeConverter,
     documents: &[(SourceId, Document)],
@@ -47,10 +48,11 @@ pub(super) fn write(
     let edited = edited(text.clone(), &root, &emitter, left_out);
     let text = edited.unwrap_or_else(|| rewritten(&text, &root, &emitter));
 
-    let others = converter.compose_files[1..].iter();
-    let others: Vec<_> =
-        others.filter_map(|id| documents.iter().find(|(source, _)| source == id)).collect();
-    merged::add_comments(&text, &root, &others, sources)
+    let other_documents = converter.compose_files[1..].iter();
+    let other_documents: Vec<_> = other_documents
+        .filter_map(|id| documents.iter().find(|(source, _)| source == id))
+        .collect();
+    merged::add_comments(&text, &root, &other_documents, sources)
 }
 
 /// Marks the decisions in the result of [`write()`], and gives it the line breaks of the first file.
@@ -60,9 +62,10 @@ pub(super) fn finish(converter: &ComposeConverter, text: &str) -> String {
     if original.contains("\r\n") { text.replace('\n', "\r\n") } else { text }
 }
 
-/// Edits the text until it has the value `root`. Returns `None` for a layout that cannot be edited.
+/// Edits the YAML `text` of a Compose file until it has the value `root`, keeping its comments and layout. Returns
+/// `None` if that fails or takes too much work. `left_out` names the removed services.
 ///
-/// An edit under an anchor changes its aliases, so a round ends there, and the text is parsed again.
+/// An edit under an anchor changes its aliases too, so a round of edits ends there, and the text is parsed again.
 fn edited(
     mut text: String,
     root: &Node,
@@ -82,11 +85,12 @@ fn edited(
         }
 
         let editor = |inlined| YamlEditor::new(&text, &document, emitter, left_out, inlined);
-        let (mut next, orphans) = editor(Vec::new()).run(root)?;
-        if !orphans.is_empty() {
+        let (mut next, orphaned_aliases) = editor(Vec::new()).run(root)?;
+        if !orphaned_aliases.is_empty() {
             // These aliases would lose their anchor, so this round only writes out their values.
-            (next, _) = editor(orphans).run(&document.root)?;
+            (next, _) = editor(orphaned_aliases).run(&document.root)?;
         }
+        // A round without progress would repeat forever.
         if next == text {
             return None;
         }
@@ -102,12 +106,14 @@ fn rewritten(text: &str, root: &Node, emitter: &YamlEmitter) -> String {
     comments.chain(entries).collect()
 }
 
-/// Returns the text of a file without `!reset` and `!override`, which the merge has applied.
+/// Returns the `text` of a Compose file without the tags `!reset` and `!override`, which the merge has already applied.
+/// `root` is its parsed tree.
 fn without_tags(text: &str, root: &Node) -> String {
     let mut text = text.to_owned();
     let mut ranges = Vec::new();
     let mut unvisited = vec![root];
     while let Some(node) = unvisited.pop() {
+        // `via` marks what comes from an alias. Its text is handled at the anchor.
         for entry in tree::entries(node).iter().filter(|it| it.key.via.is_none()) {
             let rest = entry.key.tag(&text);
             if let Some(tag) = ["!reset", "!override"].iter().find(|it| rest.starts_with(**it)) {

@@ -68,19 +68,23 @@ impl PipelineFiles {
         all
     }
 
-    /// Returns the merged trees of the local files under an `include`. A file counts once for each set of inputs.
+    /// Reads the files of this repository that the `include` of a GitLab pipeline names, and returns them merged into
+    /// one tree. Later files override earlier ones. Remote includes are skipped.
+    ///
+    /// Deploy jobs are often defined in such files. A file counts once for each set of `inputs`.
     fn include(
         &mut self,
         world: &DiscoveryFiles,
         includes: Option<&Node>,
         budget: &ScriptBudget,
     ) -> Node {
-        let mut all = Node::default();
+        let mut merged = Node::default();
         let patterns = one_or_more(includes)
             .iter()
             .flat_map(|include| local_patterns(include).into_iter().map(move |it| (include, it)));
 
         for (include, pattern) in patterns {
+            // GitLab's paths start at the root, and its `ci/**.yml` is `ci/**/*.yml` in our globs.
             let pattern = path::join("", pattern.trim_start_matches('/')).replace("**.", "**/*.");
             if pattern.contains('*') && !budget.spend(SEARCH + world.search_cost()) {
                 break;
@@ -88,14 +92,18 @@ impl PipelineFiles {
 
             for file in world.matching(&pattern, SearchAmong::Files) {
                 if let Some(tree) = self.include_file(world, &file.path, include, budget) {
-                    merge(&mut all, tree);
+                    merge(&mut merged, tree);
                 }
             }
         }
-        all
+        merged
     }
 
-    /// Returns the tree of one file that an entry of `include` names, or `None` if it adds nothing.
+    /// Reads the file at `path`, which the entry `include` of a GitLab pipeline names, and fills in the entry's
+    /// `inputs`. Returns its tree, merged with the files that it includes in turn.
+    ///
+    /// Returns `None` if the file is unreadable or empty, if a limit is reached, or if it was already included with the
+    /// same result, which also ends cycles.
     fn include_file(
         &mut self,
         world: &DiscoveryFiles,

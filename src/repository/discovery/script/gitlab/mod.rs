@@ -121,7 +121,11 @@ pub(super) fn build(
     with_children(world, files, parent, budget)
 }
 
-/// Returns the pipeline of some files, followed by those that its jobs trigger.
+/// Builds the jobs of the GitLab pipeline in `files`. Returns that pipeline, followed by the child pipelines that its
+/// jobs start with `trigger: include:`.
+///
+/// `parent` says what starts this pipeline. That matters because a triggering job passes its variables down, and they
+/// can select the stack to deploy.
 fn with_children(
     world: &DiscoveryFiles,
     files: PipelineFiles,
@@ -131,7 +135,9 @@ fn with_children(
     let mut builder = Builder { files: &files, budget, is_incomplete: false };
     let definitions = builder.definitions();
 
+    // These variables can get their values from outside a job, so its own values for them are not certain.
     let mut overrides = VariableOverrides::of(&files, definitions.iter().map(|it| &it.keys));
+    // This file is not `.gitlab-ci.yml`, which may start it in a way that we did not follow.
     if let Parent::Possible(root) = parent {
         overrides.add_parent(root);
     }
@@ -150,7 +156,8 @@ fn with_children(
         {
             pipelines.extend(triggered(world, job, trigger, depth + 1, budget));
         }
-        // By default, these variables are not forwarded a second time.
+        // Add the variables of the triggering job only now, because GitLab by default does not forward them a second
+        // time, to this job's own children.
         if let Parent::Job { job: trigger, forwards: true, .. } = parent {
             job.variants = variables::below(&job.variants, &trigger.variants, budget);
         }

@@ -69,9 +69,11 @@ fn names(node: Option<&Node>) -> impl Iterator<Item = String> {
     entries(node).iter().map(|it| it.key.text.clone())
 }
 
-/// Returns the variables of each way to run a job. It `is_incomplete` if it inherits from an unknown part.
+/// Returns the variables of a GitLab job, once for each way in which it can run: for each pair of a `rules` entry's
+/// variables and a combination of `parallel:matrix`. Each way can deploy another stack.
 ///
-/// There is one way for each pair of a rule's variables and a combination of `parallel:matrix`.
+/// `globals` is the pipeline's `variables`. `overrides` names the variables that can get unknown values from elsewhere.
+/// `is_incomplete` means that the job inherits from a part that we lack, which might override any global variable.
 pub(super) fn of_job(
     job: &Map,
     globals: &Node,
@@ -89,6 +91,7 @@ pub(super) fn of_job(
     }
     base.set_all(job.get("variables"));
 
+    // A rough size of one copy of the variables, which is charged to the work limit.
     let cost = 64 * (base.values.len() + overrides.all.names.len() + 1);
     let rules = variables_of_rules(job);
     let combinations = combinations(job.get("parallel").and_then(|it| it.get("matrix")));

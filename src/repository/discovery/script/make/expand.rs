@@ -8,36 +8,40 @@ use crate::repository::discovery::shell::{ShellInterpreter, is_shell_identifier}
 use crate::repository::discovery::{path, placeholder};
 
 impl MakeScope<'_, '_> {
-    /// Replaces the variables and functions in a text.
+    /// Expands Make's references in `text`, such as `$(STACK)`, `$@` and `$(addprefix -c ,$(FILES))`. `$$` becomes `$`.
+    ///
+    /// What cannot be evaluated becomes a placeholder for an unknown value. So does the whole text once the work limit,
+    /// `budget`, is reached. `depth` counts the enclosing references, which ends cycles such as `A = $(A)`.
     pub(super) fn expand(&mut self, text: &str, depth: usize) -> String {
         if !self.budget.spend(64 + 8 * text.len()) {
             return placeholder::unknown();
         }
 
-        let mut done = String::with_capacity(text.len());
+        let mut expanded = String::with_capacity(text.len());
         let mut rest = text;
-        while let Some(at) = rest.find('$') {
-            if done.len() > MAX_VALUE {
+        while let Some(dollar) = rest.find('$') {
+            // Variables that repeat each other can grow exponentially.
+            if expanded.len() > MAX_VALUE {
                 self.budget.exceed();
             }
             if self.budget.is_exceeded() {
                 return placeholder::unknown();
             }
 
-            done.push_str(&rest[..at]);
-            rest = &rest[at + 1..];
+            expanded.push_str(&rest[..dollar]);
+            rest = &rest[dollar + 1..];
             let Some(first) = rest.chars().next() else { break };
             let close = match first {
                 '(' => ')',
                 '{' => '}',
                 '$' => {
-                    done.push('$');
+                    expanded.push('$');
                     rest = &rest[1..];
                     continue;
                 }
                 // Without brackets, a name has one character.
                 _ => {
-                    done.push_str(&self.value(&first.to_string(), depth));
+                    expanded.push_str(&self.value(&first.to_string(), depth));
                     rest = &rest[first.len_utf8()..];
                     continue;
                 }
@@ -52,9 +56,9 @@ impl MakeScope<'_, '_> {
                 self.reference(inner, depth + 1)
             };
             self.budget.allocate(value.len());
-            done.push_str(&value);
+            expanded.push_str(&value);
         }
-        done + rest
+        expanded + rest
     }
 
     /// Evaluates the inside of `$(NAME)`, `$(NAME:a=b)` or `$(function words)`.
@@ -88,8 +92,10 @@ impl MakeScope<'_, '_> {
             return value.clone();
         }
 
+        // A layer is one set of assignments: those of the command line, of a target, or of the whole Makefile.
         let layer = self.layer_of(name);
         let is_conditional = layer.is_some_and(|it| it.conditional.contains(name));
+        // An included file that the repository lacks might assign any variable.
         self.is_exact &= !is_conditional && !self.lacks_include;
         if let Some(value) = layer.and_then(|it| it.values.get(name)) {
             return self.expand_nested(value, depth);
@@ -111,6 +117,7 @@ impl MakeScope<'_, '_> {
             "MAKE" => "make".to_owned(),
             _ => {
                 if is_shell_identifier(name) {
+                    // Remember that the Makefile expects this variable from its caller.
                     self.inputs.push(name.to_owned());
                 }
                 placeholder::variable(name, None)
@@ -123,15 +130,17 @@ impl MakeScope<'_, '_> {
         if depth > DEPTH { placeholder::unknown() } else { self.expand(value, depth + 1) }
     }
 
-    /// Evaluates `$(function words)`. Only simple changes of text count as exact.
+    /// Evaluates a call of a Make function, `$(function words)`, as in `$(addprefix -c ,$(FILES))`. `words` has the
+    /// unexpanded arguments. An unsupported function gives a placeholder for an unknown value.
     ///
-    /// The others are approximated well enough to find files. For example, `$(sort …)` keeps the order of its
-    /// words.
+    /// Some functions are only approximated, well enough to find files. For example, `$(sort …)` keeps the order of its
+    /// words. They clear `self.is_exact`, so that the result is not used as the value of a variable in a stack file.
     fn function(&mut self, function: &str, words: &str, depth: usize) -> String {
         self.is_exact &=
             matches!(function, "addsuffix" | "addprefix" | "patsubst" | "subst" | "notdir");
 
         let budget: &ScriptBudget = self.budget;
+        // Applies a change to each word of a list.
         let each = |list: &str, change: &dyn Fn(&str) -> String| each(list, change, budget);
         let parts: Vec<&str> = words.splitn(3, ',').collect();
         let mut expanded_argument =

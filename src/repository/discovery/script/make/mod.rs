@@ -66,7 +66,10 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
     }
 }
 
-/// Follows a `make` command whose environment is `state`, and returns the state after it.
+/// Interprets a command such as `make deploy TAG=1` in another script, records its deploys in `facts`, and returns the
+/// state after it.
+///
+/// `path` and `text` are those of the Makefile. `state` has the caller's environment, and `call` the arguments.
 pub(in crate::repository::discovery) fn call(
     world: &DiscoveryFiles,
     path: &str,
@@ -91,6 +94,7 @@ pub(in crate::repository::discovery) fn call(
 
     let mut scope = MakeScope::new(world, &budget, &make, path, &arguments, state);
     scope.nesting = call.nesting;
+    // Without a goal, Make builds `.DEFAULT_GOAL`, or else the first target that is not a pattern.
     if goals.is_empty() {
         let named = make.global.values.get(".DEFAULT_GOAL");
         goals.extend(named.or_else(|| scope.targets.iter().find(|it| !it.contains('%'))).cloned());
@@ -135,7 +139,11 @@ struct MakeScope<'s, 't> {
 }
 
 impl<'s, 't> MakeScope<'s, 't> {
-    /// Prepares a run of a Makefile: reads the env files that it includes, and indexes its rules.
+    /// Prepares to interpret the Makefile `make` at `path`: reads the env files that it includes, and indexes its rules
+    /// by target.
+    ///
+    /// `arguments` are the variables of the command line, as in `make deploy TAG=1`, and `state` is the environment in
+    /// which Make starts.
     fn new(
         world: &'s DiscoveryFiles<'t>,
         budget: &'s Rc<ScriptBudget>,
@@ -165,6 +173,8 @@ impl<'s, 't> MakeScope<'s, 't> {
             nesting: 0,
         };
 
+        // The order matters. Each recipe line starts from `base`, which must have the variables of the env files, and
+        // the names of targets can use those variables too.
         scope.include();
         scope.base = scope.state.clone();
         scope.index_rules();
@@ -209,9 +219,13 @@ impl<'s, 't> MakeScope<'s, 't> {
         (rules, stem)
     }
 
-    /// Follows the prerequisites of a target, and then its commands.
+    /// Interprets `make target`: first its prerequisites, and then its own commands. Deploys are recorded in `facts`.
+    /// `depth` counts the targets that led here.
+    ///
+    /// Every target of a Makefile is tried as a goal, so shared prerequisites come up many times. To save work, a
+    /// target that turns out to have no effect on a deploy is remembered as *idle*.
     fn build(&mut self, target: &str, depth: usize, facts: &mut ScriptFacts) {
-        // A target that had no effect is not followed again, unless its time counts after `docker stack rm`.
+        // An idle target is skipped, except right after `docker stack rm`, when even a `sleep` matters.
         let is_idle = self.idle.contains(target) && !self.base.run_state.is_removing();
         if is_idle || depth > DEPTH || !self.budget.spend(COMMAND) {
             return;
@@ -222,11 +236,12 @@ impl<'s, 't> MakeScope<'s, 't> {
         }
 
         let deploys_before = facts.deploys.len();
-        let trail_before = self.base.run_state.clone();
+        let run_state_before = self.base.run_state.clone();
         let outer_layers = self.specific.len();
 
         // Target-specific variables also apply to the prerequisites of the target.
         self.specific.extend(self.make.specific.get(target));
+        // The stem is the text that `%` matches in a pattern rule.
         let (rules, stem) = self.rules_for(target);
         let prerequisite_list = self.prerequisites(&rules, &stem);
 
@@ -249,7 +264,7 @@ impl<'s, 't> MakeScope<'s, 't> {
 
         let has_effect = facts.deploys.len() != deploys_before
             || facts.made.len() + facts.steps.len() != writes_before
-            || self.base.run_state != trail_before;
+            || self.base.run_state != run_state_before;
         if are_prerequisites_idle && !has_effect {
             self.idle.insert(target.to_owned());
         }
@@ -318,6 +333,8 @@ impl<'s, 't> MakeScope<'s, 't> {
     ///
     /// After `include .env`, Make reads the file with its own syntax: quotes stay in a value, and `#` starts a
     /// comment.
+    ///
+    /// `is_conditional` means that the `include` is inside a condition such as `ifeq`.
     fn include_file(&mut self, path: &str, is_conditional: bool) {
         let Makefile { global, before_include, exports_all, .. } = self.make;
         let text = read_script(self.world.tree, path)
@@ -329,6 +346,8 @@ impl<'s, 't> MakeScope<'s, 't> {
         for (left, value) in text.lines().filter_map(|it| it.split('#').next()?.split_once('=')) {
             let name =
                 left.trim_start_matches("export ").trim_end_matches([':', '?', '+', '!']).trim();
+            // A value that differs from the one before the `include` was assigned after it, and wins unless that
+            // assignment uses `?=` or is conditional.
             let is_replaced = global.values.get(name) != before_include.get(name)
                 && !global.defaulted.contains(name)
                 && !global.conditional.contains(name);

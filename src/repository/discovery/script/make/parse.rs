@@ -182,8 +182,11 @@ impl Makefile {
 }
 
 impl MakeVariables {
-    /// Reads an assignment or an `export`, and returns whether the text is one. `outer` has the global
-    /// variables if these are specific to a target.
+    /// Records a line of a Makefile such as `TAG ?= latest` or `export TAG`. Returns `false` if it is neither an
+    /// assignment nor an `export`, as for the rule `deploy: build`.
+    ///
+    /// `is_conditional` means that the line is inside a condition such as `ifeq`. For target-specific variables,
+    /// `outer` has the global ones, to which `+=` can append. Values are stored unexpanded.
     pub(super) fn define(
         &mut self,
         text: &str,
