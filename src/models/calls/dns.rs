@@ -309,15 +309,19 @@ impl<'a> Dns<'a> {
         stacks.flat_map(|(stack, _)| stack.services.iter().map(|it| DnsMember::neighbor(stack, it)))
     }
 
-    /// Returns the services of other stacks that can decide how a query from these networks resolves.
+    /// Returns the services of other stacks that might answer if `caller` looks up `name` on these `networks`.
+    ///
+    /// Stacks that share a network also share its names, so `db` can reach the `db` of another stack. The result has
+    /// the services with that name on one of the networks, and those whose full name it is, such as `shop_db`. It can
+    /// have too many, because `Candidate::new` checks each.
     fn neighbors(
         &self,
         caller: DnsMember<'a>,
         networks: &[JoinedNetwork],
         name: &str,
     ) -> Vec<DnsMember<'a>> {
-        let others = self.stack.neighborhood();
-        if others.is_alone() {
+        let other_stacks = self.stack.neighborhood();
+        if other_stacks.is_alone() {
             return Vec::new();
         }
 
@@ -325,15 +329,16 @@ impl<'a> Dns<'a> {
         let network_names = networks.iter().filter_map(|it| it.name.as_deref()).chain([""]);
         let keys = network_names.map(|network| DnsName::On(network.to_owned(), name.to_owned()));
         let mut found =
-            others.services_with_any(keys.chain([DnsName::Full(name.to_owned())]).collect());
+            other_stacks.services_with_any(keys.chain([DnsName::Full(name.to_owned())]).collect());
 
-        // One is enough to show that a network with an unknown name may have an answer.
+        // If the name of one of the caller's networks is unknown, any service with this name might be on it. One such
+        // service is enough to make the answer uncertain.
         if networks.iter().any(|it| it.name.is_none()) {
-            let mut anywhere = others.services(DnsName::Anywhere(name.to_owned()));
+            let mut anywhere = other_stacks.services(DnsName::Anywhere(name.to_owned()));
             found.extend(anywhere.find(|it| !DnsMember::from(*it).is_in_stack_of(caller)));
         }
 
-        // A caller in another stack gets all services of that stack, each once.
+        // If the caller is itself in another stack, add all services of that stack, without repeating those found.
         let mut members: Vec<_> = found.into_iter().map(DnsMember::from).collect();
         if let Home::Neighbor(stack, _) = caller.home {
             members.retain(|it| !it.is_in_stack_of(caller));
@@ -536,7 +541,13 @@ struct Candidate {
 }
 
 impl Candidate {
-    /// Returns `member` as a candidate for the query of a caller on these `networks`, if it has that name.
+    /// Describes `member` as a possible answer to the DNS `query` of a `caller` that is on these `networks`. Returns
+    /// `None` if it doesn't have that name.
+    ///
+    /// Docker asks the caller's networks in order, and the first that knows the name answers. `turn` is the index of
+    /// the first network on which `member` has the name. A member without one is still returned, so that a rule can
+    /// report that `web` calls `db` without sharing a network. `shares_network` is `None` if an unknown network might
+    /// connect them.
     fn new(
         caller: DnsMember,
         networks: &[JoinedNetwork],
@@ -544,26 +555,29 @@ impl Candidate {
         query: &DnsQuery,
     ) -> Option<Self> {
         let name = member.name_kind(query.name)?;
+        // `tasks.NAME` works with the name or an alias of a service, but not with its `hostname`.
         if name == NameKind::Hostname && query.wants_tasks {
             return None;
         }
 
         // An alias exists only on the networks that declare it.
         let alias = (name == NameKind::Alias).then_some(query.name);
-        let theirs = member.networks(alias);
+        let member_networks = member.networks(alias);
 
         // The member answers on the first of the caller's networks that both have joined.
         let turn = networks.iter().position(|network| {
             let is_asked = query.network.is_none_or(|asked| network.name.as_deref() == Some(asked));
-            is_asked && theirs.iter().any(|their| network.is(their))
+            is_asked && member_networks.iter().any(|their| network.is(their))
         });
 
         // The default network of another stack can be any network.
-        let is_vague =
+        let is_neighbor_on_default =
             |it: DnsMember| matches!(it.home, Home::Neighbor(..)) && it.service.networks.is_empty();
-        let may_meet_on_default = name == NameKind::Full && (is_vague(caller) || is_vague(member));
+        let may_meet_on_default = name == NameKind::Full
+            && (is_neighbor_on_default(caller) || is_neighbor_on_default(member));
         let has_unknown_network =
-            networks.iter().chain(&theirs).any(|it| it.name.is_none()) || may_meet_on_default;
+            networks.iter().chain(&member_networks).any(|it| it.name.is_none())
+                || may_meet_on_default;
         let shares_network = match turn {
             Some(_) => Some(true),
             None if has_unknown_network => None,

@@ -52,12 +52,15 @@ pub(crate) struct ServiceCalls {
 }
 
 impl ServiceCalls {
-    /// Finds and resolves the calls of a stack whose surroundings and neighbors are set.
+    /// Finds the *calls* of a stack, which are the hosts that its services name, and resolves each as Docker's DNS
+    /// server would. For example, `DB_HOST=db` in `web` becomes a call from `web` to the service `db`.
+    ///
+    /// `stack.context` must already have the contents of the configuration files and the other stacks of the swarm.
     pub(crate) fn new(stack: &Stack, sources: &Sources) -> Self {
         let mut table = Self::default();
         let dns = Dns::new(stack);
         let hidden = HiddenPlaces::new(stack, sources);
-        let shared = settings::shared_env_files(stack);
+        let shared_env_files = settings::shared_env_files(stack);
 
         for service in &stack.services {
             let caller = DnsMember::own(service, stack);
@@ -66,6 +69,7 @@ impl ServiceCalls {
                 break;
             }
 
+            // Read the service's own settings, the health check of its image, and its configuration files.
             settings::read(caller, Some(sources), &mut table.calls);
             settings::read_image(caller, stack, &mut table.calls);
             config::read(caller, stack, &mut table.calls);
@@ -74,11 +78,14 @@ impl ServiceCalls {
             if added.is_empty() {
                 continue;
             }
+            // Reports mask a secret value only as a whole, so drop the ports and schemes that were cut from one.
             for call in &mut *added {
                 hidden.apply(call);
             }
             dns.resolve_all(caller, added);
-            settings::doubt_shared(service, &shared, added);
+            // An env file that several services read doesn't say which of them uses an address. This must follow
+            // `resolve_all`, which can clear `is_guess`.
+            settings::doubt_shared(service, &shared_env_files, added);
             table.by_service.insert(service.name.value.clone(), start..table.calls.len());
         }
         table

@@ -104,19 +104,21 @@ impl PublishedPort<'_> {
     /// A call to `10.0.0.5:5432`, the address of a node, needs the published port. A call to the service `db:5432`
     /// does not.
     pub(crate) fn users(self, stack: &Stack, calls: &[ServiceCall]) -> BTreeSet<PortUser> {
-        let mut keys = vec![CalledPort { number: self.published, has_domain: true }];
+        let mut called_ports = vec![CalledPort { number: self.published, has_domain: true }];
         // A host without a domain can only be a node that is known.
         if !self.nodes.is_empty() {
-            keys.push(CalledPort { number: self.published, has_domain: false });
+            called_ports.push(CalledPort { number: self.published, has_domain: false });
         }
-        let others = stack.neighborhood().services_with_any(keys).into_iter().map(DnsMember::from);
+        let others =
+            stack.neighborhood().services_with_any(called_ports).into_iter().map(DnsMember::from);
 
+        // `calls` only covers this stack, so find those of the other stacks' services that name this port.
         let mut calls_of_others = Vec::new();
         for member in others.clone() {
             settings::read(member, None, &mut calls_of_others);
         }
 
-        // The Engine can call the port on behalf of a service.
+        // The Docker daemon can use the port on behalf of a service, to send its logs or to pull its image.
         let mut users = BTreeSet::new();
         for member in stack.services.iter().map(|it| DnsMember::own(it, stack)).chain(others) {
             let purpose = self.use_by_engine(member.service);
@@ -146,7 +148,11 @@ impl PublishedPort<'_> {
             .map(|(purpose, ..)| purpose)
     }
 
-    /// Whether an address probably means this port. A caller that `is_on_node` shares its loopback address.
+    /// Whether a connection to `host` and `port` probably reaches this published port on a node, as `10.0.0.5:5432` or
+    /// `host.docker.internal:5432` does.
+    ///
+    /// `is_on_node` says whether the caller uses the node's own network, as the Docker daemon does. Only then does
+    /// `localhost` mean the node.
     fn is_at(self, host: &str, port: Option<u16>, is_on_node: impl FnOnce() -> bool) -> bool {
         if port.map(u32::from) != Some(self.published) {
             return false;
@@ -158,6 +164,7 @@ impl PublishedPort<'_> {
             return is_on_node();
         }
 
+        // `node1.example.com` also means the node `node1`.
         let is_node = |it: &Named<Node>| {
             it.address.value == host
                 || [host.split('.').next(), Some(host)].contains(&Some(&it.hostname.value))

@@ -80,10 +80,11 @@ pub(super) fn compare(before: &[Route], after: &[Route]) -> Vec<RouteChange> {
         .collect();
 
     let mut changes = Vec::new();
-    // The addresses and services of the routes that carry on an old one.
+    // The addresses and target services of the new routes that just continue an old one.
     let mut continued = BTreeSet::new();
     for (address, before) in &old {
-        // Its requests now go to the same address, to another spelling of it, or to a shorter path.
+        // Find the routes that now get its requests. They have the same address, one that a variable may make the same,
+        // or a shorter path, such as `example.com/` for `example.com/api`.
         let respelled = || added.iter().copied().find(|it| may_be_respelled(before, it));
         let after = new.get(address).or_else(respelled).or_else(|| fallback(address, &new));
         let after = after.filter(|it| still_answer(before, it)).map_or(&[][..], Vec::as_slice);
@@ -103,7 +104,7 @@ pub(super) fn compare(before: &[Route], after: &[Route]) -> Vec<RouteChange> {
         changes.extend(losses(before, after));
     }
 
-    // Any other route may open a way around a login.
+    // A route that is new or has a new target may reach a service without the login that all its old routes had.
     let other_routes =
         new.values().flatten().filter(|it| !continued.contains(&(&it.address, &it.target)));
     add_bypassed_logins(before, other_routes.copied(), &mut changes);

@@ -134,7 +134,8 @@ impl<'a> ContainerFiles<'a> {
         listing
     }
 
-    /// Adds the files of routes at any depth below the directories `tops`. Marks the listing as open if there may be more.
+    /// Adds the files of routes at any depth below the directories `tops`. Marks the listing as open if there may be
+    /// more.
     fn add_files_below(&self, tops: &BTreeSet<String>, listing: &mut Listing) {
         let mut pending = tops.clone();
         for _ in 0..MAX_DIRECTORIES {
@@ -184,20 +185,26 @@ impl Reader<'_> {
         }
 
         match source::decode(bytes.to_vec()) {
-            Ok(text) => self.read(&text),
+            Ok(text) => self.parse_text(&text),
             // It may be encrypted.
             Err(_) if bytes.contains(&0) => PathContent::Unknown,
             Err(at) => self.refuse(bytes, at, "is not in UTF-8", "save the file as UTF-8"),
         }
     }
 
-    /// Parses the text of a file. It counts as refused only if nothing can repair it before Traefik parses it.
-    fn read(&self, text: &str) -> PathContent {
-        // Findings quote pieces of a file, which the masks for a file outside the repository would miss.
+    /// Parses the text of one of Traefik's files, such as `traefik.yml`.
+    ///
+    /// The result is `Refused` if Traefik would reject the file. It is `Unknown` if Traefik might get another text than
+    /// this one, for example because the file is encrypted, or because a template or the deploy can still repair the
+    /// faulty line.
+    fn parse_text(&self, text: &str) -> PathContent {
+        // Skip a file that only stands for the real one, such as one that SOPS has encrypted. Skip a file outside the
+        // repository too: findings quote pieces of it, which reports wouldn't mask.
         if is_outside(text) || SIGNS_OF_TOOLS.iter().any(|it| text.contains(it)) {
             return PathContent::Unknown;
         }
 
+        // Traefik runs a template before it parses the result, so a mistake in the template comes first.
         if self.source.is_template
             && let Some(content) = self.check_template(text)
         {

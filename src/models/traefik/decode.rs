@@ -135,7 +135,7 @@ impl Decoder {
             }
 
             match key.child(&child.name).filter(|it| self.has(it) && !child.name.is_empty()) {
-                Some(own) if !self.version.lacks(own) => return self.node(child, own),
+                Some(own) if !self.version.lacks(own) => return self.decode_node(child, own),
                 Some(own) => self.faults.push(self.other_release_fault(child, own)),
                 None if key.is_open => {}
                 None => self.faults.push(self.unknown_key_fault(child, key)),
@@ -144,21 +144,28 @@ impl Decoder {
         });
     }
 
-    /// Decodes a node whose key exists, and returns whether it stays.
-    fn node(&mut self, node: &mut TraefikNode, key: &'static TraefikKey) -> bool {
+    /// Checks a `node` of the user's labels, options or files against `key`, its row in the table of Traefik's keys,
+    /// and then checks the nodes below it. Mistakes are added to `self.faults`.
+    ///
+    /// Returns `false` if the node has no effect and must be removed from the tree, as for `--api=false`. Later steps
+    /// then only see what Traefik uses.
+    fn decode_node(&mut self, node: &mut TraefikNode, key: &'static TraefikKey) -> bool {
         node.key = Some(key);
         if key.scope == TraefikKeyScope::Files && self.input == TraefikTreeKind::Labels {
             self.faults.push(only_in_files(node));
             return false;
         }
 
+        // Traefik drops a key without a value before it decodes a file.
         node.children.retain(|it| it.value != TraefikValue::Null);
+        // A switch is a section that a value can also turn on or off, such as `tls=true`.
         if key.kind == TraefikKeyType::Switch && self.is_off(node) {
             return false;
         }
 
         self.path.push(key.name);
         match key.kind {
+            // A list of sections, such as `domains[0].main`.
             TraefikKeyType::Items => self.items(node, key),
             TraefikKeyType::Section if node.children.is_empty() => {
                 self.check_empty_section(node, key);
@@ -242,11 +249,16 @@ impl Decoder {
             .push(TraefikFault::new(FaultTopic::Value, effect, &node.name_at, message).help(help));
     }
 
-    /// Checks that the value of a node has the type of its key.
+    /// Adds a fault if the value of a node doesn't have the type of its key, such as `yes` for a boolean.
+    ///
+    /// Traefik then usually refuses the whole input. With a wrong option it doesn't start, and with a wrong label it
+    /// drops the service. `self.input.effect()` says which.
     fn check_value(&mut self, node: &TraefikNode, key: &TraefikKey) {
         // Traefik 2 decodes any text for some keys, so a wrong value does not make it refuse the whole input.
+        // `Other("")` is an effect that leaves the routers working, and has no note.
         let is_parsed_later = key.is_text_in_2 && !self.version.is_since([3, 0, 0]);
         let effect = if is_parsed_later { FaultEffect::Other("") } else { self.input.effect() };
+        // A placeholder that nothing fills in gets a more specific fault.
         if key.kind != TraefikKeyType::Text
             && let Some(fault) = placeholder::check(node, effect)
         {
@@ -275,6 +287,7 @@ impl Decoder {
                 if text.is_empty() { "an empty value".to_owned() } else { backticked(text) };
             let message = format!("Traefik does not accept {value} for {}", backticked(&node.name));
             let fault = TraefikFault::new(FaultTopic::Value, effect, &node.value_at, message);
+            // The versions treat such a key differently, so the fault doesn't hold for every Traefik.
             let fault = fault.only_if(key.is_text_in_2, FaultCertainty::ForThisProxy);
             self.faults.push(fault.help(format!("write {}", expectation(key.kind))));
         }
@@ -351,7 +364,8 @@ impl Decoder {
 
         let is_misspelled = meant.is_some() || is_rest_of_name || takes_no_keys;
         let looks_like_typo = is_misspelled || resembles_a_key(node, &names);
-        // A later release does not add a key that looks like a typo.
+        // A later release does not add a key that looks like a typo. If the proxy is a newer patch release than the
+        // table knows, merely resembling a key isn't enough evidence.
         let is_certain_typo =
             if self.version.is_newer_patch() { is_misspelled } else { looks_like_typo };
         if self.version.is_known() && is_certain_typo {

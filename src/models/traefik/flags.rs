@@ -96,7 +96,10 @@ impl RawOptions {
         }
     }
 
-    /// Reads one word, and returns how many of the words after it are used up.
+    /// Reads one `word` of Traefik's command into the tree of options, as `--name=value`, `--name value` or `--name`.
+    ///
+    /// `at` is its location, and `after` has the remaining words. Returns how many of those are used up, such as 1 for
+    /// `--log.level DEBUG`.
     fn read_flag(
         &mut self,
         word: &str,
@@ -133,6 +136,7 @@ impl RawOptions {
                 );
                 return after.len().min(1);
             }
+            // A flag without a value, such as `--api`, turns its option on.
             _ => self.set(flag, at, "true", at),
         }
         0

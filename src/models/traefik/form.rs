@@ -39,7 +39,11 @@ impl OptionsSyntax {
         format!("`{}`", self.spell(path))
     }
 
-    /// Returns a noun phrase for an option with its value. An empty value turns a section on.
+    /// Words an option for a help, in the syntax from which this Traefik reads its options.
+    ///
+    /// For the `path` `api.dashboard` and the `value` `true`, that is the flag `--api.dashboard=true`, the variable
+    /// `TRAEFIK_API_DASHBOARD=true`, or the YAML `api: {dashboard: true}`. An empty `value` turns a section such as
+    /// `ping` on.
     pub(crate) fn option(self, path: &str, value: &str) -> String {
         let name = self.spell(path);
         let plain = if value.is_empty() { "true" } else { value };

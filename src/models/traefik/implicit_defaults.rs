@@ -36,27 +36,32 @@ pub(super) fn check_ports(
         .or_else(|| check_frontend(entry))
 }
 
-/// Returns the fault of a Traefik service that has neither a port nor a URL, or both.
+/// Returns the fault of a Traefik service whose labels don't say where its server is, or say it twice.
+///
+/// Traefik cannot detect the port of a Swarm service, so it needs `loadbalancer.server.port` or
+/// `loadbalancer.server.url`. Since version 3.4, it rejects `url` next to `port` or `scheme`. In both cases, it drops
+/// the labels of `entry`, the Swarm service that defines `service`.
 fn check_server(
     service: TraefikObject,
     entry: &ProviderEntry,
     version: ReleaseRange,
     stack: &Stack,
 ) -> Option<TraefikFault> {
-    let key = |name| service.node.get("loadbalancer.server")?.get_non_empty(name);
-    let port = key("port");
+    let server_key = |name| service.node.get("loadbalancer.server")?.get_non_empty(name);
+    let port = server_key("port");
     // Older releases have no `url` in labels.
-    let url = if version.is_before([3, 0, 1]) { None } else { key("url") };
+    let url = if version.is_before([3, 0, 1]) { None } else { server_key("url") };
 
     if port.is_none() && url.is_none() {
         let lacking = format!("the port of its service {}", backticked(service.name()));
         let help = port_help(service.protocol, Some(service.name()), entry, stack);
         let fault = no_port(service.node, entry, "", &lacking).help(help);
-        return Some(fault.only_if(key("url").is_some(), FaultCertainty::ForThisProxy));
+        // If there is a `url` that this version ignores, a newer Traefik would accept the labels.
+        return Some(fault.only_if(server_key("url").is_some(), FaultCertainty::ForThisProxy));
     }
 
     let url = url?;
-    let port_or_scheme = port.or(key("scheme"))?;
+    let port_or_scheme = port.or(server_key("scheme"))?;
     if !version.is_since([3, 4, 0]) || port_or_scheme.is_unknown() {
         return None;
     }

@@ -14,7 +14,11 @@ use crate::models::traefik::unresolved::ReferenceChecker;
 use crate::models::traefik::view::{LabelLevel, ProxyView, TraefikDefinition};
 use crate::models::traefik::{implicit_defaults, matchers, merge, select, shadow, values};
 
-/// Returns the faults of a definition itself, without those of the definitions that it uses.
+/// Returns the faults of one router, middleware or Traefik service, such as an undefined name, an invalid rule or a
+/// value that Traefik can't use. `view` has the other definitions that the same Traefik sees.
+///
+/// It doesn't descend into the definitions that this one uses: for a router with `middlewares=auth`, it checks that
+/// `auth` exists, but not whether `auth` is valid.
 pub(super) fn check(
     definition: TraefikDefinition,
     view: &ProxyView,
@@ -32,6 +36,7 @@ pub(super) fn check(
         TraefikSection::Middlewares => {
             faults.extend(values::check(object.node, FaultEffect::DisablesRouter));
             faults.extend(values::check_middleware(object, view.proxy()));
+            // A `chain` middleware lists other middlewares, which can lead back to it.
             if let Some(list) = object.node.get("chain.middlewares")
                 && view.parts(definition).is_cycle
             {
@@ -46,6 +51,7 @@ pub(super) fn check(
                 faults.push(fault.help("remove the middleware that leads back to the chain"));
             }
         }
+        // This leaves services, TLS options and transports, which only have values to check.
         _ if object.protocol == TraefikProtocol::Http => {
             faults.extend(values::check(object.node, FaultEffect::DisablesRouter));
         }
@@ -54,11 +60,15 @@ pub(super) fn check(
     faults
 }
 
-/// Returns the faults in the labels of the stack, and then those in the options and files of its own proxy.
+/// Returns the faults that one Traefik finds in this stack, as two lists: those in the labels of its services, and
+/// those in the proxy's own options and files.
+///
+/// They are separate because several proxies can read the same labels, and `faults` compares their results. The second
+/// list is empty if another stack runs the proxy, since that stack reports them.
 fn faults_of_view(view: &ProxyView, stack: &Stack) -> (Vec<TraefikFault>, Vec<TraefikFault>) {
-    let mut of_labels = faults_of_entries(view);
-    let mut of_proxy = Vec::new();
-    // Each proxy of the stack has a view of services, which reports on its files.
+    let mut label_faults = faults_of_entries(view);
+    let mut proxy_faults = Vec::new();
+    // A proxy can have a view of service labels and one of container labels. Only the first reports on its files.
     let own_proxy =
         if view.has_own_proxy() && view.level == LabelLevel::Service { view.proxy() } else { None };
 
@@ -73,13 +83,15 @@ fn faults_of_view(view: &ProxyView, stack: &Stack) -> (Vec<TraefikFault>, Vec<Tr
             .collect::<FxHashSet<_>>()
     });
     for definition in view.definitions() {
-        // What other stacks define is reported there.
+        // A definition has an `entry` if it comes from labels, and none if it comes from a file of the proxy. What
+        // other stacks define is reported there.
         let (faults, service) = match (definition.entry, own_proxy) {
-            (Some(entry), _) if entry.stack.is_none() => (&mut of_labels, &entry.service),
-            (None, Some(proxy)) => (&mut of_proxy, &proxy.service.name.value),
+            (Some(entry), _) if entry.stack.is_none() => (&mut label_faults, &entry.service),
+            (None, Some(proxy)) => (&mut proxy_faults, &proxy.service.name.value),
             _ => continue,
         };
 
+        // Report a conflict between two services of this stack once, at the later one.
         let is_report = true;
         let conflict = merge::check(definition, view, stack, is_report);
         for mut fault in check(definition, view, stack).into_iter().chain(conflict) {
@@ -92,17 +104,21 @@ fn faults_of_view(view: &ProxyView, stack: &Stack) -> (Vec<TraefikFault>, Vec<Tr
         }
     }
 
-    of_labels.extend(shadow::check(view, stack));
+    // Add the routers whose requests all go to another router.
+    label_faults.extend(shadow::check(view, stack));
     if let Some(proxy) = own_proxy {
         let faults = ReferenceChecker { view, stack, user: None }.check(&proxy.options);
-        of_proxy.extend(faults.into_iter().map(|it| it.of(&proxy.service.name)));
+        proxy_faults.extend(faults.into_iter().map(|it| it.of(&proxy.service.name)));
     }
 
-    // The proxy may run in another swarm, or with other options than those that we see.
-    let is_sure = view.visible_proxy.as_ref().is_some_and(|it| it.is_tied && !it.proxy.is_doubtful);
-    let of_labels = of_labels.into_iter().map(|it| limit_certainty(it, view, is_sure));
-    let of_proxy = of_proxy.into_iter().map(|it| it.only_if(!is_sure, FaultCertainty::Likely));
-    (of_labels.collect(), of_proxy.collect())
+    // Faults are less certain if the proxy may run in another swarm, or with other options than those that we see.
+    let is_proxy_certain =
+        view.visible_proxy.as_ref().is_some_and(|it| it.is_tied && !it.proxy.is_doubtful);
+    let label_faults =
+        label_faults.into_iter().map(|it| limit_certainty(it, view, is_proxy_certain));
+    let proxy_faults =
+        proxy_faults.into_iter().map(|it| it.only_if(!is_proxy_certain, FaultCertainty::Likely));
+    (label_faults.collect(), proxy_faults.collect())
 }
 
 /// Returns the faults from decoding the labels of the stack, and the reasons why the proxy skips some of them.
@@ -138,20 +154,23 @@ fn of_unused(mut fault: TraefikFault, definition: TraefikDefinition) -> TraefikF
     fault.only_if(is_service, FaultCertainty::Possible)
 }
 
-/// Returns the faults of a stack. One in labels counts only if each proxy that reads them has it, because labels
-/// can be meant for just one of several proxies.
+/// Combines the faults that several Traefik proxies find in a stack. Each of the `views` is what one proxy sees.
+///
+/// A fault in labels counts only if each proxy that reads those labels has it. For example, `entrypoints=internal` is
+/// fine if one of two proxies has that entry point. Faults in a proxy's own options and files always count.
 pub(super) fn faults(views: &[ProxyView], stack: &Stack) -> Vec<TraefikFault> {
-    let (of_labels, of_proxies): (Vec<_>, Vec<_>) =
+    let (label_faults_by_view, of_proxies): (Vec<_>, Vec<_>) =
         views.iter().map(|it| faults_of_view(it, stack)).unzip();
 
-    // For each view, the faults that it finds in labels, and whether each is an outage there.
-    let id = |it: &TraefikFault| (it.topic, it.at.place.span, it.service.clone());
-    let by_id =
-        |faults: &Vec<TraefikFault>| faults.iter().map(|it| (id(it), it.is_outage())).collect();
-    let is_outage_in: Vec<FxHashMap<_, _>> = of_labels.iter().map(by_id).collect();
+    // For each view, map each of its faults in labels to whether it is an outage: a certain loss of routers.
+    let fault_key = |it: &TraefikFault| (it.topic, it.at.place.span, it.service.clone());
+    let by_id = |faults: &Vec<TraefikFault>| {
+        faults.iter().map(|it| (fault_key(it), it.is_outage())).collect()
+    };
+    let is_outage_in: Vec<FxHashMap<_, _>> = label_faults_by_view.iter().map(by_id).collect();
 
     let mut reported: Vec<TraefikFault> = of_proxies.into_iter().flatten().collect();
-    for (view, faults) in of_labels.into_iter().enumerate() {
+    for (view, faults) in label_faults_by_view.into_iter().enumerate() {
         for fault in faults {
             let mut readers = (0..views.len()).filter(|it| may_read(&views[*it], &fault.service));
             // The first proxy that reads the labels reports for all.
@@ -160,7 +179,9 @@ pub(super) fn faults(views: &[ProxyView], stack: &Stack) -> Vec<TraefikFault> {
                 continue;
             }
 
-            let in_others = readers.map(|other| is_outage_in[other].get(&id(&fault)).copied());
+            let in_others =
+                readers.map(|other| is_outage_in[other].get(&fault_key(&fault)).copied());
+            // Drop the fault if any other proxy that reads the labels doesn't have it.
             let Some(outages) = in_others.collect::<Option<Vec<_>>>() else { continue };
             let is_milder_elsewhere = outages.contains(&false);
             reported.push(fault.only_if(is_milder_elsewhere, FaultCertainty::Likely));
@@ -174,7 +195,8 @@ fn may_read(view: &ProxyView, service: &str) -> bool {
     view.entry(service).is_some_and(|entry| entry.selection.may_be_read())
 }
 
-/// Leaves one fault to report for a missing entry point, and one for a block of labels that was copied from another stack.
+/// Leaves one fault to report for a missing entry point, and one for a block of labels that was copied from another
+/// stack.
 fn with_repeats_marked(mut faults: Vec<TraefikFault>) -> Vec<TraefikFault> {
     faults.sort_by_key(|it| !it.is_outage());
 

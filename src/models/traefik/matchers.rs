@@ -150,14 +150,18 @@ impl TraefikObject<'_> {
         let judge = Judge::new(self, &rule.value_at, proxy.filter(|it| !it.is_open));
         let misses = |name: &str, value: &str| {
             judge
-                .call(&MatcherCall { name, values: vec![value.to_owned()] })
+                .check_matcher(&MatcherCall { name, values: vec![value.to_owned()] })
                 .is_some_and(|it| it.effect == NO_MATCH)
         };
         parse(rule.written()).map(|it| RequestPattern::of(&it, &misses)).unwrap_or_default()
     }
 }
 
-/// Returns the worst fault of a router's rule.
+/// Checks the `rule` of a router, such as ``Host(`example.com`) && PathPrefix(`/api`)``, and returns its worst fault: a
+/// syntax error, a matcher that Traefik refuses, or one that can't match as intended.
+///
+/// `proxy` decides between the syntax of Traefik 2 and 3, and is `None` if no Traefik is in sight. A rule that our
+/// parser can't follow, for example because a variable stands for a whole matcher, has no fault.
 pub(super) fn check(router: TraefikObject, proxy: Option<&TraefikProxy>) -> Option<TraefikFault> {
     let rule = router.node.get_non_empty("rule").filter(|it| it.key.is_some())?;
     let judge = Judge::new(router, &rule.value_at, proxy);
@@ -172,11 +176,11 @@ pub(super) fn check(router: TraefikObject, proxy: Option<&TraefikProxy>) -> Opti
         }
     };
 
-    let faults = expression.calls().into_iter().filter_map(|it| judge.call(it));
+    let faults = expression.calls().into_iter().filter_map(|it| judge.check_matcher(it));
     // The first fault that certainly disables the router, or else the first of any kind.
     let worst = faults.min_by_key(|it| !it.is_outage());
     let Some(fault) = worst else {
-        // Valid matchers can still exclude each other.
+        // Valid matchers can still exclude each other, as two different hosts that are joined by `&&` do.
         if !router.requests().is_empty() {
             return None;
         }
@@ -184,7 +188,7 @@ pub(super) fn check(router: TraefikObject, proxy: Option<&TraefikProxy>) -> Opti
         return Some(fault.help("join the hosts with `||`"));
     };
 
-    // Options that were not read can select the old syntax.
+    // The options that we couldn't read (`is_open`) can make Traefik 3 use the syntax of version 2.
     let may_be_old = judge.syntax == Some(3) && proxy.is_some_and(|it| it.is_open);
     let is_doubtful = may_be_old && fault.certainty == FaultCertainty::ForThisProxy;
     Some(fault.only_if(is_doubtful, FaultCertainty::Likely))
@@ -232,7 +236,7 @@ impl<'a> Judge<'a> {
     }
 
     /// Returns the fault of one matcher in a rule.
-    fn call(&self, MatcherCall { name, values }: &MatcherCall) -> Option<TraefikFault> {
+    fn check_matcher(&self, MatcherCall { name, values }: &MatcherCall) -> Option<TraefikFault> {
         let table = if self.router.protocol == TraefikProtocol::Http { HTTP } else { TCP };
         // Traefik also reads `pathprefix`, `PATHPREFIX` and `Pathprefix`, but no other mix of cases.
         let has_one_case =
@@ -254,7 +258,11 @@ impl<'a> Judge<'a> {
         }
     }
 
-    /// Returns the fault in the `values` of a matcher that takes from `least` to `most` of them.
+    /// Returns the first fault in the `values` of the matcher `name`, such as the two hosts in
+    /// ``Host(`a.com`, `b.com`)``.
+    ///
+    /// `least` and `most` are the numbers of values that it takes in Traefik 3. `self.syntax` is the major version of
+    /// the rule syntax, if known. `self.disables` builds a fault for which Traefik disables the router.
     fn check_values(
         &self,
         name: &str,

@@ -100,17 +100,20 @@ fn is_mix(one: &ProviderEntry, other: &ProviderEntry, name: &str) -> bool {
         && (one.stack != other.stack || !are_versions)
 }
 
-/// Returns the conflict of a definition with another of its name. With `is_report`, the services of its stack
-/// that come after it are left out, because they report it themselves.
+/// Returns the conflict of the router, middleware or service `own` with another definition of the same name.
 ///
 /// Names are shared by the whole swarm. If two services both define the router `web`, with different rules, Traefik
-/// drops it. A certain outage is returned in preference to a milder conflict.
+/// drops it. Such a certain loss, an *outage*, is returned in preference to a milder conflict.
+///
+/// With `is_report`, later definitions in the same stack are skipped, so that a pair is reported only once. Without it,
+/// both sides get the fault, which the routing table needs to disable both.
 pub(super) fn check(
     own: TraefikDefinition,
     view: &ProxyView,
     stack: &Stack,
     is_report: bool,
 ) -> Option<TraefikFault> {
+    // Only labels are compared. A definition from a file has no entry.
     let entry = own.entry?;
     let object = own.object;
     // Only a definition that is complete, in effect and under a fixed name can be shown to conflict.
@@ -153,7 +156,11 @@ pub(super) fn check(
     mild_conflict
 }
 
-/// Returns the fault of a definition in `entry`, if it differs from the `other` or mixes two programs with it.
+/// Returns the fault of two definitions with the same name, or `None` if they work together. `entry` is the Swarm
+/// service whose labels have `own`.
+///
+/// If they differ in a key, Traefik discards both. Equal definitions of a Traefik service are merged, which is a
+/// mistake only if the two Swarm services run different applications (`is_mix`).
 fn conflict(
     own: TraefikDefinition,
     entry: &ProviderEntry,
@@ -179,7 +186,7 @@ fn conflict(
     let is_sure = entry.certainly_defines(object.node, stack)
         && other_entry.certainly_defines(other.object.node, stack);
     let noun = object.section.noun();
-    // The claim names neither side, so both sides of the conflict have the same one.
+    // The claim identifies the conflict. It names neither side, so the findings of both stacks can be combined.
     let claim = format!("{noun} {} {}", object.protocol.key(), object.name().to_ascii_lowercase());
     Some(between(fault, claim, other, stack).only_if(!is_sure, FaultCertainty::Likely))
 }

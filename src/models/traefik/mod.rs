@@ -1,7 +1,7 @@
 //! What Traefik makes of a swarm: its options, and its routing table.
 //!
-//! A [`TraefikProxy`] is one Traefik with its options and files, which [`content`] reads. A [`ProxyView`] is its routing table, which is built in
-//! Traefik's own steps:
+//! A [`TraefikProxy`] is one Traefik with its options and files, which [`content`] reads. A [`ProxyView`] is its
+//! routing table, which is built in Traefik's own steps:
 //!
 //! | step | module | what it decides |
 //! |---|---|---|
@@ -14,6 +14,9 @@
 //!
 //! Each step leaves [`fault`]s, which the rules report by their [`FaultTopic`]. [`traefik_routing_table`] has the views
 //! of all proxies that a stack can see.
+//!
+//! Start with `tables`, which builds those views, and `judge`, which collects their faults. To compare a swarm before
+//! and after a deploy, `route_change` takes two states from `swarm_state`, and `addresses` compares their routes.
 
 mod addresses;
 mod content;

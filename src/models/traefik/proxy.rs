@@ -228,8 +228,11 @@ impl TraefikProxy {
         RawOptions { tree, ..RawOptions::default() }
     }
 
-    /// Looks for the file of options at the path that `--configFile` has `named`, and then at the usual ones. Returns
-    /// its path, and its tree if it was read.
+    /// Looks for Traefik's file of options as Traefik does: at the path in the flag `--configFile`, which is `named`,
+    /// and then at the usual paths, such as `/etc/traefik/traefik.yml`.
+    ///
+    /// Returns the path in the container, with the parsed tree unless the file is unreadable or invalid. Returns `None`
+    /// if there is no sign of a file, so that the flags or the variables apply.
     fn find_file(
         &mut self,
         named: Option<&TraefikNode>,
@@ -268,7 +271,8 @@ impl TraefikProxy {
             return Some((path, tree));
         }
 
-        // A mounted directory that we cannot see may have the file.
+        // A mounted directory that we cannot see may have the file. Then there may be other options (`is_open`), and
+        // faults in those that we see are less certain (`is_doubtful`).
         self.is_open |= possible_path.is_some();
         self.is_doubtful |= possible_path.is_some();
         self.unread.extend(possible_path);
@@ -414,7 +418,11 @@ impl TraefikProxy {
         self.is_stock && !option.is_unknown()
     }
 
-    /// Adds the routes of a file to which `option` leads. Returns the faults from parsing and decoding it.
+    /// Reads one file of Traefik's dynamic configuration, at `path` in the container, and adds it to `self.routes`.
+    /// `option` is the `providers.file.filename` or `providers.file.directory` that leads to it.
+    ///
+    /// The faults from parsing and decoding it are returned instead of stored, because the caller adds a note if the
+    /// broken file takes its whole directory with it.
     fn read_file_of_routes(
         &mut self,
         path: String,
@@ -424,7 +432,7 @@ impl TraefikProxy {
         let mut faults = Vec::new();
         match container.read(&path, TraefikTreeKind::Routes) {
             PathContent::Refused(fault) => {
-                // What is missing because of it is no second fault.
+                // Don't also report the names that this file would have defined as undefined.
                 self.has_all_routes = false;
                 faults.push(*fault);
             }
@@ -435,6 +443,7 @@ impl TraefikProxy {
                 faults = decoded.faults;
                 self.routes.push(*tree);
             }
+            // A file that isn't mounted is only missing if nothing else, such as a custom image, can supply it.
             PathContent::Absent if self.shows_all_files_of(option) => {
                 let message = format!("Traefik's container has no file {}", backticked(&path));
                 let effect = FaultEffect::Other("Traefik will start without its routes.");

@@ -102,7 +102,11 @@ impl RoutingTable {
         }
     }
 
-    /// Records the faults of a router, and adds its routes unless one of them disables it.
+    /// Adds the routes of a `router` to the table, unless a fault disables it.
+    ///
+    /// Its faults are recorded in `self.disabled` in either case. If a deploy loses the route `example.com`, the
+    /// comparison looks there for the cause, such as a misspelled middleware. `parts` are the definitions that the
+    /// router uses, and `owner` is the service that has its labels.
     fn add_router(
         &mut self,
         router: TraefikDefinition,
@@ -121,7 +125,8 @@ impl RoutingTable {
         if !faults.is_empty() {
             scopes.extend(served.iter().map(|it| DisabledScope::Address(it.address.clone())));
         }
-        // Without an address, it may be any former router under a new name.
+        // A router that serves no address may be a renamed one, so its faults can explain any lost route of its
+        // service.
         if served.is_empty() {
             scopes.extend(owner.map(DisabledScope::FormerRouters));
         }
@@ -198,7 +203,11 @@ impl ProxyView {
         faults
     }
 
-    /// Adds the faults in the proxy's own options and files that concern a router with these parts.
+    /// Adds to `faults` the mistakes in Traefik's own options and files that affect a `router`.
+    ///
+    /// For example, a syntax error in a file of routes affects a router that uses `auth@file`. `parts.known` has the
+    /// router and the definitions that it uses, and `parts.unknown` the names that didn't resolve. A definition has an
+    /// `entry` if it comes from labels, and none if it comes from a file.
     fn add_faults_of_proxy(
         &self,
         router: TraefikDefinition,

@@ -84,6 +84,8 @@ pub(crate) fn of_deploy(
         stack.context.neighborhood = neighbors.clone().into();
         (stack, neighbors.all())
     });
+    // `before` also updates `new` with the labels of the running services, so it is called even if its result is
+    // replaced.
     let mut new = RoutingState::of_files(stack, diff.name, &neighbors);
     let mut old = new.before(diff, earlier);
     if let Some((stack, neighbors)) = &in_old_swarm {
@@ -193,14 +195,16 @@ impl<'s, 'a> Comparison<'s, 'a> {
         }
     }
 
-    /// Sets the cause of a change, and the faults behind a loss. Returns false if the route is only out of sight.
+    /// Sets `change.cause` to the service whose edit causes a route change, and `change.faults` to the new mistakes
+    /// behind a loss. Returns whether the change is real and should be kept.
     ///
-    /// For example, if the proxy's file of routes moves to a volume, its routes are missing from the new table, but
-    /// Traefik may still serve them.
+    /// It isn't if the route has only gone out of our sight. For example, if the proxy's file of routes moves to a
+    /// volume, its routes are missing from the new table, but Traefik may still serve them.
     fn explain(&self, change: &mut RouteChange) -> bool {
         let Route { owner, suppliers, proxy, uses_file, .. } = &change.route;
 
-        // The cause is the first edited service that has a part in the address, or else the proxy.
+        // The cause is the first edited service among those that have the router (`owner`), define something that it
+        // uses (`suppliers`), or route the same address. Otherwise, it is the proxy.
         let routes = self.after.routes.iter().chain(&self.before.routes);
         let owners = routes.filter(|it| it.address == change.address).flat_map(|it| &it.owner);
         let mut involved = owner.iter().chain(suppliers).chain(owners);
@@ -213,6 +217,7 @@ impl<'s, 'a> Comparison<'s, 'a> {
         // Only a new fault explains a loss.
         let faults = self.after.disabled.faults_of(&change.route, edited.is_some());
         change.faults = &faults - &self.before.disabled.faults_of(&change.route, edited.is_some());
+        // With no Traefik in sight, an uncertain loss can come from a new name that `traefik-name-unconfirmed` reports.
         if proxy.is_none()
             && !change.certain
             && let Some(owner) = owner
@@ -220,7 +225,8 @@ impl<'s, 'a> Comparison<'s, 'a> {
             change.faults.insert(RouteFault::UnconfirmedName(owner.service.clone()));
         }
 
-        // What can no longer be read has not gone away.
+        // If no service was edited and the new proxy can't be read in full, the route may still exist, unless a fault
+        // disables it. A lack of providers is no such fault if another program has replaced Traefik.
         let may_depend_on_proxy = *uses_file || !change.certain;
         let is_out_of_sight = edited.is_none() && may_depend_on_proxy && self.has_unread_proxy();
         let is_disabled =
@@ -235,7 +241,10 @@ impl<'s, 'a> Comparison<'s, 'a> {
             || self.new.proxies.iter().any(|it| it.proxy.starts() && !it.proxy.is_complete())
     }
 
-    /// Adds the addresses that keep a router, but lose their published port.
+    /// Adds a loss for each address that keeps its router, but is no longer reachable on its published port.
+    ///
+    /// For example, Traefik's service drops `443:443`, or a router moves to an entry point on another port. Comparing
+    /// the addresses doesn't show that. An address that `changes` already has as gone isn't added again.
     fn add_closed_ports(&self, changes: &mut Vec<RouteChange>) {
         let Self { old, new, .. } = *self;
         let gone = changes.iter().filter(|it| it.change == RouteEvent::Goes);

@@ -141,11 +141,14 @@ impl<'a> Parser<'a> {
                 Err(self.unexpected("after a matcher", JOIN))
             };
         }
-        self.call().map(RuleExpression::Call)
+        self.parse_matcher().map(RuleExpression::Call)
     }
 
-    /// Parses a matcher with its values.
-    fn call(&mut self) -> Result<MatcherCall<'a>, RuleParseError> {
+    /// Parses one matcher of a Traefik rule from the start of `self.rest`, such as ``Host(`a.com`, `b.com`)``.
+    ///
+    /// The syntax is that of a function call in Go. A comma may follow the last value, but a line break may not come
+    /// between a value and the `,` or `)` after it, which `take_in_line` checks.
+    fn parse_matcher(&mut self) -> Result<MatcherCall<'a>, RuleParseError> {
         let length =
             self.rest.bytes().take_while(|it| it.is_ascii_alphanumeric() || *it == b'_').count();
         let (name, after) = self.rest.split_at(length);

@@ -162,7 +162,10 @@ fn check_addresses(proxy: &TraefikProxy, faults: &mut Vec<TraefikFault>) {
     }
 }
 
-/// Returns the fault of an entry point that has the address of an earlier one.
+/// Returns the fault of an entry `point` that listens on the same `port` as an `earlier` one, which keeps Traefik from
+/// starting. An example is `:8080` next to `api.insecure`, for which Traefik opens that port itself.
+///
+/// Returns `None` if `point` has the option `reusePort`, or isn't written in the options.
 fn shared_port_fault(
     point: &EntryPoint,
     earlier: &EntryPoint,

@@ -52,8 +52,13 @@ pub(crate) struct RoutingService<'a> {
 }
 
 impl<'a> RoutingService<'a> {
-    /// Takes from a service of a stack file what its routes depend on. Only a service of another stack has a `tie`.
+    /// Extracts what Traefik's routes depend on from a service of a stack file: its labels, whether it has tasks, and
+    /// its published ports.
+    ///
+    /// `tie` is `None` for a service of the checked stack. For one of another stack, it is the evidence that both
+    /// stacks run in the same swarm. The weakest, `Named`, only makes that probable, so it doesn't set `is_tied`.
     fn of(service: &'a Service, tie: Option<SameSwarmEvidence>) -> Self {
+        // Pairs of a published and a target port. A pair is `None` if either comes from an unknown variable.
         let ports = service.ports.iter().filter(|it| it.published.is_some()).map(|port| {
             match (FieldValue::of(&port.published), FieldValue::of(&port.target)) {
                 (FieldValue::Known(published), FieldValue::Known(target)) => {

@@ -152,7 +152,10 @@ fn as_option(path: &str, node: &TraefikNode) -> (String, Text) {
     (format!("{path}={}", value.to_ascii_lowercase()), Spanned::new(word, node.value_at.place))
 }
 
-/// Returns the proxies that [`read`] has found in some version of a stack, followed by those of its neighbors.
+/// Returns every Traefik that might serve a stack: its own, followed by those of the other stacks in its swarm.
+///
+/// `own` is the cache that [`read`] has filled. It is a parameter so that a comparison can pass the proxies of the
+/// earlier stack files. If it is empty, those of `stack` are used.
 pub(super) fn proxies(own: &DerivedCache, stack: &Stack) -> Vec<VisibleProxy> {
     let own = own.get::<Kept>().unwrap_or_else(|| Kept::of(stack));
     let own = own.proxies.iter().map(|it| VisibleProxy {
@@ -162,6 +165,7 @@ pub(super) fn proxies(own: &DerivedCache, stack: &Stack) -> Vec<VisibleProxy> {
     });
 
     let neighbors = stack.neighborhood();
+    // Take one more than the limit, so that `readers` can tell that there are too many.
     let others =
         neighbors.services(proxy_networks::ProxyKind::Traefik).take(MAX_PROXIES + 1).map(|other| {
             let service = &other.service.service;
@@ -182,6 +186,7 @@ pub(super) fn proxies(own: &DerivedCache, stack: &Stack) -> Vec<VisibleProxy> {
             VisibleProxy {
                 proxy,
                 stack: Some(other.stack.name.clone()),
+                // `Named`, the weakest evidence, doesn't make it certain that both stacks run in the same swarm.
                 is_tied: other.tie > SameSwarmEvidence::Named,
             }
         });

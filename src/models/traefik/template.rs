@@ -90,7 +90,12 @@ fn lacks_arguments(code: &str, first: &str) -> bool {
         && !STAND_ALONE.split(' ').any(|it| it == first)
 }
 
-/// Returns the mistake in the words of an action. Go looks up fields and arguments only if the action `runs`.
+/// Returns the mistake in the `code` of one `{{ }}` action in Traefik's dynamic configuration, such as the unknown
+/// function in `{{ HOST }}`.
+///
+/// Go rejects an unknown function or variable when it parses the template, but a missing field or a wrong argument only
+/// if the action executes. `runs` says that it certainly does, because it is outside any block. `has_variables` says
+/// whether the file declares any variable with `:=`.
 fn check_words(code: &str, runs: bool, has_variables: bool) -> Option<&'static str> {
     if code.starts_with("/*") {
         return None;
@@ -159,28 +164,32 @@ fn skip_string(mut characters: impl Iterator<Item = char>, quote: char) {
     }
 }
 
-/// Splits the text after `{{` into the action and what follows its `}}`.
+/// Splits the text after the `{{` of a Go template into the action and the text after its `}}`. A `}}` in a string or a
+/// comment doesn't end the action.
+///
+/// The error names what Go would reject, as a noun phrase for the message. For example, `env 'HOST'` is invalid,
+/// because single quotes can only hold one character.
 fn split_action(text: &str) -> Result<(&str, &str), &'static str> {
     const UNCLOSED: &str = "a `{{` without `}}`";
     let is_comment = text.trim_start_matches(['-', ' ', '\t', '\n']).starts_with("/*");
-    let mut at = if is_comment { text.find("*/").ok_or(UNCLOSED)? } else { 0 };
-    // The sign and the offset of the open quote.
+    let mut offset = if is_comment { text.find("*/").ok_or(UNCLOSED)? } else { 0 };
+    // Inside a string, this holds its quote character and the offset at which it starts.
     let mut quote = None;
     loop {
-        match (quote, text.as_bytes().get(at..).unwrap_or_default()) {
+        match (quote, text.as_bytes().get(offset..).unwrap_or_default()) {
             // Outside a string.
-            (None, [b'}', b'}', ..]) => return Ok((&text[..at], &text[at + "}}".len()..])),
+            (None, [b'}', b'}', ..]) => return Ok((&text[..offset], &text[offset + "}}".len()..])),
             (None, [] | [b'{' | b'}', ..]) => return Err(UNCLOSED),
             (None, [b'\\', ..]) => return Err("a backslash in `{{ }}`"),
-            (None, [sign @ (b'"' | b'\'' | b'`'), ..]) => quote = Some((*sign, at)),
+            (None, [sign @ (b'"' | b'\'' | b'`'), ..]) => quote = Some((*sign, offset)),
 
             // Inside a string. One between backticks can span lines, and has no escapes.
             (Some(_), []) | (Some((b'"' | b'\'', _)), [b'\n', ..]) => {
                 return Err("an unclosed quote in `{{ }}`");
             }
-            (Some((b'"' | b'\'', _)), [b'\\', ..]) => at += 1,
+            (Some((b'"' | b'\'', _)), [b'\\', ..]) => offset += 1,
             (Some((sign, start)), [next, ..]) if sign == *next => {
-                let inner = &text[start + 1..at];
+                let inner = &text[start + 1..offset];
                 let is_one_character = inner.chars().count() == 1 || inner.starts_with('\\');
                 if sign == b'\'' && !is_one_character {
                     return Err("a text in single quotes in `{{ }}`");
@@ -189,6 +198,6 @@ fn split_action(text: &str) -> Result<(&str, &str), &'static str> {
             }
             _ => {}
         }
-        at += 1;
+        offset += 1;
     }
 }

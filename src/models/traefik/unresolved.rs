@@ -29,11 +29,13 @@ pub(super) struct ReferenceChecker<'a> {
 impl ReferenceChecker<'_> {
     pub(super) fn check(&self, root: &TraefikNode) -> Vec<TraefikFault> {
         let mut faults: Vec<_> =
-            references(root).into_iter().filter_map(|it| self.reference(it)).collect();
+            references(root).into_iter().filter_map(|it| self.check_reference(it)).collect();
         let Some(proxy) = self.view.proxy().filter(|it| !it.is_open) else { return faults };
         for node in root.all() {
             match node.meaning() {
-                Some(TraefikValueKind::EntryPoint) => faults.extend(self.entry_points(node, proxy)),
+                Some(TraefikValueKind::EntryPoint) => {
+                    faults.extend(self.check_entry_points(node, proxy));
+                }
                 Some(TraefikValueKind::Resolver) => {
                     faults.extend(certificate_resolver(node, proxy));
                 }
@@ -47,8 +49,9 @@ impl ReferenceChecker<'_> {
         self.user.map_or(TraefikProtocol::Http, |it| it.object.protocol)
     }
 
-    /// Returns a fault for each entry point in a node that the proxy lacks, or has only for another transport.
-    fn entry_points(&self, node: &TraefikNode, proxy: &TraefikProxy) -> Vec<TraefikFault> {
+    /// Checks a `node` that names entry points, such as a router's `entrypoints=web,websecure`. Returns a fault for
+    /// each name that the proxy lacks, or has only for the other one of TCP and UDP.
+    fn check_entry_points(&self, node: &TraefikNode, proxy: &TraefikProxy) -> Vec<TraefikFault> {
         let points = EntryPointNames::new(proxy, self.protocol() == TraefikProtocol::Udp);
         let items = node.items();
         let is_redirection = node.is("to");
@@ -86,7 +89,8 @@ impl ReferenceChecker<'_> {
                 &node.value_at,
                 points.message(name),
             );
-            // All uses of one missing entry point have the same subject.
+            // All uses of one missing entry point have the same subject, so that it is reported once. `step` hashes its
+            // name.
             let claim = format!("entry point {:x}", step(0, name));
             fault.shared_name = Some((*name).to_owned());
             fault.subject = Some(FindingSubject::shared(claim, [proxy_stack]));
@@ -120,8 +124,13 @@ impl ReferenceChecker<'_> {
             || self.user.is_none() && exists(true)
     }
 
-    /// Returns the fault of a name that its provider does not define.
-    fn reference(&self, reference: TraefikReference) -> Option<TraefikFault> {
+    /// Returns the fault of a name that nothing defines, such as `auth` in a router's `middlewares=auth`. Traefik then
+    /// disables the router.
+    ///
+    /// A suffix such as `@file` says which provider must define the name. Without one, it is the provider of
+    /// `self.user`, the definition that has the reference. Returns `None` if the name resolves, or may be defined where
+    /// we can't see it.
+    fn check_reference(&self, reference: TraefikReference) -> Option<TraefikFault> {
         if self.is_resolved(reference) {
             return None;
         }
@@ -264,7 +273,10 @@ impl ReferenceChecker<'_> {
         Some(fault.help(help).cap_certainty(FaultCertainty::ForThisProxy))
     }
 
-    /// Completes the fault of a name that labels must define, or drops it if labels that we do not see may define it.
+    /// Decides on the `fault` for an unresolved name that labels would have to define, such as `auth` in a router's
+    /// `middlewares=auth`.
+    ///
+    /// Returns the fault with a help for its likely cause, or `None` if labels that we don't see may define the name.
     fn in_labels(
         &self,
         reference: TraefikReference,
@@ -280,7 +292,7 @@ impl ReferenceChecker<'_> {
             ));
         }
 
-        // A view of services does not have the labels of containers.
+        // If the proxy reads only the labels of containers, those may define the name, and this view doesn't have them.
         let has_only_containers =
             |it: &TraefikProxy| it.provider().is_none() && it.container_provider().is_some();
         let reads_containers = self.view.level == LabelLevel::Service
@@ -367,6 +379,7 @@ impl ReferenceChecker<'_> {
             labels.is_open
                 || nodes.any(|it| has_unknown_part(&it.name) && may_be_equal(&it.name, name))
         };
+        // A misspelled label next to the reference may be the missing definition.
         let has_wrong_key =
             self.user.and_then(|it| it.entry).is_some_and(|it| it.labels.has_wrong_key);
         if has_wrong_key || self.view.own_entries().any(|it| may_define(&it.labels)) {
@@ -381,6 +394,8 @@ impl ReferenceChecker<'_> {
             return true;
         }
 
+        // Last, try the other stacks: those whose labels have unknown names, and those that define the name but aren't
+        // known to be in this swarm (`strangers`).
         let mut with_unknown_names =
             neighbors.services(CrossStackLink::DefinesUnknown).take(MAX_VISITED);
         with_unknown_names.any(|it| may_define(&TraefikLabels::of(&it.service.service)))
@@ -437,7 +452,11 @@ impl<'a> EntryPointNames<'a> {
         }
     }
 
-    /// Says what to do about a name that is not usable.
+    /// Returns the help for a router or an option that names an entry point which Traefik lacks, or has only for the
+    /// other one of TCP and UDP.
+    ///
+    /// It lists the `usable` entry points. It also offers to define a new one called `name`, unless that is a typo, is
+    /// not a valid name, or is already taken.
     fn help(&self, name: &str, is_misspelled: bool) -> String {
         let address = if self.is_udp { ":PORT/udp" } else { ":PORT" };
         if self.usable.is_empty() {
@@ -449,7 +468,8 @@ impl<'a> EntryPointNames<'a> {
             return format!("use an entry point that Traefik has: {usable}");
         }
 
-        // Another entry point can be public, or lack TLS.
+        // Another entry point can be public or lack TLS, so name one only if it is a synonym, such as `websecure` for
+        // `https`.
         let choice = match (self.synonym(name), &self.usable[..]) {
             (Some(synonym), _) => backticked(synonym),
             (None, [_]) => "it if it serves the same clients".to_owned(),

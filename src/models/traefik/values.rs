@@ -22,9 +22,14 @@ pub(super) fn is_range(text: &str) -> bool {
     most.is_ok_and(|most| bits.parse::<u8>().is_ok_and(|it| it <= most))
 }
 
-/// Says why Go certainly cannot compile a regular expression. The `regex` crate refuses some that Go accepts.
+/// Says why Traefik certainly can't compile a regular expression, as a clause such as "looks ahead or behind". `None`
+/// doesn't prove that it is valid.
+///
+/// Traefik uses Go's syntax. This looks for known mistakes instead of compiling the text, because the `regex` crate
+/// refuses some expressions that Go accepts.
 pub(super) fn regex_problem(text: &str) -> Option<&'static str> {
     let mut rest = text.as_bytes();
+    // The number of open groups, and whether this is the start of the expression, a group or an alternative.
     let mut depth = 0_usize;
     let mut is_at_start = true;
     while let [first, after @ ..] = rest {
@@ -212,7 +217,11 @@ pub(super) fn check_middleware(
     }
 }
 
-/// Checks the keys below `kind`, the one type of a middleware.
+/// Checks the settings of a middleware. `kind` is the node that gives its type, such as `basicauth` in
+/// `traefik.http.middlewares.login.basicauth.users`.
+///
+/// Traefik decodes a middleware that lacks a required key or has conflicting ones, but can't build it, and so disables
+/// the routers that use it. `is_zero` means that a key has the value that it would have if it were left out.
 fn check_type(
     middleware: TraefikObject,
     kind: &TraefikNode,
@@ -252,7 +261,10 @@ fn broken_middleware(middleware: TraefikObject, node: &TraefikNode, problem: &st
     TraefikFault::new(FaultTopic::Value, FaultEffect::DisablesRouter, &node.name_at, message)
 }
 
-/// Checks that the `users` of a login have the right form, and that its `usersfile` exists.
+/// Checks the accounts of a `basicauth` or `digestauth` middleware, which is `login`. Each item of `users` needs the
+/// right number of parts, and a `usersfile` must exist in Traefik's container.
+///
+/// Otherwise, Traefik disables the routers that use the middleware.
 fn check_users(login: &TraefikNode, proxy: Option<&TraefikProxy>) -> Option<TraefikFault> {
     let form = if login.is("basicauth") { "NAME:HASH" } else { "NAME:REALM:HASH" };
     let is_wrong =
@@ -268,7 +280,7 @@ fn check_users(login: &TraefikNode, proxy: Option<&TraefikProxy>) -> Option<Trae
     }
 
     let file = login.get_non_empty("usersfile")?;
-    // A custom image may contain the file.
+    // Only the public image (`is_stock`) is known not to contain the file.
     let proxy = proxy.filter(|it| it.is_stock)?;
     // `/var/run` is a link to `/run`, so the file can be mounted under either.
     let path = proxy.absolute(file.text()?).replace("/var/run/", "/run/");
@@ -290,9 +302,14 @@ fn check_users(login: &TraefikNode, proxy: Option<&TraefikProxy>) -> Option<Trae
     )
 }
 
+/// Returns a fault if a middleware uses a `plugin` that Traefik's options don't install.
+///
+/// For example, the label `traefik.http.middlewares.guard.plugin.crowdsec.enabled` needs options under
+/// `experimental.plugins.crowdsec`. Otherwise, Traefik disables the routers that use the middleware.
 fn check_plugin(plugin: &TraefikNode, proxy: &TraefikProxy) -> Option<TraefikFault> {
     let lists = ["experimental.plugins", "experimental.localplugins"];
     let mut installed = lists.iter().flat_map(|it| proxy.options.below(it));
+    // Options that we couldn't read (`is_open`), or a name from an unknown variable, may still install it.
     let may_exist = proxy.is_open
         || proxy.options.has("experimental.devplugin")
         || has_unknown_part(&plugin.name)

@@ -331,7 +331,10 @@ impl ProxyView {
         );
     }
 
-    /// Adds a service with its decoded `labels` to the table, unless it certainly has none for Traefik.
+    /// Adds a Swarm service and its decoded Traefik `labels` to this view, and indexes the routers, middlewares and
+    /// services that they define.
+    ///
+    /// A service without such labels is skipped, unless a label with an unknown name may be one (`is_open`).
     fn add_decoded(&mut self, member: &LabeledService, labels: Arc<TraefikLabels>, stack: &Stack) {
         if labels.is_empty() && !labels.is_open {
             return;
@@ -342,12 +345,15 @@ impl ProxyView {
         let mut entry = ProviderEntry {
             service: member.service.to_owned(),
             stack: member.stack.map(str::to_owned),
+            // Whether Traefik reads the service at all, which depends on settings such as `traefik.enable`.
             selection: ProviderSelection::of(&labels, member.labels, self),
             labels,
             has_tasks: member.has_tasks,
             is_tied: member.is_tied,
         };
 
+        // Traefik can't detect the port of a Swarm service. With container labels, replicas on one node can instead
+        // define the same router differently.
         let fault: Option<TraefikFault> = match self.level {
             LabelLevel::Service => implicit_defaults::check_ports(&entry, self.version(), stack),
             LabelLevel::Container => implicit_defaults::check_replicas(&entry, stack),
@@ -356,6 +362,7 @@ impl ProxyView {
             Arc::make_mut(&mut entry.labels).faults.push(fault);
         }
 
+        // Only the services of the checked stack, which have no `stack`, are looked up by their key.
         if entry.stack.is_none() {
             self.own.insert(entry.service.clone(), self.entries.len());
         }

@@ -42,14 +42,18 @@ pub(super) struct MountedConfig {
 }
 
 /// Returns the configuration files that a service gets as configs, or mounts from the repository.
-/// `list_directory` returns the names of the files in a directory.
-fn find(
+///
+/// These files name the hosts that the service calls. For example, the mount `./nginx:/etc/nginx` gives
+/// `nginx/nginx.conf` and each `.conf` file in `nginx/conf.d`. `list_directory` returns the names of the files in a
+/// directory of the repository.
+fn find_config_files(
     service: &Service,
     stack: &Stack,
     list_directory: &dyn Fn(&str) -> Vec<String>,
 ) -> Vec<MountedConfig> {
     let mounts = ContainerMounts::of(service, stack);
     let mut found = Vec::<MountedConfig>::new();
+    // Nothing that the container sees comes from a file that we could read.
     if mounts.all.iter().all(|it| it.source.is_none()) {
         return found;
     }
@@ -73,8 +77,8 @@ fn find(
 
     // nginx and Grafana also load all files with a certain ending from some directories.
     let data_sources = grafana::data_source_directory(service);
-    let of_grafana = [".yaml", ".yml"].map(|ending| (data_sources.as_str(), ending));
-    for (directory, ending) in of_grafana.into_iter().chain(OF_NGINX) {
+    let grafana_directories = [".yaml", ".yml"].map(|ending| (data_sources.as_str(), ending));
+    for (directory, ending) in grafana_directories.into_iter().chain(OF_NGINX) {
         let source = mounts.holder(directory).and_then(|it| it.source_of(directory));
         let files = source.map(|it| list_directory(&it)).unwrap_or_default();
         for name in files.iter().filter(|it| it.ends_with(ending) && !it.starts_with('.')) {
@@ -94,7 +98,7 @@ pub(super) fn mounted<'s>(service: &Service, stack: &'s Stack) -> Vec<(MountedCo
         let names = contents.keys().filter_map(|it| it.strip_prefix(directory)?.strip_prefix('/'));
         names.filter(|it| !it.contains('/')).map(str::to_owned).collect()
     };
-    let files = find(service, stack, &list).into_iter();
+    let files = find_config_files(service, stack, &list).into_iter();
     files.filter_map(|it| contents.get(&it.path).map(|content| (it, content.as_str()))).collect()
 }
 
@@ -105,7 +109,8 @@ pub(crate) fn contents(stack: &Stack, disk: &dyn Files) -> (Contents, Vec<String
     let mut unread = Vec::new();
     let mut with_byte_order_mark = Vec::new();
     for service in &stack.services {
-        for MountedConfig { path, .. } in find(service, stack, &|it| disk.file_names(Path::new(it)))
+        for MountedConfig { path, .. } in
+            find_config_files(service, stack, &|it| disk.file_names(Path::new(it)))
         {
             let is_seen = found.contains_key(&path) || unread.contains(&path);
             let exists = || disk.size(Path::new(&path)).is_ok();

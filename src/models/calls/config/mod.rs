@@ -153,18 +153,22 @@ pub(crate) fn marked_for_nginx(service: &Service, stack: &Stack) -> Vec<ValueLoc
         .collect()
 }
 
-/// Adds the unresolved calls in the configuration files of a service.
+/// Adds a *call* for each host that a configuration file of the `caller` names, such as `api` in nginx's
+/// `proxy_pass http://api:8080`. The calls aren't resolved yet.
+///
+/// A call's `place` is the mount or the config in the stack file, and its `file` has the position in the configuration
+/// file.
 pub(super) fn read(caller: DnsMember, stack: &Stack, calls: &mut Vec<ServiceCall>) {
     for (file, content, reading) in readings(caller.service, stack) {
         let line_of = lines(content);
         for Upstream { setting, address: written, balancing } in reading.upstreams {
-            // A variable of nginx can hold anything.
+            // nginx's `set $name VALUE` can hold anything, so its value is less certain to be a host.
             let expect =
                 if setting == "set" { ExpectedValue::Address } else { ExpectedValue::Host };
             let Some(address) = addresses(written, expect).into_iter().next() else { continue };
 
             let host = &written[address.host.clone()];
-            let part = ExternalFileRange {
+            let host_in_file = ExternalFileRange {
                 path: file.path.clone(),
                 line: line_of(host),
                 range: range_in(content, host),
@@ -174,7 +178,7 @@ pub(super) fn read(caller: DnsMember, stack: &Stack, calls: &mut Vec<ServiceCall
             calls.push(ServiceCall {
                 setting: setting.to_owned(),
                 balancing,
-                file: Some(part),
+                file: Some(host_in_file),
                 ..call
             });
         }

@@ -20,23 +20,29 @@ pub(super) fn groups(content: &str) -> Vec<String> {
     all.filter_map(name).collect()
 }
 
-/// Reads the addresses that nginx passes requests to. The names in `groups` are not hosts.
+/// Reads the addresses that nginx passes requests to, from `server` lines and directives such as `proxy_pass`. `groups`
+/// has the names of the `upstream` blocks, which look like hosts but aren't.
 ///
-/// The setting is `resolve` or `set` for an address that nginx does not resolve when it starts.
+/// nginx resolves a literal host when it starts, and exits if that fails. It resolves a host later if the address has a
+/// variable, or its `server` has the option `resolve`. To tell the cases apart, such an address is recorded under the
+/// setting `resolve` or `set` instead of its directive.
 pub(super) fn read<'a>(content: &'a str, groups: &FxHashSet<String>) -> ConfigReading<'a> {
     let mut reading = ConfigReading::default();
     let directives = directives(content, ConfigSyntax::Nginx, &mut reading);
 
     // In `set $app web; proxy_pass http://$app;`, the address is taken from `set`.
     let is_pass = |name: &str| name.ends_with("_pass");
-    let passed = variables_after(&directives, is_pass);
-    let set = variables_after(&directives, |name| name == "set");
+    let passed_variables = variables_after(&directives, is_pass);
+    let assigned_variables = variables_after(&directives, |name| name == "set");
     let is_host = |address: &str| {
         !address.contains("unix:") && !groups.contains(&host(address).to_ascii_lowercase())
     };
-    let is_set = |address: &str| host(address).strip_prefix('$').is_some_and(|it| set.contains(it));
+    let is_assigned_variable = |address: &str| {
+        host(address).strip_prefix('$').is_some_and(|it| assigned_variables.contains(it))
+    };
 
-    // The current block: its first upstream, whether it keeps a client on one server, and whether it only has data.
+    // The state of the current block: the index of its first upstream, whether it keeps each client on one server, and
+    // whether its lines are data instead of directives, as in `map`.
     let mut block_start = 0;
     let mut is_sticky = false;
     let mut is_table = false;
@@ -57,11 +63,13 @@ pub(super) fn read<'a>(content: &'a str, groups: &FxHashSet<String>) -> ConfigRe
                 reading.add(setting, address);
             }
             (["set", name, value], _)
-                if passed.contains(name.trim_start_matches('$')) && is_host(value) =>
+                if passed_variables.contains(name.trim_start_matches('$')) && is_host(value) =>
             {
                 reading.add("set", value);
             }
-            ([name, address], _) if is_pass(name) && is_host(address) && !is_set(address) => {
+            ([name, address], _)
+                if is_pass(name) && is_host(address) && !is_assigned_variable(address) =>
+            {
                 reading.add(if address.contains('$') { "resolve" } else { name }, address);
             }
             _ => {}

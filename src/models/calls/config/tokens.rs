@@ -28,7 +28,11 @@ pub(super) enum DirectiveEnd {
     Close,
 }
 
-/// Returns the directives of a file. A quote that is never closed is given up, with the rest of the file.
+/// Splits the configuration of a proxy into directives, such as the words `proxy_pass` and `http://api` for nginx's
+/// `proxy_pass http://api;`. Blocks aren't nested: a brace just ends a directive with `Open` or `Close`.
+///
+/// If a quote is never closed, the rest of the file is added to `reading.given_up`, which records the text in which a
+/// call might have been missed.
 pub(super) fn directives<'a>(
     content: &'a str,
     syntax: ConfigSyntax,
@@ -38,8 +42,9 @@ pub(super) fn directives<'a>(
     let mut words = Vec::new();
     let mut rest = content.trim_start_matches('\u{feff}');
     while let Some(first) = rest.bytes().next() {
+        // In a Caddyfile, a brace that text follows belongs to a word, such as the placeholder `{host}`.
         let stands_alone = rest.as_bytes().get(1).is_none_or(u8::is_ascii_whitespace);
-        let has_blocks = match syntax {
+        let brace_is_block = match syntax {
             ConfigSyntax::Nginx => true,
             ConfigSyntax::Caddy => stands_alone,
             ConfigSyntax::HaProxy => false,
@@ -49,8 +54,8 @@ pub(super) fn directives<'a>(
         let (length, end) = match first {
             b'\n' | b'\r' if syntax != ConfigSyntax::Nginx => (1, Some(DirectiveEnd::Plain)),
             b';' if syntax == ConfigSyntax::Nginx => (1, Some(DirectiveEnd::Plain)),
-            b'{' if has_blocks => (1, Some(DirectiveEnd::Open)),
-            b'}' if has_blocks => (1, Some(DirectiveEnd::Close)),
+            b'{' if brace_is_block => (1, Some(DirectiveEnd::Open)),
+            b'}' if brace_is_block => (1, Some(DirectiveEnd::Close)),
             // A backslash continues the line.
             b'\\' if rest[1..].starts_with("\r\n") => (3, None),
             b'\\' if rest[1..].starts_with(['\n', '\r']) => (2, None),

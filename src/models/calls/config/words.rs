@@ -44,11 +44,14 @@ pub(crate) fn config_files<'a>(service: &Service, stack: &'a Stack) -> Vec<Proxy
 }
 
 /// Splits the configuration file of a program into directives, each with its words and its line.
+///
+/// Rules search these for settings such as Caddy's `admin :2019`. That needs no structure, so a line of YAML or TOML
+/// also counts as a directive.
 fn directives(content: &str, program: ConfiguredProgram) -> Vec<Directive<'_>> {
     let syntax = match program {
         ConfiguredProgram::Caddy => ConfigSyntax::Caddy,
         ConfiguredProgram::Nginx => ConfigSyntax::Nginx,
-        // YAML and TOML have the same lines and comments.
+        // Like `haproxy.cfg`, YAML and TOML are read line by line, and have `#` comments.
         ConfiguredProgram::Grafana
         | ConfiguredProgram::HaProxy
         | ConfiguredProgram::Prometheus
@@ -67,7 +70,7 @@ fn directives(content: &str, program: ConfiguredProgram) -> Vec<Directive<'_>> {
                 words.iter().flat_map(|it| it.split(['"', '\'', '[', ']', '{', '}', ',', '=']));
             words = parts.filter(|it| !it.is_empty()).collect();
         }
-        // The block of global options has no name.
+        // Keep the brace as a word. Caddy's block of global options has no name, and would otherwise be dropped.
         if program == ConfiguredProgram::Caddy && end == DirectiveEnd::Open {
             words.push("{");
         }
