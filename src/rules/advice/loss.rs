@@ -150,6 +150,11 @@ impl ActionCost {
 }
 
 impl fmt::Display for ActionCost {
+    /// Words what following a piece of advice would cost, as a clause that is added to that advice.
+    ///
+    /// For example, the advice to remove and recreate a service ends with "`shop_web` will be down until the deploy". A
+    /// clause starts in lowercase and has no period, because `appended_to` puts it after a semicolon, and `sentence`
+    /// turns it into a note.
     #[expect(clippy::too_many_lines, reason = "a table with one sentence for each variant")]
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let names = |names: &[String]| backticked_short_list(names.iter().map(String::as_str));

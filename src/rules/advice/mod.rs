@@ -146,7 +146,12 @@ pub(crate) enum SuggestedAction<'a> {
 }
 
 impl SuggestedAction<'_> {
-    /// Returns what the action would cost, as far as the model shows it.
+    /// Returns what the user would lose by following this advice, such as data, routes or uptime. The list is empty if
+    /// we know of no harm.
+    ///
+    /// For example, `Recreate` means removing a service and deploying it again, which takes it and its routes down
+    /// until the deploy. [`Self::help_with_caveats`] adds these costs to a help, and [`Self::if_harmless`] withholds
+    /// advice that has any. Each `of_…` function returns the costs of one kind of action, if they apply.
     pub(crate) fn losses(&self) -> Vec<ActionCost> {
         let mut losses = Vec::new();
         match self {

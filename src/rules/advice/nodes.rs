@@ -86,11 +86,15 @@ pub(crate) struct Drain<'a> {
 }
 
 impl Drain<'_> {
-    /// Returns what draining the nodes costs one service.
+    /// Returns what draining the nodes costs one service, so that the advice to drain them can warn about it.
+    ///
+    /// `moves` has the simulated fate of each task on those nodes. `hit` counts the service's running tasks `before`
+    /// the drain and immediately after it (`at_once`), and `restored` counts them once the nodes are active again.
     pub(super) fn losses(self) -> Vec<ActionCost> {
         let Self { plan, hit, moves, restored, dependents } = self;
         let mut losses = Vec::new();
 
+        // A task that restarts on another node leaves its local volumes and directories behind.
         let mut replaced = moves.iter().filter(|it| matches!(it.outcome, Outcome::To(_)));
         if let Some(task) = replaced.find(|it| !it.left_behind.is_empty()) {
             losses.push(ActionCost::DataOnDrained {
@@ -104,6 +108,7 @@ impl Drain<'_> {
         if restored < hit.before {
             losses.push(ActionCost::TasksForGood(hit.before - restored));
         }
+        // A port in host mode moves with its task, and so gets another IP address.
         losses.extend(moves.iter().flat_map(|it| plan.moved_ports(it)).map(ActionCost::Address));
 
         // Callers and routes notice only if no task is left until the replacements start.
@@ -143,13 +148,16 @@ pub(crate) fn label_command(
     })
 }
 
-/// Returns the name and the value of the label that a constraint probably means, if no node has the one that it names.
+/// Returns the name and the value of the node label that the constraint `node.labels.NAME == VALUE` probably means.
+/// Returns `None` if a node already has that label, or if none is similar.
+///
+/// Either part can be the typo. If the nodes have `disk=ssd`, then `disk == sssd` gives `("disk", "ssd")`.
 pub(crate) fn misspelled_label<'a>(
     name: &'a str,
     value: &'a str,
     cluster: &'a Cluster,
 ) -> Option<(&'a str, &'a str)> {
-    // `db1` and `db2` are usually both meant.
+    // Words that differ only in digits, such as `db1` and `db2`, are usually not typos of each other.
     let without_digits = |it: &str| it.replace(|it: char| it.is_ascii_digit(), "");
     let values: Vec<&str> =
         cluster.nodes.iter().filter_map(|it| it.labels.get(name)).map(String::as_str).collect();
@@ -158,7 +166,7 @@ pub(crate) fn misspelled_label<'a>(
     }
 
     if !values.is_empty() {
-        // A value of one letter is too short for `nearest`, but a key that was pressed twice is still a typo.
+        // A value of one letter is too short for `closest_spelling`, but `aa` is still a typo of `a`.
         let is_doubled = |it: &&str| value == it.repeat(2);
         return closest_spelling(value, values.iter().copied())
             .or_else(|| values.iter().copied().find(is_doubled))

@@ -45,7 +45,8 @@ impl RemedyWriter<'_> {
         }
     }
 
-    /// Whether a fix neither moves data nor stops other tasks. The simulation only shows that the waiting tasks get nodes.
+    /// Whether a fix neither moves data nor stops other tasks. The simulation only shows that the waiting tasks get
+    /// nodes.
     pub(crate) fn is_safe(self, fix: &Fix) -> bool {
         let workload = Workload::of_spec(self.service.spec);
         let has_data = workload.node_with_data().is_some();
@@ -89,7 +90,12 @@ impl RemedyWriter<'_> {
         commands.collect::<Vec<_>>().join(" && ")
     }
 
-    /// Returns a fix as an instruction, followed by what it costs.
+    /// Words a `fix` that the placement simulation has found for `self.service` as an instruction, such as "run 2
+    /// replicas instead of 3".
+    ///
+    /// `now` is the current value of a setting, and `most` or `least` is the limit at which the tasks fit. Services and
+    /// nodes are indexes into the plan. If the fix stops or moves running tasks, `sentence_with_caveats` appends what
+    /// that costs.
     fn action(self, fix: &Fix) -> String {
         let plan = self.plan;
         let name_of = |service: &usize| plan.services[*service].name;
@@ -199,7 +205,8 @@ impl RemedyWriter<'_> {
     }
 }
 
-/// Whether a fix takes more than half of what the service asked for. Its tasks would get nodes, but might not work there.
+/// Whether a fix takes more than half of what the service asked for. Its tasks would get nodes, but might not work
+/// there.
 fn is_drastic(fix: &Fix) -> bool {
     match *fix {
         Fix::Cpus { now, most }

@@ -15,8 +15,8 @@ pub(super) fn of_service(spec: &ServiceSpec) -> Option<ActionCost> {
     loss(route::of_spec(spec).iter().map(public_name))
 }
 
-/// Returns the routes of some services that none of the `others` has. They are named by their routers, because reports mask
-/// only the secrets of today's files.
+/// Returns the routes of some services that none of the `others` has. They are named by their routers, because reports
+/// mask only the secrets of today's files.
 pub(super) fn of_removed<'a>(
     specs: impl IntoIterator<Item = &'a ServiceSpec>,
     others: &Specs,

@@ -88,7 +88,11 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Returns a description of the form, and how to repair it.
+/// Describes something that `docker compose config` prints and `docker stack deploy` rejects, for a deploy that pipes
+/// one into the other.
+///
+/// Returns the words that complete "Compose prints …", and the help. The help is a `sed` filter for the pipe, or an
+/// edit of the stack file.
 fn describe(form: ComposeForm) -> (&'static str, &'static str) {
     match form {
         ComposeForm::Name => {

@@ -197,7 +197,11 @@ fn check_spelling(options: &[Named<Text>], context: &mut RuleContext) {
     }
 }
 
-/// Checks the options of a built-in driver.
+/// Checks the `logging.options` of a service against the built-in driver `name`, such as `max-size` for `json-file`.
+/// The deploy succeeds with a wrong option, but the nodes reject every task.
+///
+/// Other drivers, such as plugins, aren't checked. `complete_tables_assumption` makes a finding less certain if the
+/// nodes run a newer Docker than our tables describe.
 fn check_driver(name: &Text, options: &[Named<Text>], stack: &Stack, context: &mut RuleContext) {
     let Some(driver) =
         DRIVERS.iter().find(|it| it.name == name.value && !FieldValue::of(name).is_unknown())
@@ -206,6 +210,7 @@ fn check_driver(name: &Text, options: &[Named<Text>], stack: &Stack, context: &m
     };
 
     let mut has_unknown_option = false;
+    // Every driver accepts the options that start with `cache-`.
     for option in options.iter().filter(|it| !it.name.value.starts_with("cache-")) {
         if !driver.all_options().any(|it| it == option.name.value) {
             report_unknown(option, driver, complete_tables_assumption(stack), context);
@@ -231,7 +236,10 @@ fn check_driver(name: &Text, options: &[Named<Text>], stack: &Stack, context: &m
     }
 }
 
-/// Reports options that the version of Docker on a node does not have.
+/// Reports a logging option that the Docker version of a node doesn't have yet, or no longer has. For example, Docker
+/// 28 has removed `fluentd-async-connect`.
+///
+/// `CHANGES` lists these options. The finding is certain only if all nodes that can run the service lack it.
 fn check_versions(
     service: &Named<Service>,
     deployment: &StackOnCluster,
@@ -279,7 +287,8 @@ fn check_versions(
     }
 }
 
-/// Reports options that another option of the service rules out.
+/// Reports logging options that the driver rejects in combination, such as `gelf-compression-type` with a
+/// `gelf-address` that starts with `tcp://`.
 fn check_conflicts(options: &[Named<Text>], stack: &Stack, context: &mut RuleContext) {
     let option = |name: &str| options.iter().find(|it| it.name.value == name);
     let address = option("gelf-address").filter(|it| !stack.is_unknown(it.value.span()));
@@ -331,13 +340,17 @@ fn report_unknown(
         .fix(Patch::risky(patch, spelling_fix_title(near)));
 }
 
-/// Describes the valid values of an option if `value` is not one of them.
+/// Checks the `value` of a logging `option`, such as `10m` for `max-size`. If Docker would reject it, returns a
+/// description of the valid values, which completes the help "use …".
+///
+/// Returns `None` if the value is valid or unknown, or if the values of this option aren't checked.
 fn expected_value(option: &str, value: &Text, driver: &Driver) -> Option<&'static str> {
     if FieldValue::of(value).is_unknown() {
         return None;
     }
 
     let value = value.value.as_str();
+    // An empty value passes these two checks.
     let is_one_of = |words: &str| value.is_empty() || words.split(' ').any(|it| it == value);
     let has_scheme = |schemes: &str| {
         let scheme = value.split_once("://").map(|(scheme, _)| scheme.to_ascii_lowercase());
@@ -348,11 +361,13 @@ fn expected_value(option: &str, value: &Text, driver: &Driver) -> Option<&'stati
         "max-size" if driver.name == JSON_FILE.name && is_size(value) => {
             (value.contains(|it| matches!(it, '1'..='9')), "a size above 0, or remove the option")
         }
+        // A facility can also be given by its number, from 0 to 23.
         "syslog-facility" => (
             is_one_of(FACILITIES) || value.parse::<u8>().is_ok_and(|it| it <= 23),
             "a facility such as `daemon` or `local0`",
         ),
         "max-size" | "max-buffer-size" => (is_size(value), "a size such as `10m`"),
+        // `json-file` needs at least 1 file, whereas `local` also accepts 0.
         "max-file" => {
             let least = i64::from(driver.name == JSON_FILE.name);
             (value.parse::<i64>().is_ok_and(|it| it >= least), "a number of files, such as `\"3\"`")
@@ -386,7 +401,10 @@ fn is_size(value: &str) -> bool {
     number.strip_suffix(' ').unwrap_or(number).parse::<f64>().is_ok_and(|it| it >= 0.0)
 }
 
-/// Reports missing options that the driver or another option requires.
+/// Reports missing logging options, such as `gelf-address` for the driver `gelf`, or `mode: non-blocking` next to
+/// `max-buffer-size`. `name` is the driver's name as written in the stack file.
+///
+/// These findings aren't certain, because a node's `daemon.json` can supply the options.
 fn check_required_options(
     name: &Text,
     options: &[Named<Text>],

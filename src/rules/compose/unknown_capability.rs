@@ -54,20 +54,22 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a name in `cap_add` or `cap_drop` that is not a Linux capability, such as `NET_ADMN`. The deploy doesn't
+/// validate the names, so it succeeds, and the nodes then reject every task.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for capability in service.cap_add.iter().chain(&service.cap_drop) {
-        let full = normalize(&capability.value);
-        let name = full.strip_prefix("CAP_").unwrap_or(&full);
+        let normalized = normalize(&capability.value);
+        let name = normalized.strip_prefix("CAP_").unwrap_or(&normalized);
         if FieldValue::of(capability).is_unknown()
             || KNOWN.split_whitespace().any(|known| known == name)
         {
             continue;
         }
 
-        let near = closest_spelling(name, KNOWN.split_whitespace());
+        let meant = closest_spelling(name, KNOWN.split_whitespace());
         let patch =
-            near.and_then(|near| context.editable_entry_at(capability.span())?.replace(near));
-        let help = near.map_or_else(
+            meant.and_then(|meant| context.editable_entry_at(capability.span())?.replace(meant));
+        let help = meant.map_or_else(
             || "use a name from the manual page capabilities(7)".into(),
             did_you_mean_help,
         );
@@ -81,6 +83,6 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
             .of_typo_if(patch.is_some())
             .report(capability, message)
             .help(help)
-            .fix(Patch::risky(patch, spelling_fix_title(near)));
+            .fix(Patch::risky(patch, spelling_fix_title(meant)));
     }
 }

@@ -53,6 +53,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a `stop_signal` that doesn't exist, such as `SIGTREM`. The deploy doesn't validate it, so it succeeds, and
+/// the nodes then reject every task.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let FieldValue::Known(signal) = FieldValue::of(&service.stop_signal) else {
         return;
@@ -64,10 +66,10 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let upper = signal.value.to_uppercase();
     let name = upper.strip_prefix("SIG").unwrap_or(&upper);
     // Compare without the `SIG` prefix, which would make all names look similar.
-    let near = closest_spelling(name, KNOWN.iter().filter_map(|it| it.strip_prefix("SIG")));
-    let near = near.map(|it| format!("SIG{it}"));
+    let meant = closest_spelling(name, KNOWN.iter().filter_map(|it| it.strip_prefix("SIG")));
+    let meant = meant.map(|it| format!("SIG{it}"));
     let patch =
-        near.as_ref().and_then(|near| context.editable_entry_at(signal.span())?.replace(near));
+        meant.as_ref().and_then(|meant| context.editable_entry_at(signal.span())?.replace(meant));
     let message = format!(
         "no task of {} can start: unknown signal {}",
         backticked_name(service),
@@ -78,8 +80,9 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         .of_typo_if(patch.is_some())
         .report(signal, message)
         .help(
-            near.as_deref()
+            meant
+                .as_deref()
                 .map_or_else(|| "use a signal such as `SIGTERM`".into(), did_you_mean_help),
         )
-        .fix(Patch::risky(patch, spelling_fix_title(near.as_deref())));
+        .fix(Patch::risky(patch, spelling_fix_title(meant.as_deref())));
 }

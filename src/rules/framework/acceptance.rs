@@ -62,18 +62,19 @@ pub(crate) fn word(loss: &str, stack: &str) -> String {
 
 /// Removes and returns the findings that ignore comments accept as intentional, and marks those comments as used.
 ///
-/// The comments that cover the line of a finding must name every word in its `losses`, so that an old comment can't
-/// hide the next change. `ignore[image-major-jump: 17]` accepts the upgrade to 17, but not a later one to 18.
+/// A finding about a change has *acceptance keys*, such as the new version of an image. The comments that cover its
+/// line must name every key, so that an old comment can't hide the next change. For example,
+/// `ignore[image-major-jump: 17]` accepts the upgrade to 17, but not a later one to 18.
 pub(crate) fn accept(
     directives: &mut [Directive],
     stack_name: &str,
     line_of: impl Fn(Span) -> usize,
     findings: &mut Vec<JudgedFinding>,
 ) -> Vec<Silenced> {
-    let names_by_word = places_of_losses(directives, stack_name);
-    // Finds the name in a comment that accepts one loss of a finding.
-    let accepting_name = |finding: &JudgedFinding, loss: &String| {
-        let candidates = names_by_word.get(&(finding.span.source, finding.rule, loss.clone()))?;
+    let names_by_key = index_names_by_key(directives, stack_name);
+    // Finds the name in a comment that accepts one key of a finding.
+    let accepting_name = |finding: &JudgedFinding, key: &String| {
+        let candidates = names_by_key.get(&(finding.span.source, finding.rule, key.clone()))?;
         let covers_line =
             |it: &NameIndex| directives[it.directive].lines.contains(&line_of(finding.span));
         candidates.iter().copied().find(covers_line)
@@ -82,8 +83,8 @@ pub(crate) fn accept(
     let mut accepted = Vec::new();
     let mut used = Vec::new();
     findings.retain(|finding| {
-        let names = finding.acceptance_keys.iter().map(|loss| accepting_name(finding, loss));
-        // Keep the finding if any of its words is not named, or if it has none.
+        let names = finding.acceptance_keys.iter().map(|key| accepting_name(finding, key));
+        // Keep the finding if any of its keys is not named, or if it has none.
         let Some(accepting) = names.collect::<Option<Vec<_>>>() else { return true };
         let Some(first) = accepting.first() else { return true };
 
@@ -110,7 +111,7 @@ struct NameIndex {
 }
 
 /// Returns the names that list each loss, by the file, the rule and the loss.
-fn places_of_losses<'a>(
+fn index_names_by_key<'a>(
     directives: &'a [Directive],
     stack: &str,
 ) -> FxHashMap<(SourceId, &'a str, String), Vec<NameIndex>> {

@@ -195,10 +195,13 @@ impl Assumption {
     }
 }
 
-/// Sets the level of a finding from its assumptions and the settings, and adds a note for each assumption.
+/// Sets the severity of a finding from its assumptions and the settings, and says whether it is shown.
 ///
-/// `rule` is `None` for a policy. `configured_level` takes the usual level of the rule and that of the finding. It returns the level that the
-/// settings give it, or `None` if they turn the rule off.
+/// A rule states a problem as if it were certain. Each assumption then caps the severity and may add a note, or hides
+/// the finding. For example, an error about `${PORT:-99999}` becomes a warning if the deploy may set `PORT`.
+///
+/// `rule` is `None` for a policy. `configured_level` takes the usual level of the rule and that of the finding. It
+/// returns the level that the settings give it, or `None` if they turn the rule off.
 pub(crate) fn decide(
     stated: Finding,
     rule: Option<&Rule>,
@@ -206,8 +209,8 @@ pub(crate) fn decide(
 ) -> (JudgedFinding, FindingVisibility) {
     let mut usual_level = rule.map_or(stated.severity, |it| it.severity);
     let impact = rule.unwrap_or(&Rule::DEFAULT).impact;
-    // Assumptions are not applied yet, so a level below the rule's can only mean a milder case, which stops
-    // nothing.
+    // `stops` is what fails if the finding holds: the deploy, the tasks or nothing. Assumptions are not applied yet, so
+    // a level below the rule's can only mean a milder case, which stops nothing.
     let usual_stops =
         if stated.severity < usual_level { FailureScope::Nothing } else { impact.stops() };
     let stops = stated.stated_stops.unwrap_or(usual_stops);
@@ -221,9 +224,9 @@ pub(crate) fn decide(
             finding.assumptions.push(assumption);
             continue;
         };
-        // The hook can't know whether the base commit is what runs, so it only warns. Record whether `diff` would
-        // report an error. The usual level drops too, so that a team that knows what runs can configure an error
-        // again.
+        // The Git hook can't know whether the commit that it compares with is what runs, so it only warns. Record
+        // whether `diff` would report an error. The usual level drops too, so that a team that knows what runs can
+        // configure an error again.
         if assumption == Assumption::BaseRuns {
             finding.is_error_in_diff = finding.severity == Severity::Error
                 && configured_level(usual_level, Severity::Error) == Some(Severity::Error);

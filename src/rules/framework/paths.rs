@@ -244,10 +244,12 @@ impl<'a> Ways<'a> {
 }
 
 impl<'a> Outline<'a> {
-    /// Lists the keys and values below `root`, each with its span and the hash of its path. `root` is a service with
-    /// its `key`, or the root of a file.
+    /// Lists the keys and values below `root`, each with its span and the hash of its path, such as `environment` and
+    /// `DB_HOST`. A finding is identified by the path around its span, so it keeps its identity if lines move.
     ///
-    /// If the starts of the `wanted` spans are known, the parts that contain none of them are left out.
+    /// `root` is a service, with `key` as the span of its name, or else the root of a file. `wanted` has the sorted
+    /// start offsets of the spans that will be looked up, if known. Parts that contain none of them are left out, which
+    /// saves hashing their paths.
     fn of(root: &'a Node, key: Option<Span>, texts: &Texts<'a>, wanted: Option<&[usize]>) -> Self {
         let mut parts = Vec::new();
         let mut ways = Ways(Vec::new());
@@ -260,12 +262,13 @@ impl<'a> Outline<'a> {
             add(&mut ways, None, span, None, Kind::Other);
         }
 
-        // A `way` is the index in `ways` of the path to a node. The root has none.
+        // `ways` stores each path as its last step and the index of its parent. A `way` is such an index, or `None` for
+        // the root.
         let mut pending = vec![(root, Kind::Other, None)];
         while let Some((node, kind, way)) = pending.pop() {
             add(&mut ways, way, node.span(), Some(node), kind);
             match &node.value {
-                // The outline of the file has each anchor once, where it is written.
+                // For a whole file, skip aliases (`via`), so that an anchor is listed once, where it is written.
                 _ if key.is_none() && node.place.via.is_some() => {}
                 Value::Map(map) => {
                     for entry in &map.entries {
@@ -277,7 +280,7 @@ impl<'a> Outline<'a> {
                 Value::List(items) => {
                     for item in items {
                         let way = Some(ways.add(way, Step::Item(item, kind)));
-                        // The long form of such an item has the subject of the short one.
+                        // Don't descend into such an item, so that its long form has the same path as its short form.
                         if matches!(kind, Kind::Mount | Kind::Port | Kind::Reference) {
                             add(&mut ways, way, item.span(), Some(item), kind);
                         } else {

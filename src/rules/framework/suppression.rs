@@ -89,7 +89,8 @@ pub fn directives(id: SourceId, source: &Source, comments: &[Comment]) -> Vec<Di
     found
 }
 
-/// Parses the `text` after `swarm-plan:`, such as `ignore[rule] reason`. It starts at the offset `text_start` of its file.
+/// Parses an ignore comment, and works out which lines it covers. `text` is the part after `swarm-plan:`, such as
+/// `ignore[rule] reason`, and `text_start` is its offset in the file `id`.
 ///
 /// A malformed comment still gives a directive, so that `malformed-ignore` can report it, but it covers no lines.
 fn parse_directive(

@@ -113,7 +113,8 @@ fn stays_on_old_build(service: &Named<Service>, image: &Text, stack: &Stack) -> 
         && !stack.unknown_uses().any(changes_service)
 }
 
-/// Whether a variable might get a new value with each build, as its time or its commit does. Swarm then replaces the tasks.
+/// Whether a variable might get a new value with each build, as its time or its commit does. Swarm then replaces the
+/// tasks.
 fn may_differ_per_build(variable: &str, stack: &Stack) -> bool {
     const OF_BUILD: [&str; 12] = [
         "BUILD",

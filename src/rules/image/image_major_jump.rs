@@ -123,16 +123,18 @@ fn check_change(
     let image_change =
         change.fields.iter().find(|it| it.path == "TaskTemplate.ContainerSpec.Image");
     let running = diff.running.services.get(&change.name);
-    // After a failed upgrade, the data still belongs to the version before the current one.
+    // Find the specs that may have written the data. After a failed upgrade, it still belongs to the version before the
+    // current one.
     let writer = running.map(data_writer);
     let predecessors = match writer.as_deref() {
         Some(_) if image_change.is_none() => return,
         Some(writer) => vec![writer],
-        // Under a new name, it can get the data of a service that has left.
+        // A new service may be a renamed one, and get the data of a service that the stack no longer has.
         None => removed_services(diff),
     };
 
-    // The specs lack a mount with an unknown source, but the fields show whether it changes.
+    // The specs omit a mount whose source has an unknown variable. If the diff has no change of that mount, it still
+    // leads to the same data.
     let path = format!("Mounts[{}]", text(data.target.as_ref()));
     let keeps_unknown_mount = image_change.is_some()
         && has_unknown(&data.source)

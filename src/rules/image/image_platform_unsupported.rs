@@ -147,18 +147,22 @@ pub(in crate::rules) fn excludes_all_nodes(
     mismatch(service, deployment).is_some_and(|it| it.is_total && it.is_avoided)
 }
 
-/// Compares the platforms of the image with those of its nodes. Returns `None` if all fit.
+/// Finds the nodes that meet the constraints of a service, but can't run its image, such as ARM nodes for an image that
+/// is only built for `amd64`. Returns `None` if there are none, or if the image's platforms are unknown.
+///
+/// `is_total` says that this is true of all those nodes, and `is_avoided` that Swarm won't place tasks on them.
 fn mismatch<'a>(service: &Named<Service>, deployment: &StackOnCluster<'a>) -> Option<Mismatch<'a>> {
-    let known = &deployment.stack.images;
-    let facts = known.facts(service).filter(|it| !it.platforms.is_empty())?;
-    let sent = images::platforms(facts);
+    let image_lookups = &deployment.stack.images;
+    let facts = image_lookups.facts(service).filter(|it| !it.platforms.is_empty())?;
+    let platforms_in_spec = images::platforms(facts);
     // Swarm avoids unfit nodes only if the deploy tells it the architectures of the image.
-    let is_avoided = !known.deploy.never_resolves
-        && !sent.is_empty()
-        && sent.iter().all(|it| !it.architecture.is_empty());
+    let is_avoided = !image_lookups.deploy.never_resolves
+        && !platforms_in_spec.is_empty()
+        && platforms_in_spec.iter().all(|it| !it.architecture.is_empty());
 
     let nodes = nodes_matching_constraints(service, deployment.cluster);
     let platforms: Vec<_> = nodes.iter().filter_map(|it| platform_of(it)).collect();
+    // A 64-bit node can run a 32-bit image, but a scheduler that filters by platform only accepts an exact match.
     let runs_on = |node: &ImagePlatform| {
         facts
             .platforms

@@ -96,7 +96,11 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     }
 }
 
-/// Reports a node in one of the first subnets of the default pool, which Swarm assigns in order.
+/// Reports a node whose address is in a subnet that Swarm will give to an overlay network, such as `10.0.1.5`.
+/// Containers on that network can't reach the node.
+///
+/// Swarm assigns `/24` subnets from its default pool in order, so only the first few matter. Just the first such node
+/// is reported.
 fn check_default_pool(deployment: &StackOnCluster, context: &mut RuleContext) {
     let cluster = deployment.cluster;
     if cluster.settings.subnet_size.as_ref().is_some_and(|it| it.value != 24) {

@@ -65,7 +65,10 @@ fn check(problem: &Problem, context: &mut RuleContext) {
     }
 }
 
-/// Returns advice for a problem, or `None` if this rule does not report it.
+/// Returns the help for a mistake in the inventory, `nodes.yml`, such as a misspelled key.
+///
+/// Returns `None` for the kinds that `invalid-inventory` doesn't report, such as `Drift`, a difference from the running
+/// swarm.
 pub(crate) fn help(kind: &Kind) -> Option<Sentence> {
     let text = match kind {
         Kind::Drift(_) | Kind::LabelNotText { .. } => return None,

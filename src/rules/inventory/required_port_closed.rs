@@ -110,7 +110,10 @@ fn check_between_nodes(deployment: &StackOnCluster, context: &mut RuleContext) {
     }
 }
 
-/// Reports that `node` closes the ports of `rows` to the nodes `from`. Nodes are given by their index.
+/// Reports that the firewall of `node` blocks traffic that Swarm needs from the nodes in `from`, such as 7946/tcp.
+///
+/// Nodes are indexes into `cluster.nodes`. Each of the `rows` has some blocked ports with their purpose, and becomes a
+/// note.
 fn report_between_nodes(
     node: u32,
     from: &[u32],
@@ -172,7 +175,10 @@ fn check_published(
     }
 }
 
-/// Returns where a port is blocked, or `None` if it is open everywhere or Swarm chooses its number.
+/// Finds the nodes that listen on a published `port` of a service, but whose firewall keeps clients out. In ingress
+/// mode, all nodes listen, and in host mode only those with a task.
+///
+/// Returns `None` if no node blocks it, or if `published_port` is 0, which lets Swarm choose the number.
 fn closed_port<'a>(
     service: &Named<Service>,
     port: &PortConfig,

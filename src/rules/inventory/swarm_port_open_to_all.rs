@@ -85,8 +85,10 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     }
 }
 
-/// Reports the ports that a firewall `rule` opens to everyone, although they are among the `internal_ports`, which outsiders
-/// should not reach. If the rule names no source, that is only an assumption.
+/// Reports the `internal_ports`, such as 2377/tcp, that a firewall `rule` of the inventory opens to everyone.
+///
+/// A rule without `from` might be meant for a private network, so its finding is less certain. It is only info, unless
+/// it includes the Docker API.
 fn check_public_rule(rule: &Allow, internal_ports: &[Ports], context: &mut RuleContext) {
     let lacks_source = lacks_source(rule);
     for ports in &rule.ports {
@@ -104,14 +106,15 @@ fn check_public_rule(rule: &Allow, internal_ports: &[Ports], context: &mut RuleC
             format!("{list} {are} open to everyone")
         };
 
-        // No node needs the API of another.
+        // The nodes need the other ports among themselves, but no node needs the Docker API of another.
         let docker_api = Ports::Of(Transport::Tcp, 2375..=2375);
         let doubt =
             if ports.value.covers(&docker_api) { Assumption::Likely } else { Assumption::Possible };
         let is_only_unknown = lacks_source && doubt == Assumption::Possible;
         let mut draft = context.draft().assuming_if(lacks_source, doubt);
         if is_only_unknown {
-            // An inventory that uses `open_ports` has this for every port of every node.
+            // An inventory that uses `open_ports` has this for every port of every node. The same key combines them
+            // into one finding.
             draft = draft.caused_by(SharedCause {
                 key: String::new(),
                 affected: list,

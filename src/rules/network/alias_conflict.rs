@@ -204,7 +204,10 @@ fn point_at_other_calls(finding: &mut Finding, calls: &[&ServiceCall]) {
     }
 }
 
-/// Reports the aliases that are also a name of another service of the stack, and that nothing calls.
+/// Reports an alias that another service of the stack also has as its name or alias, on the same network. Docker's DNS
+/// server would answer with either.
+///
+/// A name that some service calls is skipped here, and reported at that call.
 fn check_aliases_in_stack(stack: &Stack, context: &mut RuleContext) {
     // The first service that has each name, by network and name.
     let mut names: FxHashMap<(&str, &str), (&Named<Service>, Span)> = FxHashMap::default();
@@ -214,8 +217,7 @@ fn check_aliases_in_stack(stack: &Stack, context: &mut RuleContext) {
         }
     }
 
-    // A name that is called is reported at the call instead. Conflicts are rare, so those names are collected on
-    // first use.
+    // Conflicts are rare, so the names that are called are only collected on first use.
     let mut called = None;
     for service in &stack.services {
         for (network, alias) in known_aliases(service) {
@@ -261,7 +263,10 @@ impl NeighborKey for Owned {
     }
 }
 
-/// Reports the names that a service of another stack has on the same network, and that this stack does not call.
+/// Reports a service whose name or alias a service of another stack also has on the same network, as when two stacks
+/// each attach a `db` to one external network.
+///
+/// A name that this stack calls is skipped here, and reported at that call.
 fn check_names_across_stacks(stack: &Stack, context: &mut RuleContext) {
     if stack.neighborhood().is_alone() {
         return;
@@ -270,9 +275,12 @@ fn check_names_across_stacks(stack: &Stack, context: &mut RuleContext) {
     let calls = context.calls();
     let called = LazyCell::new(|| called_names(calls));
     for service in &stack.services {
+        // An empty network name means that the name is unknown.
         for (network, name) in
             names(service, stack).into_iter().filter(|(network, _)| !network.is_empty())
         {
+            // Look up the services of other stacks that have this name on this network. A stack whose name is unknown
+            // is shown by its file.
             let key = Owned((network.clone(), name.to_owned()));
             let others = stack.neighborhood().services(key).map(|it| it.stack);
             let mut stacks: Vec<&str> =
@@ -289,7 +297,10 @@ fn check_names_across_stacks(stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Reports a name of `service` that services of all these `stacks` have on a network.
+/// Reports that `service` shares its `name` on a `network` with services of other stacks, such as two `db`s. `stacks`
+/// has the names of all stacks involved, including this one.
+///
+/// Each of those stacks finds the same conflict. They give it the same subject, so that the report shows it once.
 fn report_shared_name(
     service: &Named<Service>,
     name: &str,
@@ -298,10 +309,11 @@ fn report_shared_name(
     stack: &Stack,
     context: &mut RuleContext,
 ) {
-    // This stack doesn't call the name, but another one might. That makes the conflict a warning, which is best
-    // shown at that call.
+    // This stack doesn't call the name, but another one might. That makes the conflict a warning, which is best shown
+    // at that call, so `on_other_side` gives the caller's finding precedence.
     let call = incoming::on_network(stack, network, name).find(|it| conflict(it).is_some());
     let target = call.as_ref().and_then(conflict);
+    // That call reaches another stack instead of the caller's own service, which the caller's stack reports.
     if target.is_some_and(|it| it.passed_over.is_some()) {
         return;
     }

@@ -56,16 +56,18 @@ pub(crate) const RULE: Rule = Rule {
 const HOME_SUBNETS: &[&str] =
     &["192.168.0.0/24", "192.168.1.0/24", "192.168.2.0/24", "192.168.100.0/24", "192.168.178.0/24"];
 
+/// Reports a network whose subnet overlaps the default of common routers, such as `192.168.1.0/24`. Its containers
+/// can't reach the devices in a home or an office that have the same addresses.
 fn check(stack: &Stack, context: &mut RuleContext) {
     let networks = stack.networks.iter();
     for subnet in networks.flat_map(|it| it.subnets.iter().flatten()) {
         if FieldValue::of(subnet).is_unknown() {
             continue;
         }
-        let Some(own) = Subnet::read(&subnet.value) else { continue };
+        let Some(declared) = Subnet::read(&subnet.value) else { continue };
 
-        let mut usual = HOME_SUBNETS.iter().filter_map(|it| Subnet::read(it));
-        if usual.any(|it| it.overlaps(own)) {
+        let mut home_subnets = HOME_SUBNETS.iter().filter_map(|it| Subnet::read(it));
+        if home_subnets.any(|it| it.overlaps(declared)) {
             let message = format!(
                 "many offices and homes use the addresses in {}",
                 backticked(&subnet.value)

@@ -80,7 +80,11 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Reports a call whose `target` is on no network of the service.
+/// Reports that `service` calls another one without sharing a network with it, as with `DB_HOST=db` if only `db` is on
+/// `backend`. Docker only resolves a name on the caller's own networks.
+///
+/// `target` is the service that the `call` means. The finding is only info if the deploy tool can attach networks that
+/// the files don't show.
 fn report(
     service: &Named<Service>,
     call: &ServiceCall,

@@ -79,12 +79,15 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             continue;
         };
 
+        // Only two cases get a warning, both in the routing mesh: SSH, and DNS if the node keeps its port, because that
+        // node then publishes none of the service's ports.
         let is_ingress = !FieldValue::of(&port.mode).may_be(|it| it == "host");
         let is_harmful = match *number {
             SSH_PORT => is_ingress && is_tcp(port),
             DNS_PORT => is_ingress && node_keeps_port == Some(true),
             _ => false,
         };
+        // This can only be SSH, since DNS is harmful only if the node keeps the port.
         let message = if is_harmful && node_keeps_port == Some(false) {
             "publishing port 22 will block SSH access to every node".to_owned()
         } else {

@@ -80,6 +80,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let change = context.change_facts();
     let stack = deployment.stack;
+    // Each group has the lost addresses with one cause, and gets one finding.
     for routes in unexplained(&change.routes, |it| it == RouteEvent::Goes) {
         let first = routes[0];
         let Some(span) = first.span(diff, stack) else { continue };
@@ -96,6 +97,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             subject(routes.iter().map(|it| it.name.as_str()))
         );
 
+        // An ignore comment has to name each lost address to accept the finding.
         let draft = context
             .draft()
             .with_subject(FindingSubject::named(&first.name))
@@ -114,13 +116,18 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     }
 }
 
-/// Returns the end of the message, which says how a route goes away, and the help. `removed` is its service, if that goes too.
+/// Returns the end of the message "… will no longer be reachable", which says how the route goes away, and the help.
+///
+/// `removed` is the full name of the route's service, if the change removes that too. Without `is_certain`, Traefik
+/// might still serve the route.
 fn describe(
     change: &RouteChange,
     removed: Option<&str>,
     is_certain: bool,
 ) -> (String, &'static str) {
     match (change.closed_port, removed) {
+        // The address keeps its router but loses a port. Either the proxy stops publishing that port, or the router
+        // leaves its entry point.
         (Some(port), _) if change.cause == change.route.proxy => {
             (format!(" on port {port}"), "publish that port for the entry point of the router")
         }

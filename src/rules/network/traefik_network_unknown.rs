@@ -73,13 +73,20 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a network that Traefik is told to use, but that the service isn't on. The name comes from a label such as
+/// `traefik.swarm.network`, or from the `network` option of a provider if the service runs Traefik.
+///
+/// Traefik needs the full name in the swarm, such as `shop_public` for the key `public`. Otherwise, it picks another of
+/// the service's networks, which only does no harm if there is just one.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let of_label = labels_of(service, stack).and_then(|it| it.setting("network"));
+    let network_label = labels_of(service, stack).and_then(|it| it.setting("network"));
     // Traefik must itself be attached to the default network that its options name.
     let providers =
         proxy_of(service, stack).into_iter().flat_map(|it| it.options.below("providers"));
 
-    for node in of_label.into_iter().chain(providers.filter_map(|it| it.get_non_empty("network"))) {
+    for node in
+        network_label.into_iter().chain(providers.filter_map(|it| it.get_non_empty("network")))
+    {
         let Some(wanted) = node.text() else { continue };
         let place = node.value_at.narrowed(context);
         let keys = attached_network_keys(service);
@@ -95,6 +102,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         );
         let finding =
             context.draft().downgrade_if(is_harmless, Severity::Info).report(place, message);
+        // If the option is in one of Traefik's files, these add its line, and what editing that file entails.
         node.value_at.explain(finding);
         finding.help(node.value_at.advise(help(service, wanted, &keys, stack), stack));
     }

@@ -103,7 +103,10 @@ pub(crate) fn cut_off_from_traefik(stack: &Stack) -> impl Iterator<Item = &str> 
     certain.map(|(service, _)| service.name.value.as_str())
 }
 
-/// Returns each service that none of its proxies can connect to, with the reason.
+/// Returns each service that Traefik has routes for but can't connect to, with the reason. For example, `web` has a
+/// router in its labels, but isn't on any of Traefik's networks.
+///
+/// If several proxies read its labels, all of them must fail, and the reason is that of the first.
 fn faults(stack: &Stack) -> Vec<(&Named<Service>, Fault)> {
     let views = &traefik_routing_table(stack).views;
     let peers = PeerService::find(stack, ProxyKind::Traefik);
@@ -132,7 +135,7 @@ fn faults(stack: &Stack) -> Vec<(&Named<Service>, Fault)> {
                 stack,
             )
         };
-        // One proxy that can connect is enough.
+        // Any `None` skips the service: one proxy that can connect, or that we can't judge, is enough.
         let Some(faults) = readers.map(fault_with).collect::<Option<Vec<_>>>() else { continue };
         let Some(first) = faults.into_iter().next() else {
             continue;
@@ -202,7 +205,10 @@ fn may_meet(proxy: &Service, service: &Service, stack: &Stack) -> bool {
         || includes(&attached_network_keys(service), "host", stack)
 }
 
-/// Says which network of the proxy the service should join.
+/// Returns the help for a service that shares no network with the Traefik `proxy`. It lists the proxy's networks.
+///
+/// If the service's label or the `provider`'s `network` option names one of them, only that is listed. If neither is
+/// set, the help also asks for the label.
 fn join_help(
     proxy: PeerService,
     provider: &TraefikNode,
@@ -210,7 +216,7 @@ fn join_help(
     labels: &TraefikLabels,
     stack: &Stack,
 ) -> Help {
-    // On any other network than the one that Traefik is told to use, it has to guess.
+    // If the service joins another network than the one that Traefik is told to use, Traefik has to guess.
     let wanted = labels.setting("network").or_else(|| provider.get_non_empty("network"));
     let is_wanted = |network: &&str| {
         wanted.and_then(TraefikNode::text).is_some_and(|wanted| match proxy {
@@ -242,7 +248,10 @@ fn join_help(
     SuggestedAction::JoinNetwork { service, call: None, stack }.help_with_caveats(help)
 }
 
-/// Returns the fault if a label names a network of the service that is not one of the `shared` ones.
+/// Returns the fault if `label`, such as `traefik.swarm.network=shop_backend`, tells Traefik to reach the service over
+/// a network that Traefik isn't on. `shared` has the keys of the networks that both are on.
+///
+/// If the service isn't on that network either, `traefik-network-unknown` reports it instead.
 fn label_fault(
     label: &TraefikNode,
     shared: &[&str],
@@ -270,7 +279,11 @@ fn label_fault(
     })
 }
 
-/// Returns the fault if the default network of the provider is not one of the `shared` ones.
+/// Returns the fault of a service without a network label, if Traefik's default network is not among the `shared` ones,
+/// which both are on.
+///
+/// That default is the `network` option of the `provider`, as in `--providers.swarm.network=proxy`. Traefik might still
+/// pick a shared network, so the fault is never certain.
 fn default_fault(
     provider: &TraefikNode,
     shared: &[&str],

@@ -105,7 +105,11 @@ fn report_no_scheme(proxy: &TraefikProxy, endpoint: &TraefikNode, context: &mut 
     endpoint.value_at.explain(finding).help("start it with `unix://` or `tcp://`");
 }
 
-/// Reports a socket that the service does not mount.
+/// Reports a Traefik whose `provider` connects to Docker through the Unix socket at the path `socket`, although its
+/// service mounts nothing there. Traefik then finds no services.
+///
+/// The finding is at the provider's `endpoint`, or at the provider itself if that uses the default. It is less certain
+/// if the image or the deploy may give Traefik other files than we see (`is_doubtful`).
 fn check_socket(
     socket: &str,
     proxy: &TraefikProxy,

@@ -84,8 +84,13 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Reports a Traefik that ignores `deploy.labels`, although services have routes there.
+/// Reports a Traefik that ignores `deploy.labels`, although services have routes there. With only `--providers.docker`,
+/// it reads the labels of containers instead, so those routes return 404.
+///
+/// The caller has already ruled out that any Traefik in sight reads the labels of services.
 fn check_proxy(proxy: &TraefikProxy, stack: &Stack, context: &mut RuleContext) {
+    // Look for ignored routes: a label in this stack, or else another stack that has routes. `tie` is the best evidence
+    // that such a stack runs in the same swarm.
     let mut services = stack.services.iter().filter(|it| !has_container_labels(it));
     let label = services.find_map(|it| labels_of(it, stack)?.place());
     let tie = closest_routed_stack(stack);

@@ -86,14 +86,15 @@ fn managers<'a>(deployment: &StackOnCluster<'a>) -> impl Iterator<Item = &'a Nam
     deployment.cluster.nodes.iter().filter(|it| it.role.value == Role::Manager)
 }
 
-/// Reports a second preference, on which the scheduler of an old manager can hang.
+/// Reports a service with several `spread` preferences if a manager is older than Docker 28.3 (`PLACES_NESTED`). Its
+/// scheduler can then hang while it chooses a node. The finding is at the second preference.
 fn check_preferences(
     service: &Named<Service>,
     deployment: &StackOnCluster,
     context: &mut RuleContext,
 ) {
     if let Some(second) = service.deploy.iter().flat_map(|it| &it.placement.preferences).nth(1)
-        && let Some((node, version)) = older(managers(deployment), PLACES_NESTED).first()
+        && let Some((node, version)) = nodes_older_than(managers(deployment), PLACES_NESTED).first()
     {
         let place = second.as_ref().map_or(service_report_location(service), |it| it.place);
         let node = backticked(&node.name);
@@ -114,14 +115,18 @@ fn check_preferences(
     }
 }
 
-/// Reports the fields of the spec that an old node ignores.
+/// Reports each setting of a service that the Docker version of a node silently ignores. For example,
+/// `healthcheck.start_interval` needs Docker 25.
+///
+/// `newer::used` returns the settings in the spec that only newer versions have. Each gets one finding, which names the
+/// first node that is too old and lists the rest in a note.
 fn check_fields(service: &Named<Service>, deployment: &StackOnCluster, context: &mut RuleContext) {
     let Some(spec) = deployment.spec(service) else { return };
     for field in newer::used(spec) {
         let mut nodes = nodes_matching_constraints(service, deployment.cluster);
         // An unknown constraint may keep the tasks on the newer nodes.
         if has_unknown_constraint(service)
-            && older(nodes.iter().copied(), field.since()).len() < nodes.len()
+            && nodes_older_than(nodes.iter().copied(), field.since()).len() < nodes.len()
         {
             nodes.clear();
         }
@@ -129,7 +134,7 @@ fn check_fields(service: &Named<Service>, deployment: &StackOnCluster, context: 
         // Managers must support the field too, because they drop unknown fields before a node sees
         // them.
         let nodes = managers(deployment).chain(nodes);
-        let older = older(nodes, field.since());
+        let older = nodes_older_than(nodes, field.since());
         let Some((node, version)) = older.first() else { continue };
 
         let message = format!(
@@ -155,7 +160,7 @@ fn check_fields(service: &Named<Service>, deployment: &StackOnCluster, context: 
 }
 
 /// Returns the nodes whose Docker is older than `than`, each with its version.
-fn older<'a>(
+fn nodes_older_than<'a>(
     nodes: impl Iterator<Item = &'a Named<Node>>,
     than: Version,
 ) -> Vec<(&'a Named<Node>, &'a str)> {

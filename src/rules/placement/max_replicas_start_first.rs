@@ -79,7 +79,11 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     report_blocked(is_meant, deployment, &causes, help, context);
 }
 
-/// Reports a `start-first` update that probably has no node for its extra task, judging by the assumed nodes.
+/// Reports a `start-first` update that probably can't start its extra task, because every node already runs
+/// `max_replicas_per_node` of them. Swarm then waits forever.
+///
+/// This check has no inventory to simulate, so the finding states what it assumes: that only one node can run the
+/// service (`probably_confine`), or that there is no spare node (`probably_fill`).
 fn check_on_assumed_nodes(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(order) = start_first_setting(service) else { return };
     let FieldValue::Known(max_per_node) = service.max_replicas_per_node() else { return };

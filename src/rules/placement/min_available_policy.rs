@@ -81,7 +81,11 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     }
 }
 
-/// Reports the services that fall below `min-available` in the plan.
+/// Reports the services that have fewer running tasks in the simulated `plan` than the setting `min-available`
+/// requires. For example, a single replica drops to 0 during a `stop-first` update.
+///
+/// An `Available` breach occurs after the deploy or after the failure of a node, and an `Update` breach during an
+/// update. `least` is the lowest number of running tasks.
 fn report(plan: &Plan, deployment: &StackOnCluster, context: &mut RuleContext) {
     for breach in &plan.breaches {
         let (Breach::Available { service: index, wanted, least, .. }
@@ -89,6 +93,7 @@ fn report(plan: &Plan, deployment: &StackOnCluster, context: &mut RuleContext) {
         else {
             continue;
         };
+        // Only the services of this stack have a key. Skip those whose result rests on an unknown variable.
         let Some(key) = plan.services[*index].key else { continue };
         let service = deployment.stack.services.iter().find(|it| it.name.value == key);
         let Some(service) = service.filter(|it| !has_unknown_count(it)) else { continue };

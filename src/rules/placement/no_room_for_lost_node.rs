@@ -80,12 +80,14 @@ fn report(plan: &Plan, deployment: &StackOnCluster, context: &mut RuleContext) {
     for failure in &plan.failures {
         let Lost::Node(node) = failure.lost else { continue };
         for moved in &failure.moves {
+            // This is the scheduler's error for a task that stays pending.
             let Some(message) = moved.outcome.message() else { continue };
             // A service that is limited to one task per node is not expected to move.
             if moved.is_limited || !reported.insert(moved.service) {
                 continue;
             }
 
+            // Only the services of this stack have a key. One that is pinned to a node isn't meant to move either.
             let Some(key) = plan.services[moved.service].key else { continue };
             let service = deployment
                 .stack

@@ -82,7 +82,11 @@ fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut Ru
     }
 }
 
-/// Suggests a similar label of the nodes, or else the command that adds the missing one.
+/// Returns the help for a preference such as `spread: node.labels.zone` whose label no node has. `written` is that
+/// whole value.
+///
+/// It suggests a label of the nodes that differs only in case, then one that is spelled similarly, and otherwise the
+/// command that adds the label.
 fn help(
     written: &str,
     preference: Preference,

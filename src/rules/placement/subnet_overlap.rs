@@ -205,7 +205,8 @@ fn overlapping_networks(
     names
 }
 
-/// Returns the subnets of existing overlay networks, followed by those that the deploy creates.
+/// Returns the subnets that the swarm's overlay networks will have after the deploy, so that the caller can look for
+/// overlaps. Those of the inventory come first, followed by those that the deploy creates (`is_new`).
 fn subnets(deployment: &StackOnCluster) -> Vec<DeclaredSubnet> {
     let mut all = Vec::new();
     let existing = || deployment.cluster.networks.iter().flatten();
@@ -220,6 +221,7 @@ fn subnets(deployment: &StackOnCluster) -> Vec<DeclaredSubnet> {
         let name = real_name(network, deployment);
         let is_overlay = network.driver.as_ref().is_none_or(|it| it.value == "overlay");
         let exists = existing().any(|it| it.name.value == name);
+        // A deploy changes neither an existing network nor an external one, so their subnets in the file don't apply.
         if exists || !is_overlay || network.external.is_some() {
             continue;
         }

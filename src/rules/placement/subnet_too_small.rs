@@ -124,12 +124,17 @@ fn fewest_addresses(network: &str, stack: &Stack) -> Addresses {
     needs
 }
 
-/// Reports the networks that run out of addresses. It is milder if only the extra tasks of an update don't fit.
+/// Reports the networks whose subnet has too few IP addresses for their tasks, services and nodes. A task without an
+/// address never starts.
+///
+/// A network `is_exhausted` if it is too small even without an update. It is milder if only the `surge` doesn't fit:
+/// the extra addresses that are needed while the stack is updated.
 fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     let Some(usage) = context.simulation.map(SimulationView::addresses) else { return };
     let StackOnCluster { specs, cluster, .. } = *deployment;
     let networks = usage.around(specs.services.values(), specs, cluster);
 
+    // This includes the exhausted networks.
     for network in networks.iter().filter(|it| it.is_short_in_update()) {
         let Some(size) = network.size else { continue };
         let Some(place) = place(&network.name, deployment) else { continue };

@@ -84,7 +84,10 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     }
 }
 
-/// Reports the services that are harmed by a failure which `survive` names.
+/// Reports the services that wouldn't survive a failure which the setting `survive` lists, such as `any-node`.
+///
+/// `plan` has the simulation of each such failure, whose `moves` say what becomes of each task on the lost nodes. A
+/// task is harmed if it stays pending, isn't replaced, or starts without its data.
 fn report(plan: &Plan, deployment: &StackOnCluster, context: &mut RuleContext) {
     // Report each service once, for the first failure that affects it.
     let mut reported: FxHashSet<usize> = FxHashSet::default();
@@ -92,7 +95,8 @@ fn report(plan: &Plan, deployment: &StackOnCluster, context: &mut RuleContext) {
         let Breach::Failure { policy, failure } = breach else { continue };
         let Some(failure) = plan.failures.get(*failure) else { continue };
         for moved in &failure.moves {
-            let Some(why) = impact(moved) else { continue };
+            let Some(why) = describe_harm(moved) else { continue };
+            // A task of another stack can be reported at a service of this one that reserves the room it needs.
             let Some(service) = responsible_service(moved, plan, deployment) else { continue };
             if has_unknown_count(service) || !reported.insert(moved.service) {
                 continue;
@@ -101,7 +105,7 @@ fn report(plan: &Plan, deployment: &StackOnCluster, context: &mut RuleContext) {
             let planned = &plan.services[moved.service];
             let message = format!(
                 "if {} fails, a task of {} {why}",
-                lost(plan, failure),
+                describe_lost_nodes(plan, failure),
                 backticked(planned.short_name())
             );
             let finding = context.report(service.name.place, message);
@@ -119,7 +123,7 @@ fn report(plan: &Plan, deployment: &StackOnCluster, context: &mut RuleContext) {
 }
 
 /// Says what happens to a task of a failed node, or returns `None` if that does no harm.
-fn impact(moved: &DisplacedTask) -> Option<&'static str> {
+fn describe_harm(moved: &DisplacedTask) -> Option<&'static str> {
     Some(match &moved.outcome {
         Outcome::To(_) if moved.left_behind.is_empty() => return None,
         Outcome::To(_) => "will start without its data",
@@ -151,7 +155,7 @@ fn responsible_service<'a>(
     deployment.stack.service(competitor)
 }
 
-fn lost(plan: &Plan, failure: &Failure) -> String {
+fn describe_lost_nodes(plan: &Plan, failure: &Failure) -> String {
     if let Lost::Zone(zone) = &failure.lost {
         return format!("zone {}", backticked(zone));
     }

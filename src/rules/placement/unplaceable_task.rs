@@ -120,8 +120,11 @@ fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut Ru
     }
 }
 
-/// Reports the pending tasks of a service, with the reasons why the nodes reject them and the error that Docker
-/// shows.
+/// Reports the tasks of a service that stay pending in the simulated `schedule`, with the reasons why the nodes reject
+/// them and the error that Docker shows.
+///
+/// The finding points at the setting that is to blame, such as a memory reservation. Its help comes from the
+/// simulation, if that has found a change which makes the tasks fit.
 fn report(
     service: &Named<Service>,
     schedule: &Schedule,
@@ -129,10 +132,10 @@ fn report(
     deployment: &StackOnCluster,
     context: &mut RuleContext,
 ) {
-    let verdicts = verdicts(schedule, scheduled);
-    let blame = blame(service, &verdicts);
+    let verdicts = rejections_by_nodes(schedule, scheduled);
+    let blame = setting_to_blame(service, &verdicts);
     let tasks = pending_tasks(service, scheduled);
-    let common_reason = shared(&verdicts).map_or(String::new(), |it| format!(": {it}"));
+    let common_reason = common_shortage(&verdicts).map_or(String::new(), |it| format!(": {it}"));
 
     // The tasks of a job end and free their room, so if one has a node, the others get their turn.
     let has_placed_task = scheduled
@@ -140,9 +143,11 @@ fn report(
         .iter()
         .any(|it| matches!(it.fate, TaskDisposition::Placed | TaskDisposition::Kept));
     let only_waits = scheduled.spec.mode.is_job() && has_placed_task;
+    // Docker deploys services in a random order, so a note says whether the simulation has tried all orders.
     let coverage = context.simulation.and_then(|it| it.search().coverage());
-    // If the earlier files did not fit either, it is unknown which of their services was left waiting. The shortage is
-    // not new then, even if the simulation of the earlier files has blamed another service.
+    // Without a running swarm (`is_whole`), the old side is a simulation of the earlier files. If those did not fit
+    // either, it is unknown which of their services was left waiting. The shortage is not new then, even if that
+    // simulation has blamed another service. `of_every_restart_if` keeps the change from being blamed for it.
     let is_compared_with_files = deployment.cluster.running.as_ref().is_some_and(|it| !it.is_whole);
     let is_old_shortage = is_compared_with_files
         && context.simulation.is_some_and(SimulationView::keeps_pending_count);
@@ -204,7 +209,7 @@ fn note_reasons(finding: &mut Finding, verdicts: &[Reason], deployment: &StackOn
 
 /// Returns why the candidate nodes reject the pending tasks, grouping nodes that have the same
 /// reasons.
-fn verdicts(schedule: &Schedule, scheduled: &Scheduled) -> Vec<Reason> {
+fn rejections_by_nodes(schedule: &Schedule, scheduled: &Scheduled) -> Vec<Reason> {
     let bound = scheduled.tasks.iter().filter(|it| matches!(it.fate, TaskDisposition::Pending(..)));
     let bound: BTreeSet<u32> = bound.filter_map(|it| it.node).collect();
     if bound.is_empty() {
@@ -221,9 +226,12 @@ struct Blame {
     help: &'static str,
 }
 
-/// Returns the location and advice for a finding. If all suitable nodes fail the same filter, the
-/// location is the setting that this filter checks.
-fn blame(service: &Named<Service>, verdicts: &[Reason]) -> Blame {
+/// Chooses where to report the pending tasks of a service, and the general advice for them.
+///
+/// Each of the `verdicts` has the scheduler's filters that a group of nodes fails. Nodes that fail a `FIXED` one, such
+/// as a constraint, could never run the task and are ignored. If the others all fail the same single filter, such as
+/// `resources`, the location is the setting that it checks. Otherwise, it is the service's name.
+fn setting_to_blame(service: &Named<Service>, verdicts: &[Reason]) -> Blame {
     let mut filters = BTreeSet::new();
     for verdict in verdicts {
         let failed: Vec<_> = verdict.refusals.iter().map(Refusal::name).collect();
@@ -233,7 +241,7 @@ fn blame(service: &Named<Service>, verdicts: &[Reason]) -> Blame {
         }
     }
 
-    let at = |place: Option<ValueLocation>, help| Blame {
+    let blame_at = |place: Option<ValueLocation>, help| Blame {
         place: place.unwrap_or(service.name.place),
         help,
     };
@@ -245,20 +253,23 @@ fn blame(service: &Named<Service>, verdicts: &[Reason]) -> Blame {
                 port.mode.as_ref().is_some_and(|it| it.value.eq_ignore_ascii_case("host"))
             };
             let port = service.ports.iter().find(is_host).map(|it| it.place);
-            at(port, "publish a different port, or run fewer replicas")
+            blame_at(port, "publish a different port, or run fewer replicas")
         }
         Some("max-replicas") => {
             let limit = deploy.and_then(|it| it.placement.max_replicas_per_node.as_ref());
-            at(limit.map(|it| it.place), "increase `max_replicas_per_node`, or run fewer replicas")
+            blame_at(
+                limit.map(|it| it.place),
+                "increase `max_replicas_per_node`, or run fewer replicas",
+            )
         }
         Some("resources") => {
             let reserved = deploy.and_then(|it| it.resources.reservations.as_ref());
-            at(
+            blame_at(
                 reserved.map(first_reservation),
                 "reserve less for the services on its nodes, or give those nodes more resources",
             )
         }
-        _ => at(None, "change what the service requires, or make room on its nodes"),
+        _ => blame_at(None, "change what the service requires, or make room on its nodes"),
     }
 }
 
@@ -268,7 +279,7 @@ fn first_reservation(reserved: &Resource) -> ValueLocation {
 }
 
 /// Describes the missing resource if it is the same on every suitable node.
-fn shared(verdicts: &[Reason]) -> Option<String> {
+fn common_shortage(verdicts: &[Reason]) -> Option<String> {
     let is_fixed = |it: &Refusal| FIXED.contains(&it.name());
     let able: Vec<_> = verdicts.iter().filter(|it| !it.refusals.iter().any(is_fixed)).collect();
     let node = if able.len() == verdicts.len() { "no node" } else { "no suitable node" };

@@ -63,7 +63,7 @@ pub(super) fn report_blocked(
                 },
                 Help::from,
             );
-            report(service, order, &end, why, help, context);
+            report_stuck_update(service, order, &end, why, help, context);
         }
     }
 }
@@ -79,8 +79,10 @@ fn dead_end_of_deploy(
     first_obstacle(service, deployment).is_none().then_some(end)
 }
 
-/// Returns where the next update of a service is certain to get stuck. `settled` caches the state of
-/// the swarm after the deploy, and holds `None` if the swarm is too large to simulate.
+/// Simulates a later update of a `start-first` service, and returns the *dead end* at which it waits forever for room
+/// for its additional task. Returns `None` if it finishes, or if the result would be uncertain.
+///
+/// `settled` caches the state of the swarm after the deploy, and holds `None` if the swarm is too large to simulate.
 fn find_dead_end<'a>(
     service: &Named<Service>,
     deployment: &StackOnCluster<'a>,
@@ -92,6 +94,7 @@ fn find_dead_end<'a>(
     if scheduled.pending() > 0 || scheduled.spec.mode.is_job() {
         return None;
     }
+    // The simulation is only needed if no node has room for one more task.
     if !is_blocked(schedule, scheduled) || first_obstacle(service, deployment).is_some() {
         return None;
     }
@@ -110,7 +113,12 @@ fn find_dead_end<'a>(
     dead_end(settled.as_ref()?, scheduled)
 }
 
-fn report(
+/// Reports a `start-first` update that never finishes, because its additional task finds no node. The finding is at
+/// `order`, with a fix that changes it to `stop-first`.
+///
+/// `why` completes the message with the cause. `end` is the point at which the simulated update got stuck, and has the
+/// scheduler's error, if there is one.
+fn report_stuck_update(
     service: &Named<Service>,
     order: &Text,
     end: &DeadEnd,

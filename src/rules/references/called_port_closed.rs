@@ -107,7 +107,11 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     }
 }
 
-/// Reports a closed port of the running service `name` if something uses it. `service` is its new version, if any.
+/// Reports that the deploy stops publishing `port`, if something still uses it. For example, the Docker daemon sends
+/// the logs of `web` to `localhost:24224`, which `collector` no longer publishes.
+///
+/// `name` is the full name of the running service that has the port. `service` is its new version, or `None` if it was
+/// removed.
 fn check_closed_port(
     name: &str,
     service: Option<&Named<Service>>,
@@ -128,6 +132,7 @@ fn check_closed_port(
         return;
     }
 
+    // The port has no line any more, so point at the service's `ports`, its name, or the key `services`.
     let in_service = service.map(|it| it.key("ports").unwrap_or(it.name.place).span);
     let Some(span) = in_service.or_else(|| services_key_span(stack)) else { return };
     // The message and the help are about one kind of use, such as sending logs, so only those users are named.
@@ -135,6 +140,7 @@ fn check_closed_port(
         users.iter().filter(|it| it.purpose == purpose).map(|it| it.service.full_name()).collect();
     let usage = usage(purpose, &names);
 
+    // An ignore comment has to name the port to accept the finding.
     let draft = context
         .draft()
         .with_acceptance_keys([published])

@@ -144,9 +144,11 @@ fn check_lost_names(diff: &Diff, stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Reports each service whose replicas go to 0 while one that keeps its tasks calls it.
+/// Reports a change to `replicas: 0` for a service that another one still calls, such as `db` while `web` has
+/// `DB_HOST=db`. The caller can be in this stack or in another one.
 fn check_stopped(diff: &Diff, stack: &Stack, context: &mut RuleContext) {
     for (key, spec) in diff.specs.services.iter().filter(|(_, spec)| is_stopped(spec)) {
+        // If the service is already stopped or failing, its callers lose nothing.
         let has_run = diff
             .running
             .services
@@ -157,9 +159,12 @@ fn check_stopped(diff: &Diff, stack: &Stack, context: &mut RuleContext) {
         }
         let Some(service) = stack.service(key) else { continue };
 
-        let outside: Vec<_> = incoming::to_service(stack, service).collect();
-        let Some(call) =
-            context.calls().iter().chain(&outside).find(|call| still_needs(call, &spec.name, diff))
+        let calls_from_other_stacks: Vec<_> = incoming::to_service(stack, service).collect();
+        let Some(call) = context
+            .calls()
+            .iter()
+            .chain(&calls_from_other_stacks)
+            .find(|call| still_needs(call, &spec.name, diff))
         else {
             continue;
         };
@@ -214,11 +219,13 @@ struct Loss {
 }
 
 impl Loss {
-    /// Says how a name is lost: its service is renamed, removed or changed.
+    /// Explains why a DNS `name` that resolved before the deploy no longer will: its service is renamed, is removed,
+    /// drops that alias, or leaves the network. `clause` completes the message "… still calls `db`, but …".
     ///
     /// Returns `None` if the service is only missing because of an error in the stack file.
     fn of(name: &LostName, diff: &Diff, stack: &Stack) -> Option<Self> {
         let service = backticked(name.service);
+        // Without `--prune`, a service that was removed from the file stays in the swarm, and is listed in `diff.left`.
         let runs_on =
             diff.left.iter().any(|it| it.object == Object::Service && it.name == name.service);
         let changes = || diff.changes().filter(|it| it.object == Object::Service);

@@ -107,11 +107,13 @@ fn check_default_target(service: &Named<Service>, stack: &Stack, context: &mut R
     for source in sources.filter(|it| !is_unknown(it, stack)) {
         let target = format!("/{}", source.value);
         let is_defined = stack.configs.iter().any(|it| it.name.value == source.value);
+        // The main check of this rule reports the paths for which `unread` has a more specific reason.
         if !is_defined || unread(&image.value, &target).is_some() {
             continue;
         }
 
         let help = match usual_location {
+            // The image has no usual location, and only reads a file that its command names.
             "" => format!("add the path to the command: {}", backticked_path(&target)),
             _ => format!("add `target`; the image reads `{usual_location}`"),
         };

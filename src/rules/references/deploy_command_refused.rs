@@ -68,7 +68,10 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Returns the reason as a clause, and the help.
+/// Explains why Docker refuses the arguments of a `docker stack deploy` command in a script, such as
+/// `--env-file prod.env`, which only Compose has.
+///
+/// Returns a clause for the message, in which "it" is Docker's command, and the help.
 fn describe(refusal: &CommandRefusal, stack: &Stack) -> (String, String) {
     match refusal {
         CommandRefusal::UnknownOption(option) => {

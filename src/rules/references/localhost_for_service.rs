@@ -63,14 +63,18 @@ pub(crate) const RULE: Rule = Rule {
 const SCHEMES: &[(&str, u16)] =
     &[("amqp", 5672), ("mongodb", 27017), ("mysql", 3306), ("postgres", 5432), ("redis", 6379)];
 
+/// Reports a service that connects to `localhost` for a server that another service of the stack runs, as with
+/// `DB_HOST=localhost` next to a `postgres` service. In a container, `localhost` is the container itself.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for call in context.calls_of(service) {
         if !connects_to_itself(call) {
             continue;
         }
 
+        // The port, the scheme or the name of the variable shows which kind of server the call is for.
         let is_server =
             |it: &Service| recognized_image(it).is_some_and(|known| serves(&known, it, call));
+        // `localhost` may be intended if the service runs that server itself, or asks for another `network_mode`.
         if is_server(service) || service.network_mode.is_some() {
             continue;
         }

@@ -123,7 +123,11 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Reports a name that the proxy needs at its start, if it does not resolve.
+/// Reports an upstream host that won't resolve, such as `api` in `proxy_pass http://api`. The proxy looks it up when it
+/// starts, and exits if that fails.
+///
+/// That happens if the service has no replicas, is on another network, or doesn't exist. `wording` has the texts that
+/// depend on the proxy: the error with which it exits, and how to make it resolve names later.
 fn check_upstream(
     call: &ServiceCall,
     wording: &Wording,
@@ -148,6 +152,8 @@ fn check_upstream(
             SuggestedAction::JoinNetwork { service, call: Some(call), stack }
                 .help_with_caveats("add both services to the same network"),
         ),
+        // The name in `proxy_pass` can also be an `upstream` block in a file that we haven't read. That in a `server`
+        // line can't.
         HostResolution::Missing if call.setting == "server" || !has_unread_file(service, stack) => {
             (
                 format!(

@@ -66,7 +66,8 @@ fn possible_uses<'a>(object: Object, stack: &Stack, context: &RuleContext<'a>) -
     mentions
 }
 
-/// Reports an unused object, with a fix that removes it.
+/// Reports a top-level network, volume, secret or config that no service uses, with a fix that removes it. `name` is
+/// its key.
 fn report_one(
     object: Object,
     name: &Text,
@@ -87,11 +88,12 @@ fn report_one(
     let siblings = site.as_ref().and_then(|it| it.container()?.as_map());
     let is_alone = siblings.is_some_and(|it| it.entries.len() == 1);
     let also = if is_alone { format!(" and the key `{word}s`") } else { String::new() };
+    // Another deploy may merge these files with others, or we may see only a part of the stack.
     let may_be_part = stack.unknown.shared || stack.unknown.partial.is_some();
     let unless = if may_be_part { " unless another file of the stack uses it" } else { "" };
     let patch = site.and_then(|it| it.remove());
 
-    // Nobody has asked about this stack, and it works as it is.
+    // The stack works as it is, so this is only info if the deploy may set variables that we don't know.
     let finding = context
         .draft()
         .downgrade_if(stack.unknown.variables, Severity::Info)

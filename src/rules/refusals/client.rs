@@ -305,7 +305,10 @@ fn missing_external(reporter: &mut ProblemReporter, object: Object, name: &str, 
         .emit_with(rule, |context| files::absent(&context.swarm_selection(), object, name, known));
 }
 
-/// Describes a key that is repeated at `again`. Only the user can choose between different values.
+/// Words the finding for a `key` that a mapping has twice, at `first` and at `again`.
+///
+/// The fix removes the second entry only if it is identical to the first. Only the user can choose between different
+/// values.
 fn duplicate_key(key: &str, first: Span, again: Span, context: &RuleContext) -> FindingWording {
     // Duplicates leave the rest of the tree intact, but a syntax error does not.
     let is_parsed = context.stack().is_some_and(|stack| !stack.is_broken());
@@ -437,7 +440,10 @@ fn local_network(name: &str, scope: &str, context: &RuleContext) -> FindingWordi
     )
 }
 
-/// Reports a value with invalid syntax.
+/// Reports a value that Docker can't parse, such as a duration without a unit. `text` is the value, and `reason`
+/// selects the rule.
+///
+/// This runs once for each rule in `table`, and `emit_with` only reports if the given rule is the running one.
 fn report_invalid_value(reporter: &mut ProblemReporter, text: &str, reason: &Misread) {
     let span = reporter.problem.span;
     match reason {

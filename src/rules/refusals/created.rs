@@ -40,7 +40,10 @@ fn name_in_swarm(object: &Named<FileObject>) -> &Text {
     object.value.name.as_ref().unwrap_or(&object.name)
 }
 
-/// Reports the external objects whose name differs by a typo from one that a script creates.
+/// Reports an external secret or config whose name nearly matches one that a script of the repository creates, as with
+/// `docker secret create`. The deploy fails if the object doesn't exist.
+///
+/// Two rules share this, and the running one decides whether it checks secrets or configs.
 fn report(stack: &Stack, context: &mut RuleContext) {
     let object = object(context);
     let declared = if object == Object::Secret { &stack.secrets } else { &stack.configs };

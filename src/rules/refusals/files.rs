@@ -131,8 +131,8 @@ pub(super) fn content(
 
 /// Describes a reference to an object that the stack does not declare.
 ///
-/// `declared_names` has the declared names. If `name` looks like a typo of one, the fix corrects it, and otherwise it adds a
-/// declaration. The name of a network that stacks share is never taken for a typo.
+/// `declared_names` has the declared names. If `name` looks like a typo of one, the fix corrects it, and otherwise it
+/// adds a declaration. The name of a network that stacks share is never taken for a typo.
 pub(super) fn undeclared(
     span: Span,
     object: Object,

@@ -61,8 +61,11 @@ impl<'a> OverindentedEntries<'a> {
         cause.filter(|it| it.first_problem(context).is_some())
     }
 
-    /// Reports the entries as one mistake of indentation. They can cause many problems, so this does nothing unless
-    /// `problem` is the first.
+    /// Reports keys that are indented too far as one mistake, such as a `ports` that has slipped under `deploy`.
+    /// `self.neighbor` is the key that they belong next to, here `deploy`.
+    ///
+    /// One such mistake can cause many errors, and this is called for each. It does nothing unless `problem` is the
+    /// first.
     pub(super) fn report(self, problem: &Problem, context: &mut RuleContext) {
         if !self.first_problem(context).is_some_and(|it| ptr::eq(it, problem)) {
             return;
@@ -95,7 +98,7 @@ impl<'a> OverindentedEntries<'a> {
         }
         finding.help(help.clone()).fix(Patch::risky(patch, help));
 
-        // Docker can have read each of the keys as a service.
+        // Docker can have read each of the keys as a service, so the fix isn't tied to the service of this finding.
         if let Some(fix) = &mut finding.fix {
             fix.services.clear();
         }

@@ -8,7 +8,10 @@ use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::{FindingWording, words};
 use crate::rules::shared::dollars::{PasswordHash, doubled};
 
-/// Describes an invalid expression by what was probably meant: a hash, a variable or a plain `$`.
+/// Words the finding for a `$` that Docker can't parse as a variable, which makes it reject the file.
+///
+/// The advice depends on what was probably meant: a password hash, a variable that lacks its `}`, a syntax that only
+/// Compose has, or else a plain dollar sign, which must be written as `$$`.
 pub(super) fn expression(span: Span, expression: &str, context: &RuleContext) -> FindingWording {
     if let Some(hash) = PasswordHash::around(span, context) {
         let patch = doubled(hash.span, context);
@@ -30,7 +33,7 @@ pub(super) fn expression(span: Span, expression: &str, context: &RuleContext) ->
         return words;
     }
 
-    // The expression may hold a secret, which an edit must not repeat.
+    // The expression may hold a secret, which an edit must not repeat. So the fix only inserts a `$` before it.
     let start = Span::new(span.source, span.start(), span.start());
     let patch = context.text(span).starts_with('$').then(|| Patch::raw(start, "$"));
     words(wording(expression), "write `$$` if the container needs a dollar sign")

@@ -19,10 +19,14 @@ use crate::rules::refusals::schema::choice;
 use crate::rules::refusals::table;
 use crate::rules::refusals::{FindingWording, ProblemReporter, images, words};
 
-/// Reports a refusal under the rule for its `reason`. `other` is the second place of a conflict.
+/// Words the finding for a spec that Docker's client sends, but that the swarm's manager refuses, such as a port that
+/// two services publish. `other` is the second location of such a conflict.
+///
+/// This runs once for each rule in `table`. `emit` and `emit_with` only report if the given rule is the running one.
 #[expect(clippy::too_many_lines, reason = "a table")]
 pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Option<&Other>) {
     let problem = reporter.problem;
+    // Each full name starts with the stack's name, so blame that if it is the invalid part.
     if let Some(stack) = reporter.context.stack().filter(|it| is_from_stack_name(problem, it)) {
         return invalid_stack_name(reporter, stack);
     }
@@ -327,6 +331,9 @@ fn meant(text: &str) -> Option<String> {
 
 /// Describes an invalid template without quoting the manager's error, which repeats the value and
 /// may reveal a secret.
+///
+/// Swarm reads `{{ }}` in values such as `hostname` and `environment` as a Go template, as in `{{.Task.Slot}}`. `of`
+/// says which setting has it.
 fn template(fault: &TemplateFault, of: &Templated) -> FindingWording {
     if let Some(misuse) = fault.misuse() {
         let (what, help) = match misuse {
@@ -356,7 +363,8 @@ fn template(fault: &TemplateFault, of: &Templated) -> FindingWording {
         TemplateFaultKind::UnknownFunction => (UNREADABLE.to_owned(), RENDER),
     };
 
-    // Only a variable can hold a template that the application fills in.
+    // In an environment variable, the braces may be meant for the application. Unless they name a field of Swarm,
+    // advise escaping them.
     let Templated::Env(entry) = of else { return words(message, help) };
     let names_swarm_field = [".Node.", ".Service.", ".Task."].iter().any(|it| entry.contains(it));
     match fault.kind {

@@ -126,6 +126,10 @@ impl ProblemReporter<'_, '_, '_> {
         }
     }
 
+    /// Turns the `words` for a problem that Docker refuses into a finding of the running rule.
+    ///
+    /// The finding is at the problem, unless `words.at` has a more exact location. `words.doubt` lowers its severity if
+    /// Docker only might refuse it.
     fn report(&mut self, words: FindingWording) {
         let draft = self
             .context
@@ -146,6 +150,7 @@ impl ProblemReporter<'_, '_, '_> {
             finding.related(span, label);
         }
 
+        // For a conflict, such as a port that is published twice, also point at the other side.
         let StackProblemDetails::Refused { other: Some(other), .. } = &self.problem.fact else {
             return;
         };

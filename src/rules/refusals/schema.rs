@@ -19,10 +19,15 @@ use crate::rules::refusals::{
 };
 use crate::rules::shared::fixes::drop_version;
 
-/// Reports a violation of the schema under the rule for its kind.
+/// Words the finding for a stack file that violates Docker's schema, such as one with an unknown key or a value of the
+/// wrong type.
+///
+/// This runs once for each rule in `table`. `emit` and `emit_with` only report if the given rule is the running one,
+/// and a closure returns `None` to report nothing.
 pub(super) fn word(reporter: &mut ProblemReporter, violation: &Violation) {
     let span = reporter.problem.span;
     match &violation.kind {
+        // The key exists, but only in a later file format than the `version` of the file.
         ViolationKind::UnknownKey { key, needs: Some(minor), .. } => {
             reporter.emit_with(&table::KEY_NEEDS_NEWER_VERSION, |context| {
                 words(
@@ -33,6 +38,7 @@ pub(super) fn word(reporter: &mut ProblemReporter, violation: &Violation) {
             });
         }
         ViolationKind::UnknownKey { key, record, needs: None } => {
+            // There is advice only for the keys that Compose knows, so exactly one of these two rules reports the key.
             let advice = || specification::advice(&violation.path, key);
             reporter.emit_with(&table::COMPOSE_ONLY_KEY, |context| {
                 Some(keys::of_compose(span, key, advice()?, context))
@@ -150,7 +156,10 @@ pub(super) fn choice(
         .spelling_fix(Patch::risky(patch, spelling_fix_title(meant)))
 }
 
-/// Reports a value of the wrong type, with a specific rule if the mistake is a common one.
+/// Reports a value of the wrong type in a stack file. Common mistakes have rules of their own, such as Compose's long
+/// form of `depends_on`, or an unquoted `true` where Docker needs a string.
+///
+/// This runs once for each rule in `table`, and `emit_with` only reports if the given rule is the running one.
 fn wrong_type(
     reporter: &mut ProblemReporter,
     violation: &Violation,

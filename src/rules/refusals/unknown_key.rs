@@ -57,7 +57,7 @@ pub(super) fn describe(
 
     let help = similar(key, record)
         .map(|it| did_you_mean_help(it).into())
-        .or_else(|| from_form(key, record, violation, site.as_ref()?))
+        .or_else(|| help_from_appearance(key, record, violation, site.as_ref()?))
         .unwrap_or_else(|| without_guess(key, record));
     words(message, help)
 }
@@ -94,8 +94,11 @@ fn move_to(home: &KeyHome, key: &str, site: &YamlCursor) -> String {
     }
 }
 
-/// Returns advice that follows from how the key or its value looks.
-fn from_form(
+/// Guesses what an unknown `key` was meant to be from how it looks. For example, `DB_HOST: db` directly under a service
+/// belongs in `environment`, and a key with dots is probably a label.
+///
+/// `record` has the keys that are valid in this mapping, and `site` is the entry. Returns `None` without a guess.
+fn help_from_appearance(
     key: &str,
     record: &Record,
     violation: &Violation,
@@ -103,21 +106,22 @@ fn from_form(
 ) -> Option<String> {
     let name = backticked(key);
     let value = site.node();
-    let is_plain = value.as_map().is_none() && value.as_list().is_none();
+    let is_scalar = value.as_map().is_none() && value.as_list().is_none();
     let is_variable = key.starts_with(|it: char| it.is_ascii_uppercase())
         && !key.contains(|it: char| it.is_lowercase());
 
     if violation.path.is_empty() {
         return at_top_level(key, site);
     }
+    // A mapping that accepts `template_driver` declares a config or a secret, whose content can't be written inline.
     if record.key("template_driver").is_some() && ["data", "inline", "text", "value"].contains(&key)
     {
         return Some(format!("write the content into a file, and replace {name} with `file`"));
     }
-    if is_plain && is_variable && record.key("environment").is_some() {
+    if is_scalar && is_variable && record.key("environment").is_some() {
         return Some(format!("move {name} to `environment`"));
     }
-    if is_plain && key.contains('.') && record.key("labels").is_some() {
+    if is_scalar && key.contains('.') && record.key("labels").is_some() {
         let labels = if key.starts_with("traefik.") { "deploy.labels" } else { "labels" };
         return Some(format!("move {name} to `{labels}`"));
     }

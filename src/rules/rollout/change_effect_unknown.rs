@@ -131,6 +131,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, context: &mut R
             .help(BY_HAND);
     }
 
+    // The deploy command goes to another host or context, which may or may not be the same swarm.
     if let Some(moved) = change.destination.as_ref().filter(|it| !it.is_known) {
         let [old, new] = [&moved.old, &moved.new]
             .map(|it| it.as_deref().map_or_else(|| "the default".to_owned(), backticked));
@@ -152,6 +153,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, context: &mut R
         );
     }
 
+    // The change edits the value of a variable, but the user's own environment also sets it.
     for used in &change.overridden {
         let message = format!(
             "the edit of {} is not checked, because your own value overrides it",
@@ -163,6 +165,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, context: &mut R
             .help("run again without that variable in the shell or in `--env-file`");
     }
 
+    // This applies to any change of the stack, so `of_every_restart_if` keeps it from counting as new.
     if change.is_inventory_half_read && !diff.is_empty() {
         context
             .draft()
@@ -294,7 +297,11 @@ pub(crate) fn is_unchecked_input(rule: &str, level: Severity) -> bool {
     rule == RULE.id && level < Severity::Warning
 }
 
-/// Returns the finding for a changed file that may reach a deploy whose stack is not known.
+/// Returns the finding for a changed file that may affect a deploy, if we can't tell which stack that is for. It
+/// belongs to no stack file, so it has no span.
+///
+/// `error` is set if the file is a script that a shell can't run. `cause.doubt` records why the effect of the change is
+/// unknown, for the report.
 pub(crate) fn of_file(unchecked: UncheckedFile, error: Option<ScriptError>) -> Finding {
     let file = unchecked.path.clone();
     let doubt = match error {

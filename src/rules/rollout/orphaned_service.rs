@@ -97,7 +97,8 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     }
 }
 
-/// Returns the choices for removing a service.
+/// Returns the help for a service that is no longer in the stack file but keeps running: deploy with `--prune`, or run
+/// `docker service rm`. It includes what removing the service would cost.
 fn help(
     spec: &ServiceSpec,
     diff: &Diff,
@@ -105,7 +106,7 @@ fn help(
     context: &RuleContext,
 ) -> Help {
     let swarm = context.swarm_selection();
-    // Another stack could have an inferred name, so no command contains it.
+    // If the stack's name is only inferred, it could be that of another stack, so no command may contain it.
     let is_name_known = unconfirmed_stack_name(diff, deployment.stack).is_none();
     // Pruning would also remove the services of another file that is deployed under the same name.
     let can_prune = deployment.stack.unknown.namesake.is_none();

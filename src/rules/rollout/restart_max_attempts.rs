@@ -93,6 +93,9 @@ fn lifetime_limit(service: &Service) -> Option<&Spanned<u64>> {
 }
 
 /// Reports `max_attempts` without a `window`, so that even crashes that are months apart use up the attempts.
+///
+/// With `is_mild`, the finding is only info, except in the change that adds it. It is returned so that the caller can
+/// raise its severity for a server.
 fn report<'f>(
     service: &Named<Service>,
     attempts: &Spanned<u64>,

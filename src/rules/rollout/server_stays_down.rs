@@ -112,8 +112,10 @@ fn check_program(service: &Named<Service>, stack: &Stack, context: &mut RuleCont
         .fix(Patch::risky(patch, "use `any`"));
 }
 
-/// Reports servers that have already exited with 0, and whose tasks this deploy keeps.
+/// Reports a server that is down in the running swarm because its task exited with 0, if this deploy won't replace that
+/// task. With `condition: on-failure`, Swarm takes such an exit for success.
 fn check_tasks(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
+    // The outcomes up to `InPlace` touch no task.
     let is_kept = |it: &&Change| it.outcome <= Outcome::InPlace && it.tasks != Some(0);
     for change in diff.changes().filter(is_kept) {
         let Some(running) = diff.running.services.get(&change.name) else { continue };

@@ -107,8 +107,11 @@ fn is_unsupported(image: &str, name: &str, row: &FileVariable) -> bool {
     known != name && (is_near || row.not == Some(name))
 }
 
-/// Reports a `_FILE` variable that the image doesn't support. `row.name` is the variable that it reads a file from
-/// instead, if it has one.
+/// Reports a `_FILE` variable that the image doesn't support. Such variables are a convention of each image, and Docker
+/// itself doesn't read them.
+///
+/// `row` is what our table of images has for the plain variable. `row.name` is the variable that the image reads a file
+/// from instead, if it has one. It is only a warning unless the image fails to start.
 fn report(
     service: &Named<Service>,
     image: &str,

@@ -25,8 +25,10 @@ pub(super) const CREATE_SECRET: &str = "create a Docker secret, and list it unde
 /// How SOPS starts an encrypted value.
 const SOPS_VALUE: &str = "ENC[AES256_GCM,";
 
-/// Reports a leak, with a `help` that says where the secret belongs. Returns the finding, or `None` if the settings allow
-/// the leak's name.
+/// Reports a secret in plain text, such as `DB_PASSWORD: hunter2`, with a `help` that says where it belongs. Returns
+/// the finding, or `None` if the rule's `allow` option has the secret's name.
+///
+/// The severity is lower if the value might not be a real secret, or is a default that the deploy can replace.
 pub(super) fn report<'f>(
     exposure: &Exposure,
     stack: &Stack,
@@ -38,7 +40,7 @@ pub(super) fn report<'f>(
         return None;
     }
 
-    // A file that SOPS encrypts belongs in Git.
+    // A file in which SOPS has encrypted other values belongs in Git, so the advice is to encrypt this one too.
     let is_encrypted = context.whole_text(exposure.span).contains(SOPS_VALUE);
     let help = if is_encrypted {
         "encrypt this value with SOPS, like the others".into()
@@ -57,7 +59,8 @@ pub(super) fn report<'f>(
         context.draft().assuming(Assumption::Likely)
     };
 
-    // That is how proxies document their logins.
+    // Proxies document a password hash in a label as the way to set up a login. It is only info, except in the change
+    // that adds it.
     let is_usual = exposure.section == Section::Label && matches!(leak.kind, LeakKind::Hash { .. });
     let finding = draft.mild_unless_added_if(is_usual).report(exposure.span, message(exposure));
     finding.note(readers(exposure)).help(help);

@@ -282,7 +282,8 @@ fn is_routed_to(service: &Named<Service>, port: u32, stack: &Stack) -> bool {
     })
 }
 
-/// Reports a published page or API that has no login.
+/// Reports a published port that leads to a web page or an API for which the image asks for no login, such as that of
+/// Prometheus. `page_port` has the page's port in the container for the images that we know.
 fn check_published_page(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     if service.ports.is_empty() {
         return;
@@ -293,6 +294,7 @@ fn check_published_page(service: &Named<Service>, _: &Stack, context: &mut RuleC
         service.ports.iter().find(|port| port.target.as_ref().is_some_and(|it| it.value == page));
     let Some(port) = port else { return };
 
+    // `check_options` already reports a service with an option that opens an admin API.
     let has_own_finding =
         || arguments(service).any(|(option, _)| opening(service, &option).is_some());
     if !has_no_login(service) || has_own_finding() {

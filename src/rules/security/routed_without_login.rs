@@ -130,7 +130,11 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Reports a router that lets every client reach a page without a login.
+/// Reports a Traefik router that lets everyone reach a tool without a login of its own, such as the Traefik dashboard
+/// or Prometheus.
+///
+/// A router is fine if its rule filters by client address, or if one of its middlewares may reject requests. The
+/// finding is info if its host may be private, and otherwise a warning.
 fn check_router(
     router: TraefikDefinition,
     service: &Named<Service>,
@@ -138,8 +142,8 @@ fn check_router(
     context: &mut RuleContext,
 ) {
     let Some(rule) = router.object.node.child("rule").filter(|it| !it.is_unknown()) else { return };
-    let Some(page) = open_page(router, service, view) else { return };
-    if rule.written().contains("ClientIP(") || is_checked(router, view) {
+    let Some(page) = page_without_login(router, service, view) else { return };
+    if rule.written().contains("ClientIP(") || may_reject_requests(router, view) {
         return;
     }
 
@@ -162,7 +166,7 @@ fn check_router(
 }
 
 /// Describes the page to which a router leads, if it has no login of its own.
-fn open_page(
+fn page_without_login(
     router: TraefikDefinition,
     service: &Named<Service>,
     view: &ProxyView,
@@ -226,7 +230,7 @@ pub(super) fn has_no_login(service: &Service) -> bool {
 }
 
 /// Returns whether a middleware of the router or of its entry points may reject unauthorized requests.
-fn is_checked(router: TraefikDefinition, view: &ProxyView) -> bool {
+fn may_reject_requests(router: TraefikDefinition, view: &ProxyView) -> bool {
     let parts = view.parts(router);
     // TLS options can require client certificates.
     parts

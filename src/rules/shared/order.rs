@@ -15,7 +15,8 @@ use crate::rules::shared::store_users::{probable_users, replicas_with_primaries}
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Dependencies {
     needs: BTreeMap<String, BTreeSet<String>>,
-    /// Like `needs`, for guesses, such as the hosts in an env file that several services read. They count only for the order.
+    /// Like `needs`, for guesses, such as the hosts in an env file that several services read. They count only for the
+    /// order.
     may_need: BTreeMap<String, BTreeSet<String>>,
     migrations: BTreeSet<String>,
     /// For each member of a cluster, the first member, which stands for all.

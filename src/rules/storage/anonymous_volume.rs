@@ -78,7 +78,11 @@ pub(crate) const RULE: Rule = Rule {
 /// Directories whose content a new task does not need.
 const TRANSIENT: &[&str] = &["/run", "/tmp", "/var/cache", "/var/log", "/var/run", "/var/tmp"];
 
-/// Reports the `VOLUME` paths of the image at which the service mounts nothing.
+/// Reports each `VOLUME` of the image at which the service mounts nothing. Docker creates an anonymous volume there for
+/// each task, so the files don't survive an update.
+///
+/// It is only info, unless a mount at a parent directory suggests that the user wants to keep them. Paths for temporary
+/// files (`TRANSIENT`) are skipped.
 fn check_image(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(config) = stack.images.config(service) else { return };
     let targets = || service.volumes.iter().filter_map(|it| it.target.as_ref());

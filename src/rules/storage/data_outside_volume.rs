@@ -134,7 +134,10 @@ fn may_keep_data_elsewhere(service: &Service, known: &RecognizedImage, path: &st
     moved || known.product.single_writer && !has_one_writer(service, known)
 }
 
-/// Reports the data directory `path`, and the further ones of the program, if no mount keeps them.
+/// Reports the data directories of a known program that no mount keeps, such as `/var/lib/mysql` for `mysql`. Each new
+/// task then starts without the data. `path` is the main directory for this version of the image.
+///
+/// It is only info if the program may not use the directory, or may create its data from mounted files at each start.
 fn check_directories(
     service: &Named<Service>,
     known: &RecognizedImage,
@@ -146,13 +149,14 @@ fn check_directories(
     let Some(data) = program.data.iter().find(|it| it.path == path) else { return };
 
     let is_kept = |path: &str| {
+        // A mount at a parent directory only helps if the image declares no `VOLUME` at the path (`is_plain`).
         let is_in_mount = data.is_plain && mount_above(service, path).is_some();
         // A mount under the data directory may hold the part that matters.
         let has_mount_below = mount_targets(service).any(|target| path_contains(path, target));
         is_in_mount || has_mount_below || could_mount(service, path)
     };
 
-    // Of the directories of one version, any will do.
+    // If a version has several alternative directories, keeping any of them will do. Each of `more_data` is needed too.
     let has_data = program.data.iter().any(|it| it.since == data.since && is_kept(&it.path));
     let mut lost = if has_data { Vec::new() } else { vec![path] };
     lost.extend(program.more_data.iter().map(String::as_str).filter(|it| !is_kept(it)));

@@ -57,7 +57,10 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a mount whose path in the container isn't absolute, such as `target: data`. The deploy accepts it, but no
+/// node can create the container.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
+    // The target of a Windows named pipe is not a path of the file system.
     let has_known_path =
         |mount: &&Mount| !mount.has_type(MountType::NamedPipe) && !mount.place.is_unset();
     for mount in service.volumes.iter().filter(has_known_path) {

@@ -79,6 +79,10 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Checks the `driver_opts` of each volume that the `local` driver mounts from an NFS or CIFS server.
+///
+/// `device` names the share, and `o` has the mount options, such as `addr=10.0.0.2,nfsvers=4`. If the volume can't be
+/// mounted, the nodes reject every task that uses it.
 fn check(stack: &Stack, context: &mut RuleContext) {
     for volume in stack.volumes.iter().filter(|it| is_local(it)) {
         let Some(options) = &volume.driver_opts else { continue };
@@ -113,7 +117,10 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Checks the `o` of the NFS volume `name`. If there is none, the finding is at its `type`, which is `kind`.
+/// Reports an NFS volume whose mount `options`, the `o` of its `driver_opts`, lack a usable server address in `addr=`.
+/// Docker resolves a host name there for `type: nfs`, but not for `type: nfs4`.
+///
+/// `kind` is the value of `type`, and `name` is the volume's name in backticks.
 fn check_nfs(kind: &Text, options: Option<&Text>, name: &str, context: &mut RuleContext) {
     let no_server =
         || format!("no node can mount the volume {name}, because it has no server address");
@@ -157,7 +164,8 @@ fn is_host_name(address: &str) -> bool {
     address.contains(char::is_alphabetic) && !address.contains([':', '{'])
 }
 
-/// Reports `soft` among the `options` of an NFS volume.
+/// Reports `soft` among the mount `options` of an NFS volume. With it, an operation fails if the server is slow, and
+/// many applications ignore a failed write. It is only info if no service can write to the volume.
 fn check_soft(options: &Text, volume: &str, stack: &Stack, context: &mut RuleContext) {
     if !options.value.split(',').any(|it| it == "soft") {
         return;
@@ -180,6 +188,7 @@ fn check_soft(options: &Text, volume: &str, stack: &Stack, context: &mut RuleCon
     context
         .draft()
         .downgrade_to(severity)
+        // All such volumes of one severity are combined into one finding, for which `message` gets their names.
         .caused_by(SharedCause {
             key: format!("soft {}", severity.word()),
             affected: volume.to_owned(),

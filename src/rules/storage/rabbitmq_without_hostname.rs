@@ -61,11 +61,14 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a `rabbitmq` service with a data volume but no `hostname`. It names its data directory after the host name,
+/// which differs for each container, so it starts empty after each update.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(known) = recognized_image(service).filter(|it| it.program().is(Role::DataByHostname))
     else {
         return;
     };
+    // A variable such as `RABBITMQ_NODENAME` also fixes the name of the directory.
     let is_named = service.environment.iter().any(|it| NAMES.contains(&it.name.value.as_str()));
     let Some(mount) = data_mount(service, &known) else { return };
     if is_named || service.key("hostname").is_some() {

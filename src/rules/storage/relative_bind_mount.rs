@@ -97,7 +97,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Reports a mount whose `source` depends on the directory or the user of the deploy.
+/// Reports a mount whose `source` depends on the directory or the user of the deploy, such as `./data` or
+/// `${HOME}/data`. Docker makes the path absolute on the machine that deploys, but doesn't copy the files to the nodes.
 fn report(
     service: &Named<Service>,
     mount: &Mount,
@@ -117,6 +118,8 @@ fn report(
     let must_leave = nodes.force_off_manager(service);
     let can_move =
         if must_leave { HoldsOnNodes::Yes } else { nodes.has_several_nodes_for(service) };
+    // Without an inventory, only other files of the repository may suggest a second node. The finding is then info,
+    // except in the change that adds it.
     let may_stay = !must_leave
         && matches!(nodes, SwarmNodes::Assumed(it) if it.is_sign_elsewhere && it.is_complete);
     let help = help(service, mount, can_move, context);

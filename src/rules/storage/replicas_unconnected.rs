@@ -78,10 +78,13 @@ const LINKS: &[(&str, &[&str])] = &[
 /// Substrings that suggest that settings come from a file, a script or a template.
 const UNSEEN: &[&str] = &["conf", "etc/", ".sh", "{{"];
 
+/// Reports a database, cache or queue that runs several replicas without being set up as a cluster, such as `redis`
+/// with `replicas: 3`. Each replica has its own data, and Swarm spreads the connections over all of them.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(speaks) = recognized_image(service).and_then(|it| database(it.product)) else {
         return;
     };
+    // `single-writer-many-replicas` reports replicas that write to the same data directory.
     if may_be_cluster(service, speaks) || second_writer(service, stack).is_some() {
         return;
     }
@@ -91,7 +94,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let (place, message) = if let Some(count) = known_replica_count(service).filter(|it| *it > 1) {
         let message = format!("the {count} replicas of {name} do not share their data");
         (deploy.and_then(|it| it.replicas.as_ref()).map(|it| it.place), message)
-    } else if service.is_global() && !service.ports.iter().any(may_be_of_node) {
+    } else if service.is_global() && !service.ports.iter().any(may_be_in_host_mode) {
+        // A port in host mode is exempt, because each client can then use the replica on its own node.
         let message =
             format!("{name} runs on every node, and its replicas do not share their data");
         (deploy.and_then(|it| it.mode.as_ref()).map(|it| it.place), message)
@@ -147,7 +151,7 @@ fn contains_any(text: &str, parts: &[&str]) -> bool {
 }
 
 /// Whether a port may be published in host mode, so that clients use the replica on their own node.
-fn may_be_of_node(port: &Port) -> bool {
+fn may_be_in_host_mode(port: &Port) -> bool {
     FieldValue::of(&port.mode).may_be(|it| it == "host")
         && FieldValue::of(&port.published).may_be(|it| *it > 0)
 }

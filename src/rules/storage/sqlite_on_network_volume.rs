@@ -64,8 +64,13 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a `SQLite` database on an NFS or CIFS volume, or on other shared storage, where its file locks aren't
+/// reliable. A service gets at most one finding.
+///
+/// The database's path comes from a variable with a value such as `sqlite:////data/app.db`, or from our table of
+/// images.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    if !service.volumes.iter().any(|it| file_system(it, stack).is_some()) {
+    if !service.volumes.iter().any(|it| network_file_system(it, stack).is_some()) {
         return;
     }
 
@@ -77,7 +82,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             continue;
         };
 
-        if let Some(file_system) = file_system(mount, stack) {
+        if let Some(file_system) = network_file_system(mount, stack) {
             let message =
                 format!("the SQLite database of {} is on {file_system}", backticked_name(service));
             context
@@ -94,7 +99,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 }
 
 /// Names the network file system of a mount, if it has one.
-fn file_system(mount: &Mount, stack: &Stack) -> Option<&'static str> {
+fn network_file_system(mount: &Mount, stack: &Stack) -> Option<&'static str> {
     match text(volume_option(mount, stack, "type")) {
         "nfs" | "nfs4" => Some("NFS"),
         "cifs" | "smb3" => Some("CIFS"),

@@ -140,7 +140,11 @@ fn pin_together(pinned: Option<&VolumeUser>) -> String {
     }
 }
 
-/// Reports a shared volume at the mount of a service that can move away from another user.
+/// Reports a local `volume` that several services mount, although they can run on different nodes. Each node has its
+/// own volume of that name, so they wouldn't see each other's files.
+///
+/// The finding is at the mount of a service that can change nodes. It also points at the mount of one that is pinned to
+/// a node, or else of another that can move.
 fn report(volume: &str, users: &[VolumeUser], stack: &Stack, context: &mut RuleContext) {
     let (pinned, movable): (Vec<&VolumeUser>, Vec<&VolumeUser>) =
         users.iter().partition(|it| it.moves(stack) == HoldsOnNodes::No);

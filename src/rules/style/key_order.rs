@@ -53,6 +53,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports the first top-level key of each file that breaks the conventional `ORDER`, such as `services` after
+/// `volumes`. Keys that aren't in that list, such as `x-defaults`, can be anywhere.
 fn check(stack: &Stack, context: &mut RuleContext) {
     for file in &stack.files {
         let Some(map) = file.document.root.as_map() else { continue };

@@ -83,6 +83,8 @@ fn listed(deployment: &StackOnCluster, context: &mut RuleContext) {
     }
 }
 
+/// Reports a change of `deploy.mode`, such as from `replicated` to `global`. Swarm can't change the mode of an existing
+/// service, so the deploy fails unless the service is removed first.
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     for change in diff.changes() {
         let Some(field) = change.fields.iter().find(|it| it.path == "Mode") else { continue };
@@ -91,11 +93,11 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             continue;
         };
 
-        let word = |mode: &Option<serde_json::Value>| {
+        let mode_name = |mode: &Option<serde_json::Value>| {
             mode.as_ref().and_then(|it| it.as_str()).unwrap_or_default().to_owned()
         };
-        let old = word(&field.old);
-        let new = word(&field.new);
+        let old = mode_name(&field.old);
+        let new = mode_name(&field.new);
         let message =
             format!("Swarm cannot change {} from {old} to {new}", backticked(&change.name));
 

@@ -81,16 +81,20 @@ fn check_carriage_returns(service: &Service, context: &mut RuleContext) {
 }
 
 /// Reports the variables, quotes and comments that stay in values from `env_file`.
+///
+/// Compose would expand `URL=${HOST}/api`, and remove the quotes of `MODE="fast"` or a trailing comment.
+/// `docker stack deploy` passes each value on as it is written.
 fn check_env_files(service: &Service, context: &mut RuleContext) {
     let names: BTreeSet<_> = service.environment.iter().map(|it| it.name.value.as_str()).collect();
     for variable in service.environment.iter().filter(|it| it.env_file.is_some()) {
         let name = variable.name.value.as_str();
         let Some(value) = &variable.value else { continue };
+        // A bare `NAME` takes its value from the deploy's shell instead of the file.
         if variable.from_shell || is_for_shell(name) || FieldValue::of(value).is_unknown() {
             continue;
         }
 
-        if let Some(used) = used(&value.value, &names) {
+        if let Some(used) = first_variable_reference(&value.value, &names) {
             context
                 .report(
                     value,
@@ -128,7 +132,7 @@ fn has_comment(value: &str) -> bool {
 
 /// Returns the first variable reference in a value. Without braces, only names in the container's
 /// environment count.
-fn used<'a>(value: &'a str, names: &BTreeSet<&str>) -> Option<&'a str> {
+fn first_variable_reference<'a>(value: &'a str, names: &BTreeSet<&str>) -> Option<&'a str> {
     value.match_indices('$').find_map(|(at, _)| {
         let rest = &value[at + 1..];
         let braces = rest.strip_prefix('{');

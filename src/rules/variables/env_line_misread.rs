@@ -91,7 +91,8 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     for line in &stack.tool.misread_lines {
         let may_affect_used = line.affects_others && !used.is_empty();
         let is_unused = !used.contains(&line.name) && !may_affect_used;
-        // For `TITLE=Corner Market`, the shell runs `Market`. That stops a script with `set -e`, whoever uses the variable.
+        // For `TITLE=Corner Market`, the shell runs `Market`. That stops a script with `set -e`, whoever uses the
+        // variable.
         let runs_command = matches!(
             line.cause,
             Misreading::Space
@@ -120,7 +121,10 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Returns the message and the help. Neither has a part of the value, which may be a secret.
+/// Returns the message and the help for a line of an env file that the deploy script reads differently than it looks.
+/// For example, a shell that sources `TITLE=Corner Market` takes `Market` for a command.
+///
+/// Neither text has a part of the value, which may be a secret.
 fn describe(line: &MisreadLine) -> (String, &'static str) {
     let name = backticked(&line.name);
     match line.cause {

@@ -98,7 +98,8 @@ fn report_variable(variable: &VariableUse, context: &mut RuleContext) {
         .fix(Patch::risky(patch, "double the dollar sign"));
 }
 
-/// Reports a password or a hash with dollar signs, without showing any part of it.
+/// Reports a password or a `hash` whose dollar signs Docker reads as variables, such as `$apr1$salt$digest`. The
+/// finding shows no part of it, and only says how many characters are left.
 fn report_secret(span: Span, hash: Option<PasswordHash>, stack: &Stack, context: &mut RuleContext) {
     // `invalid-interpolation` reports those that Docker refuses.
     if refused(stack, span) {
@@ -107,6 +108,7 @@ fn report_secret(span: Span, hash: Option<PasswordHash>, stack: &Stack, context:
 
     let written = context.text(span);
     let length = written.replace("$$", "$").chars().count();
+    // Interpolate the text as Docker would if none of these variables is set.
     let note = match substitute(written, &|_| None).result {
         Ok(rest) => format!(
             "Docker replaces them with empty strings, so the service gets {} of the {length} characters.",

@@ -112,7 +112,10 @@ fn unset_uses<'a>(
     uses
 }
 
-/// Reports an unset variable once, with all its `uses`.
+/// Reports a variable such as `${TAG}` that isn't set and has no default, once for all its `uses`.
+///
+/// Docker replaces it with an empty string. That is an error if Docker then rejects the value, and otherwise a warning.
+/// The help suggests a similar variable that is set, if there is one.
 fn report(name: &str, uses: &[&VariableUse], stack: &Stack, context: &mut RuleContext) {
     // Point at a use that makes Docker refuse the stack, or else at the first use.
     let refused = uses.iter().find_map(|used| Some((*used, refusal(stack, used)?)));
@@ -120,7 +123,7 @@ fn report(name: &str, uses: &[&VariableUse], stack: &Stack, context: &mut RuleCo
     let shown_use = refused_use.unwrap_or(uses[0]);
     let place = ValueLocation { span: shown_use.span, ..shown_use.place };
 
-    let meant = meant(name, stack);
+    let meant = similar_set_variable(name, stack);
     let patch = meant.and_then(|it| context.corrected(shown_use.place.span, name, it));
     let is_secret = uses.iter().any(|it| may_be_secret(it, context));
     let help = meant.map_or_else(|| how_to_set(name, is_secret).into(), did_you_mean_help);
@@ -175,14 +178,19 @@ pub(super) fn may_be_secret(variable: &VariableUse, context: &RuleContext) -> bo
         || after.starts_with('@')
 }
 
-/// Reports the first unknown variable whose name nearly matches one that is set.
+/// Reports the first unset variable whose name nearly matches one that is set, such as `${DB_PASWORD}` next to
+/// `DB_PASSWORD`.
+///
+/// This is used if the deploy may export variables that we don't know, so that a missing value alone proves nothing.
+/// `uses` has the uses of each unset variable by its name.
 fn report_misspelled(
     uses: &BTreeMap<&str, Vec<&VariableUse>>,
     stack: &Stack,
     context: &mut RuleContext,
 ) {
-    let mut misspelled =
-        uses.iter().filter_map(|(name, uses)| Some((*uses.first()?, meant(name, stack)?)));
+    let mut misspelled = uses
+        .iter()
+        .filter_map(|(name, uses)| Some((*uses.first()?, similar_set_variable(name, stack)?)));
     let Some((variable, meant)) = misspelled.next() else { return };
 
     let name = &variable.name;
@@ -206,7 +214,7 @@ fn report_misspelled(
 }
 
 /// Returns a variable that has a value and whose name differs in one letter.
-fn meant<'a>(name: &str, stack: &'a Stack) -> Option<&'a str> {
+fn similar_set_variable<'a>(name: &str, stack: &'a Stack) -> Option<&'a str> {
     let is_near = |it: &&str| name.len() > 4 && is_misspelling(it, name);
     let used = stack.variables.iter().filter(|it| it.is_set).map(|it| it.name.as_str());
     used.chain(stack.context.set_variables.iter().map(String::as_str)).find(is_near)

@@ -210,7 +210,11 @@ fn skipping_commands<'a>(
     by_variable
 }
 
-/// Reports the commands that skip the env file of another, at the first variable that they lose.
+/// Reports the deploy commands that don't load an env file which another command for the same stack loads. For example,
+/// `deploy.sh` sources `prod.env`, but a CI job doesn't.
+///
+/// A finding is at the `first` variable that these commands lose, and `others` counts the rest. The variables in
+/// `reported` already have a finding.
 fn report_skipped_env_files(stack: &Stack, reported: &BTreeSet<&str>, context: &mut RuleContext) {
     for SkippingCommands { first, others, commands } in
         skipping_commands(stack, reported).into_values()

@@ -79,7 +79,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
                 if let Some(map) = around(&document.root, *alias)
                     && is_merged(*alias, context)
                 {
-                    compare(map, base, context);
+                    report_replaced_mappings(map, base, context);
                 }
             }
         }
@@ -140,17 +140,24 @@ fn child(node: &Node, span: Span) -> Option<&Node> {
     }
 }
 
-fn compare(map: &Map, base: &Map, context: &mut RuleContext) {
-    for theirs in &base.entries {
-        let Some(entry) = map.entry(&theirs.key.text).filter(|it| it.key.via.is_none()) else {
+/// Reports each key of `map` that replaces a nested mapping of `base`, the anchor that it merges with `<<`.
+///
+/// YAML only merges the top level. If `base` has `environment: {A: 1}` and `map` has `environment: {B: 2}`, then `A` is
+/// lost.
+fn report_replaced_mappings(map: &Map, base: &Map, context: &mut RuleContext) {
+    for base_entry in &base.entries {
+        // A key with `via` comes from a merge itself, instead of being written in `map`.
+        let Some(entry) = map.entry(&base_entry.key.text).filter(|it| it.key.via.is_none()) else {
             continue;
         };
-        let (Some(ours), Some(merged)) = (entry.node.as_map(), theirs.node.as_map()) else {
+        let (Some(own_mapping), Some(base_mapping)) =
+            (entry.node.as_map(), base_entry.node.as_map())
+        else {
             continue;
         };
 
-        let keys = merged.entries.iter().map(|it| it.key.text.as_str()).take(MOST_KEYS);
-        let lost: Vec<_> = keys.filter(|it| ours.get(it).is_none()).collect();
+        let keys = base_mapping.entries.iter().map(|it| it.key.text.as_str()).take(MOST_KEYS);
+        let lost: Vec<_> = keys.filter(|it| own_mapping.get(it).is_none()).collect();
         if !lost.is_empty() {
             let key = backticked(&entry.key.text);
             let are = if lost.len() == 1 { "is" } else { "are" };
@@ -160,7 +167,7 @@ fn compare(map: &Map, base: &Map, context: &mut RuleContext) {
             );
             context
                 .report(entry.key.span, message)
-                .related(theirs.key.span, "this value is not used")
+                .related(base_entry.key.span, "this value is not used")
                 .help("add an anchor to the merged mapping, and merge it here with `<<`");
         }
     }

@@ -28,6 +28,8 @@ pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
         _ => return,
     };
 
+    // `is_harmless` means that the service works the same without the key, as with `expose`. `is_replaced` means that
+    // another setting of the service already does its job.
     let value = context.readonly_entry_at(problem.span).map(|it| it.node());
     let is_default = value.is_some_and(is_default);
     let is_harmless = is_default || value.is_some_and(|it| is_harmless(key, it));
@@ -37,8 +39,8 @@ pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
         key == "security_opt" && value.is_some_and(|it| all_options(it, test))
     };
     let is_minor = is_harmless || is_replaced || has_only_security_options(is_unconfined);
-    // A stack that evidently runs as it is does without these options, so only the change that adds them gets the
-    // full level.
+    // If the repository already deploys the stack (`is_established`), it evidently runs without these options. The
+    // finding is then only info, except in the change that adds them.
     let is_dispensable = context.is_established()
         && has_only_security_options(|it| hardens(it) || is_unconfined(it));
 
@@ -148,7 +150,10 @@ fn is_harmless(key: &str, value: &Node) -> bool {
     }
 }
 
-/// Returns the replacement for a key in a swarm.
+/// Returns the help for a Compose `key` that `docker stack deploy` ignores, such as `privileged`. It says how to get
+/// the same effect in a swarm.
+///
+/// `value` only matters for `network_mode`. With `None`, the caller just advises removing the key.
 fn replacement_help(key: &str, value: &Node) -> Option<&'static str> {
     Some(match key {
         "build" => "build and push the image before the deploy; the nodes pull `image`",

@@ -14,20 +14,25 @@ use crate::rules::shared::fixes::raise_version_hint;
 use crate::rules::shared::tmpfs;
 
 /// Reports a key that Docker ignores without a warning, such as `depends_on` or `tmpfs`.
+///
+/// It is only info if nothing is lost: the value is the default, another setting does the same job (`is_replaced`), or
+/// the service doesn't need a start order.
 pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
     let StackProblemDetails::IgnoredKey { key } = &problem.fact else { return };
 
-    let seen = context.readonly_entry_at(problem.span);
-    let is_default = seen.as_ref().is_some_and(|it| is_default(it.node()));
-    // A service that Swarm restarts tries again until its dependencies are up.
+    let entry = context.readonly_entry_at(problem.span);
+    let is_default = entry.as_ref().is_some_and(|it| is_default(it.node()));
+    // Without `depends_on`, a service can start before its dependencies. That does no harm if Swarm restarts it until
+    // they are up, or if it has no replicas until someone scales it.
     let needs_no_order = key == "depends_on"
-        && seen
+        && entry
             .as_ref()
             .and_then(YamlCursor::up)
             .is_some_and(|service| restarts(service.node()) || starts_later(service.node()));
     let is_harmless = is_default || needs_no_order;
-    let is_minor = is_harmless || seen.as_ref().is_some_and(|it| is_replaced(key, it));
-    // A stack that evidently runs as it is does without the order.
+    let is_minor = is_harmless || entry.as_ref().is_some_and(|it| is_replaced(key, it));
+    // If the repository already deploys the stack (`is_established`), it evidently runs without the order. The finding
+    // is then only info, except in the change that adds the key.
     let is_dispensable = key == "depends_on" && context.is_established();
 
     // Removing a key that the service needs would only hide that Swarm ignores it.

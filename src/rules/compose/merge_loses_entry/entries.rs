@@ -46,7 +46,8 @@ fn ports(service: &Service, earlier: &Node, later: &Node, context: &mut RuleCont
     }
 }
 
-/// Returns the port that the merge keeps instead of the one in this short syntax, unless it has the same number and protocol.
+/// Returns the port that the merge keeps instead of the one in this short syntax, unless it has the same number and
+/// protocol.
 fn replacing_port<'a>(service: &'a Service, written: &str) -> Option<&'a Port> {
     let published = |port: &Port| port.published.as_ref().map_or(0, |it| it.value);
     let Some(number) = written.split(':').rev().nth(1) else {

@@ -25,7 +25,8 @@ pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Reports each `NAME=VALUE` item to whose name a later item gives another value.
+/// Reports a name that has different values in one list of `NAME=VALUE` items, such as two labels
+/// `traefik.http.routers.web.middlewares`. Docker converts the list to a mapping, so only the last value survives.
 fn report_overwritten_items(items: &[Node], context: &mut RuleContext) {
     // The last item wins, so going backwards meets the value that Docker uses first.
     let mut winners: FxHashMap<&str, (&str, &Node)> = FxHashMap::default();

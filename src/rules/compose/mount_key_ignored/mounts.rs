@@ -12,9 +12,12 @@ use crate::rules::shared::texts::{self, KeyOrText};
 const KNOWN: &[(&str, &[&str])] =
     &[("bind", &["propagation"]), ("tmpfs", &["size"]), ("volume", &["nocopy", "subpath"])];
 
+/// Reports a key under `bind`, `tmpfs` or `volume` in the long form of a mount that Docker silently ignores, such as
+/// Compose's `bind.create_host_path`. `KNOWN` lists the keys that have an effect.
 pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
     texts::of_services(stack, &["volumes"], &mut |path, item| {
         let KeyOrText::Key(entry) = item else { return };
+        // `path` has the keys above the entry, with `[]` for an item of a list.
         let ["services", _, "volumes", "[]", kind] = path else { return };
         let Some((_, known)) = KNOWN.iter().find(|(name, _)| *name == *kind) else { return };
         let key = entry.key.text.as_str();
@@ -23,7 +26,7 @@ pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
         }
 
         let (help, patch) = if key == "create_host_path" {
-            // Without this key, the directory would still be missing.
+            // Removing the key wouldn't create the directory, so there is no fix.
             ("create the directory on every node that can run the service".to_owned(), None)
         } else {
             (

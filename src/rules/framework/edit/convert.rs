@@ -123,12 +123,15 @@ impl YamlCursor<'_> {
         Some(Patch { edits, changes: Vec::new() }.changing(node.span()))
     }
 
-    /// Adds the edits that put a dash before the key of a block entry and remove its value. Returns `None` if its layout
-    /// does not allow that.
+    /// Adds the edits that turn one entry of a block mapping into a list item with just its key. For example,
+    /// `db: {condition: service_started}` under `depends_on` becomes `- db`.
+    ///
+    /// Returns `None` if the entry's layout doesn't allow that. `edits` may then be incomplete, and must be discarded.
     fn key_to_item(&self, entry: &Entry, edits: &mut Vec<Edit>) -> Option<()> {
         let key = entry.key.span;
         let indent = layout::before(self.text, key.start());
         let colon_end = self.colon_end(key)?;
+        // Only indentation may precede the key on its line.
         if !indent.chars().all(|c| c == ' ') {
             return None;
         }

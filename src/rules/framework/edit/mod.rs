@@ -5,15 +5,15 @@
 //! be edited safely. The finding then has no fix:
 //!
 //! ```text
-//! let patch = found.site(span).and_then(|it| it.remove());        // the entry, its comments, its lines
-//! found.report(place, "…").help("…").fix(Patch::safe(patch, "remove `replicas`"));
+//! let patch = context.editable_entry_at(span).and_then(|it| it.remove());  // the entry, its comments, its lines
+//! context.report(place, "…").help("…").fix(Patch::safe(patch, "remove `replicas`"));
 //! ```
 //!
-//! - Get a site with `found.site(span)`, where `span` covers a key or a whole value, or with
-//!   `found.top(source)` for the root of a file. Navigate with `child("key")` and `up()`.
+//! - Get a cursor with `context.editable_entry_at(span)`, where `span` covers a key or a whole value, or with
+//!   `context.top(source)` for the root of a file. Navigate with `child("key")` and `up()`.
 //! - Create a patch with `remove()`, `replace("text")` (keeps the quoting if possible),
 //!   `write("8080")` (verbatim), `rename("key")`, `insert(&["deploy", "resources"],
-//!   New::text("x"))`, `append(New::…)`, `move_to(&["deploy",
+//!   YamlFragment::text("x"))`, `append(YamlFragment::…)`, `move_to(&["deploy",
 //!   "replicas"])` or `keys_to_list()`. To replace part of a string, use `Patch::part(place, range,
 //!   "text")`. `a.and(b)` combines two patches.
 //! - Create a fix with `Patch::safe(patch, title)` or `Patch::risky(patch, title)`. Add
@@ -22,6 +22,9 @@
 //! A patch records what it intends to change. `--fix` rejects it if anything else would change too,
 //! such as another service that shares an anchor but does not have the finding. Never edit a value
 //! that comes from a variable.
+//!
+//! Start with `site`, which has the cursor, and `patch`. The other files each add one kind of edit, such as `insert`
+//! or `remove`. The exceptions are `layout`, which finds lines and indentation, and `lines`, which diffs texts.
 
 mod convert;
 mod indent;

@@ -7,8 +7,11 @@ use crate::rules::framework::edit::site::own_entries;
 use crate::rules::framework::edit::{Patch, YamlCursor, layout};
 
 impl YamlCursor<'_> {
-    /// Removes a key without a value, but keeps the comments around it, which are often its former
-    /// items. If that would leave the parent without a value, writes `brackets` as the value instead.
+    /// Removes a key without a value, such as a `ports:` whose items are all commented out, which Docker rejects. The
+    /// comments stay. Returns `None` if the key has a value.
+    ///
+    /// If it is the only key of its mapping, removing it would leave the parent without a value in turn. It then gets
+    /// `brackets` as its value instead, which is `[]` or `{}`.
     pub(crate) fn remove_empty_key(&self, brackets: &str) -> Option<Patch> {
         let key = self.key()?.span;
         let value = self.node().span();

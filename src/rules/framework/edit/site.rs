@@ -5,8 +5,9 @@ use swarm_plan_core::yaml::{Key, Node, Value};
 
 /// A mapping entry, a list item or the root of a file, at the location where it is written.
 ///
-/// A fix starts from a site, which knows the text and the parents of its node and can thus keep the layout. For
-/// example, `site.child("deploy")?.child("replicas")?.write("1")` turns the site of a service into a patch.
+/// A fix starts from a cursor, also called a *site*. Unlike a [`Node`], it knows the text and the parents of its
+/// value, and can thus keep the layout. For example, `site.child("deploy")?.child("replicas")?.write("1")` turns the
+/// site of a service into a patch.
 ///
 /// A site never leads through an alias. With `deploy: *defaults`, the second `child` returns `None`. [`Self::find`]
 /// finds such a value at its anchor, where an edit affects every use of the anchor.

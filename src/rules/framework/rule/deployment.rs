@@ -21,7 +21,7 @@ use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
 /// Use [`Self::spec`], which reads `all`, to see what a service asks for. `specs` lacks some services, and
 /// [`Self::scheduled`] returns `None` for those.
 ///
-/// Stack discovery has a type of the same name, which only says where the inputs of a stack are.
+/// Unlike a `StackDeploy`, which only says where the inputs of a stack are, it has the loaded stack and its specs.
 #[derive(Clone, Copy, Debug)]
 pub struct StackOnCluster<'a> {
     pub cluster: &'a Cluster,

@@ -8,9 +8,13 @@ use swarm_plan_core::value::release::Release;
 
 use crate::rules::framework::finding::Finding;
 
-/// Adds the effect of a problem on the deploy, and Docker's error. Does nothing if Docker accepts it.
+/// Adds notes to the finding for a `problem` that the loader has found: how far the deploy gets before it fails, and
+/// the error that Docker prints. Does nothing if Docker accepts the problem.
+///
+/// `docker stack deploy` isn't atomic, so the step at which it fails decides what it leaves behind.
 pub(super) fn add_docker_notes(problem: &Problem, finding: &mut Finding) {
-    // An owner whose older client deploys this file every day would take the error for a false alarm.
+    // Older versions of Docker accept a duplicate key. Say so, or a user who deploys this file every day would take the
+    // error for a false alarm.
     if matches!(problem.fact, StackProblemDetails::DuplicateKey { .. }) {
         finding.essential_note("Docker 28 and later will reject the file.".to_owned());
         return;

@@ -17,7 +17,11 @@ use crate::rules::framework::rule::{
 };
 
 impl Rule {
-    /// Runs the checks for a stack, its services, its problems and its exposed secrets. All rules share the `calls`.
+    /// Runs those checks of this rule that need only the stack files, and adds their findings to `out`.
+    ///
+    /// The kind of a check decides whether it is called once for each problem that the loader has found, each secret in
+    /// plain text (`Exposure`), each service, or the whole stack. `calls` caches the connections between the services,
+    /// so that only the first rule that needs them computes them.
     pub(crate) fn check_stack(
         &self,
         stack: &Stack,
@@ -26,31 +30,35 @@ impl Rule {
         options: &Options,
         out: &mut CollectedFindings,
     ) {
+        // The context owns the findings while the rule runs, and gives them back at the end.
         let context = RuleContext::new(self, sources, options, take(out));
-        let mut found = context.with_files(self, stack, calls);
+        let mut rule_context = context.with_files(self, stack, calls);
 
         for check in self.checks() {
             match check {
                 Check::Problem(check) => {
-                    found.each(&stack.problems, |problem, context| {
+                    rule_context.each(&stack.problems, |problem, context| {
                         context.service = problem.service.as_deref();
                         context.problem = Some(problem);
                         check(problem, context);
                     });
-                    found.problem = None;
+                    rule_context.problem = None;
                 }
-                Check::Exposure(check) => found.each(&stack.exposures, |exposure, context| {
-                    context.service = exposure.service.as_deref();
-                    check(exposure, stack, context);
-                }),
-                Check::Service(check) => found.each(&stack.services, |service, context| {
+                Check::Exposure(check) => {
+                    rule_context.each(&stack.exposures, |exposure, context| {
+                        context.service = exposure.service.as_deref();
+                        check(exposure, stack, context);
+                    });
+                }
+                Check::Service(check) => rule_context.each(&stack.services, |service, context| {
                     context.service = Some(service.name.value.as_str());
                     check(service, stack, context);
                 }),
                 Check::Stack(check) => {
-                    found.service = None;
-                    found.each([stack], check);
+                    rule_context.service = None;
+                    rule_context.each([stack], check);
                 }
+                // These need other inputs, and are run separately.
                 Check::Inventory(_)
                 | Check::Cluster(_)
                 | Check::Placement(_)
@@ -59,7 +67,7 @@ impl Rule {
                 | Check::Several(_) => {}
             }
         }
-        *out = found.out;
+        *out = rule_context.out;
     }
 
     /// Runs the checks for problems in the inventory.
@@ -79,7 +87,11 @@ impl Rule {
         *out = context.out;
     }
 
-    /// Runs the checks for changes if `deployment` has a diff, and those for the cluster and for placement otherwise.
+    /// Runs those checks of this rule that need the swarm as well as the stack, and adds their findings to `out`.
+    ///
+    /// If `deployment` has a diff, only the checks for changes run. Otherwise, only those for the cluster and for
+    /// placement do, so that calling this in both ways reports nothing twice. `calls` caches the connections between
+    /// the services for all rules.
     pub(crate) fn check_deployment(
         &self,
         deployment: &StackOnCluster,
@@ -89,23 +101,26 @@ impl Rule {
         options: &Options,
         out: &mut CollectedFindings,
     ) {
+        // The context owns the findings while the rule runs, and gives them back at the end.
         let context = RuleContext::new(self, sources, options, take(out));
-        let mut found = context.with_files(self, deployment.stack, calls);
-        found.simulation = simulation;
+        let mut rule_context = context.with_files(self, deployment.stack, calls);
+        rule_context.simulation = simulation;
 
         for check in self.checks() {
             match check {
                 Check::Cluster(check) if deployment.diff.is_none() => {
-                    found.service = None;
-                    found.each([deployment], check);
+                    rule_context.service = None;
+                    rule_context.each([deployment], check);
                 }
                 Check::Change(check) => {
-                    found.origin = FindingOrigin::Change;
-                    found.each(deployment.diff, |diff, context| check(diff, deployment, context));
-                    found.origin = FindingOrigin::State;
+                    // Mark these findings as coming from the change, instead of from the files alone.
+                    rule_context.origin = FindingOrigin::Change;
+                    rule_context
+                        .each(deployment.diff, |diff, context| check(diff, deployment, context));
+                    rule_context.origin = FindingOrigin::State;
                 }
                 Check::Placement(check) if deployment.diff.is_none() => {
-                    found.each(&deployment.stack.services, |service, context| {
+                    rule_context.each(&deployment.stack.services, |service, context| {
                         context.service = Some(service.name.value.as_str());
                         check(service, deployment, context);
                     });
@@ -113,7 +128,7 @@ impl Rule {
                 _ => {}
             }
         }
-        *out = found.out;
+        *out = rule_context.out;
     }
 
     /// Runs the checks for suppression comments.

@@ -99,7 +99,10 @@ pub(super) fn check_calls(service: &Named<Service>, stack: &Stack, context: &mut
     }
 }
 
-/// Reports a route or a published port for a dashboard which Traefik does not serve on that port.
+/// Reports a route or a published port that leads to port 8080 of a Traefik which doesn't listen there.
+///
+/// Traefik only opens that port for options such as `api.insecure`. With just `--api`, the dashboard needs a router to
+/// `api@internal`. A proxy whose options we couldn't read in full (`is_open`) is skipped.
 pub(super) fn check_dashboard(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(proxy) = proxy_of(service, stack).filter(|it| !it.is_open) else { return };
     let points = proxy.entry_points();

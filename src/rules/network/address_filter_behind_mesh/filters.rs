@@ -89,7 +89,11 @@ pub(super) fn of_files<'a>(proxy: &Service, stack: &'a Stack) -> Vec<AddressFilt
     files.iter().flat_map(|file| of_file(file, reads_header)).collect()
 }
 
-/// Returns the filters in one file, each with the ports that its server listens on.
+/// Returns the IP address filters in one configuration file of a proxy, such as nginx's `allow 10.0.0.0/8`. Each has
+/// the ports that its server listens on, so that the caller can tell whether its clients come through the routing mesh.
+///
+/// `reads_header` says that Caddy has `trusted_proxies`, and so can take the client's address from a header. `matches`
+/// tells whether a list of ranges then matches everyone or nobody, and is `None` for a list that works as intended.
 fn of_file<'a>(file: &ProxyConfigFile<'a>, reads_header: bool) -> Vec<AddressFilter<'a>> {
     let mut found = Vec::new();
     // Each `server` block of nginx has its own ports. Other files count as one server.

@@ -148,7 +148,10 @@ fn entrance<'a>(proxy: &'a Service, filter: &AddressFilter) -> Option<&'a Port> 
     mesh_ports(proxy).find(leads_there).map(|(port, _)| port)
 }
 
-/// Reports a filter whose clients come through a `port` in the routing mesh.
+/// Reports an IP address `filter` of a `proxy` whose clients come through a `port` in the routing mesh.
+///
+/// The mesh replaces each client's address with one of the ingress network, such as 10.0.0.2. A filter for `10.0.0.0/8`
+/// then matches everyone, and one for a public range matches nobody.
 fn report(proxy: PeerService, filter: &AddressFilter, port: &Port, context: &mut RuleContext) {
     let name = backticked_name(proxy.service());
     let message = match filter.matches {

@@ -10,6 +10,8 @@ use crate::rules::advice::{Workload, label_command};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 
+/// Reports a constraint such as `node.labels.tier == ${TIER}` if no node has the label `tier`. The variable is unknown,
+/// but no value of it could match.
 pub(super) fn check(
     service: &Named<Service>,
     deployment: &StackOnCluster,
@@ -17,6 +19,7 @@ pub(super) fn check(
 ) {
     let nodes = &deployment.cluster.nodes;
     for constraint in service.constraints() {
+        // `known_start` is the text before the unknown variable, and `None` for a constraint without one.
         let Some((key, _)) = known_start(constraint).and_then(|it| it.split_once("==")) else {
             continue;
         };
@@ -27,6 +30,7 @@ pub(super) fn check(
 
         let update =
             label_command(&context.swarm_selection(), &[(label.to_owned(), "VALUE".to_owned())]);
+        // If the service has local data, say that the label belongs on the node with that data.
         let node = Workload::of(service, deployment.stack).node_with_data();
         let node = node.map(|it| format!(" for {it}")).unwrap_or_default();
         context

@@ -167,7 +167,11 @@ fn report(
     finding.note(format!("Source: {}.", fault.source)).help(help);
 }
 
-/// Returns each place where the stack uses a feature, with the nodes that take part.
+/// Returns each place where the stack uses a `feature` that is broken in some versions of Docker, such as encrypted
+/// overlay networks.
+///
+/// Each place comes with the nodes that take part, whose versions the caller compares with the affected ones. `ready`
+/// has all nodes that accept tasks.
 fn feature_uses<'a>(
     feature: AffectedFeature,
     deployment: &StackOnCluster<'a>,
@@ -189,6 +193,7 @@ fn feature_uses<'a>(
             .filter(|it| lacks_login(it, stack))
             .map(|it| (service_report_location(it), nodes_matching_constraints(it, cluster)))
             .collect(),
+        // This bug concerns creating a network with that name, which the managers do.
         AffectedFeature::NetworkName(name) => {
             let is_new = deployment.all.networks.contains_key(name)
                 && !cluster.networks.iter().flatten().any(|it| it.name.value == name);

@@ -13,6 +13,8 @@ use crate::rules::placement::placing::{
 use crate::rules::placement::tried_help::tried_help;
 use crate::rules::shared::amounts::format_count;
 
+/// Reports more replicas than `max_replicas_per_node` allows on the nodes that meet the constraints, such as 5 replicas
+/// with at most 2 on each of 2 nodes. The rest stay pending.
 pub(super) fn check(
     service: &Named<Service>,
     deployment: &StackOnCluster,
@@ -34,6 +36,7 @@ pub(super) fn check(
     let nodes = format_count(nodes.len() as u64, "node");
     let message = format!("{name} has {desired} replicas, but {nodes} can run only {allowed}");
 
+    // Prefer advice that the simulation has shown to work.
     let help = tried_help(Shortage::Now, service, deployment, context);
     let finding = context.report(place, message);
     finding.help(help.unwrap_or_else(|| {

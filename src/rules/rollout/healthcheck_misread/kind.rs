@@ -11,6 +11,11 @@ use crate::rules::framework::rule::RuleContext;
 
 const KINDS: &[&str] = &["CMD", "CMD-SHELL", "NONE"];
 
+/// Reports a health check whose `test` is a list that doesn't start with `CMD`, `CMD-SHELL` or `NONE`, such as
+/// `[curl, -f, localhost]`. Docker never runs it.
+///
+/// The fix corrects the case of a word such as `cmd`. Otherwise, it inserts `CMD-SHELL` before a whole command line,
+/// and `CMD` before separate words.
 pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(check) = service.healthcheck.as_ref().filter(|it| !it.test_is_shell) else { return };
     let Some(first) = check.test.first() else { return };
@@ -24,7 +29,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
     let kind = meant.copied().unwrap_or(if is_script { "CMD-SHELL" } else { "CMD" });
     let patch = match meant {
         Some(meant) => context.editable_entry_at(first.span()).and_then(|it| it.replace(meant)),
-        None => begun_with(kind, first.span(), context),
+        None => insert_first_item(kind, first.span(), context),
     };
 
     context
@@ -40,7 +45,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
 }
 
 /// Returns a patch that inserts `kind` before the first item of a list.
-fn begun_with(kind: &str, first: Span, context: &RuleContext) -> Option<Patch> {
+fn insert_first_item(kind: &str, first: Span, context: &RuleContext) -> Option<Patch> {
     let list = context.editable_entry_at(first)?.up()?.written();
     let text = context.text(list);
     let rest = context.text(first);

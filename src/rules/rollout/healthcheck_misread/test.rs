@@ -67,7 +67,8 @@ fn report_no_command(kind: &Text, context: &mut RuleContext) {
     context.report(kind, message).help(NO_PROGRAM);
 }
 
-/// Reports a string that uses the syntax of the list form, such as `CMD curl …`.
+/// Reports a health check whose `test` is a string, but uses the syntax of the list form: `NONE`, a leading `CMD`, or a
+/// whole list in quotes. Docker passes a string to the shell as it is, so the check fails.
 fn check_line(test: &Text, context: &mut RuleContext) {
     let line = test.value.trim();
     let is_kind = |it: &str| matches!(it, "CMD" | "CMD-SHELL");

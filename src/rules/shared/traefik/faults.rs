@@ -47,7 +47,11 @@ impl TraefikFault {
         ids
     }
 
-    /// Reports the fault, which is one of `all`. If its value `is_hidden`, the finding quotes none of it.
+    /// Turns a mistake in Traefik's labels, options or files into a finding. It is an error if Traefik certainly loses
+    /// routers through it (`is_outage`).
+    ///
+    /// `all` has the faults of the stack, among them any repeats that this finding stands for. If the value
+    /// `is_hidden`, because it may be a secret, the finding quotes none of it.
     fn report(&self, all: &[Self], is_hidden: bool, stack: &Stack, context: &mut RuleContext) {
         let place = self.at.narrowed(context);
         // Output masks a secret only as a whole, so no piece of it may be quoted.
@@ -59,7 +63,7 @@ impl TraefikFault {
         let meant = self.spelling.as_ref().map(|(_, meant)| meant.as_str());
         let fix = Patch::risky(self.patch(place, context), spelling_fix_title(meant));
 
-        // All findings about a file are at its mount.
+        // All findings about a file are at its mount, so the message serves as the subject that tells them apart.
         let of_file = || self.at.file().map(|_| FindingSubject::named(&self.message));
         let stops = if self.effect == FaultEffect::DoesNotStart {
             FailureScope::Tasks
@@ -75,6 +79,7 @@ impl TraefikFault {
             .downgrade_if(matches!(self.effect, FaultEffect::Other(_)), Severity::Warning)
             .assuming_if(self.certainty == FaultCertainty::Likely, Assumption::Likely)
             .assuming_if(self.certainty == FaultCertainty::Possible, Assumption::Possible);
+        // `report` discards a finding at a value with an unknown variable. Keep it if it holds whatever that is.
         let finding = if self.is_in_known_part {
             draft.report_known_part(place, message)
         } else {
@@ -82,6 +87,7 @@ impl TraefikFault {
         };
 
         finding.service = Some(self.service.clone());
+        // For a fault in a file, these add its line, and what editing that file entails.
         self.at.explain(finding).help(self.at.advise(help, stack)).fix(fix);
         if let Some((span, text)) = &self.related {
             finding.related(*span, text.as_str());
@@ -92,10 +98,15 @@ impl TraefikFault {
         }
     }
 
-    /// Adds what Traefik does about the fault, and why that may not be certain.
+    /// Adds notes to the finding for this fault: what Traefik does about it, such as disabling the router, and why that
+    /// may not be certain.
+    ///
+    /// If no Traefik is in sight, as when another repository deploys it, the note is worded as a condition.
+    /// `known_up_to` is set if the proxy may be newer than our table of Traefik's keys.
     fn add_notes(&self, finding: &mut Finding, stack: &Stack) {
         let has_proxy = traefik_routing_table(stack).proxies().next().is_some();
         match self.effect {
+            // The routers keep working, and the fault has no sentence about its effect.
             FaultEffect::Other("") => {}
             FaultEffect::DropsService if !has_proxy => {
                 finding.note(

@@ -40,10 +40,12 @@ impl JudgedFinding {
         stack: &str,
         routes: impl IntoIterator<Item = &'r mut RouteChange>,
     ) {
+        // A finding about a route without a login already covers the loss of that login.
         if self.rule == routed_without_login::RULE.id {
             return self.explain_logins(stack, routes);
         }
 
+        // Only a finding about a fault that is at least a warning can replace that of `route-removed`.
         let can_explain = !self.cause.route_faults.is_empty() && self.severity >= Severity::Warning;
         if !can_explain || self.rule == route_removed::RULE.id {
             return;
@@ -64,6 +66,7 @@ impl JudgedFinding {
                 lost_routes.push(route.name.clone());
                 loses_protection |= !is_removed && route.certain;
             }
+            // Any other loss that is certain, such as that of TLS, still gets its own finding.
             route.is_explained |= is_removed || is_misspelled || !route.certain;
         }
 

@@ -228,7 +228,10 @@ fn fault_if_suspect(
     Some(unconfirmed_fault(name, first_use, meant))
 }
 
-/// Returns the fault for the `first` use of a name that Traefik might not have.
+/// Builds the fault for a name that a change introduces, and that we can't confirm from Traefik's configuration, such
+/// as the entry point `websecur`.
+///
+/// It is at the `first` label that uses the name. `meant` is a similar name that has worked, if there is one.
 fn unconfirmed_fault(name: &Name, first: &NewUse, meant: Option<&str>) -> TraefikFault {
     let text = name.text.as_str();
     let (noun, effect) = match name.kind {

@@ -16,7 +16,11 @@ use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::shared::data::is_scratch;
 
-/// Reports a local volume or a data directory that stays on a node which the new constraints exclude. Returns whether it did.
+/// Reports a change of constraints that moves a service away from the node with its local volume or data directory.
+/// Returns whether it reported anything.
+///
+/// This compares only the `old` and the `new` constraints. It is the fallback if the swarm doesn't show on which nodes
+/// the tasks have run, or can run.
 pub(super) fn by_constraint(
     change: &Change,
     old: &ServiceSpec,
@@ -32,6 +36,7 @@ pub(super) fn by_constraint(
     let Some(NodeStorage { name, kind, note }) = node_storage(old, new, service, stack) else {
         return false;
     };
+    // The tasks of a global service don't move, and neither do those in a swarm of one node.
     if matches!(new.mode, Mode::Global(_)) || stack.context.nodes.are_several() == HoldsOnNodes::No
     {
         return false;
@@ -111,7 +116,8 @@ pub(super) struct NodeStorage<'a> {
     pub note: &'static str,
 }
 
-/// Returns a local volume, or else the data directory on the node, that the old version has written to.
+/// Returns the storage that would stay behind if the service moved to another node: a local volume, or else a data
+/// directory on the node. It only counts if the `old` spec could already write to it.
 pub(super) fn node_storage<'a>(
     old: &ServiceSpec,
     new: &ServiceSpec,

@@ -139,7 +139,8 @@ fn span(mount: Option<&Mount>, service: &Named<Service>) -> Span {
     written.map_or(service.name.span(), |it| it.place.span)
 }
 
-/// Finds each volume or directory that is replaced by another one, or by none.
+/// Returns a loss for each volume or directory with data that the `old` spec mounts and the `new` one doesn't, as when
+/// `db:/data` becomes `db2:/data`. A source with an unknown variable can't be compared, and is skipped.
 fn replaced_mounts<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Vec<Loss<'a>> {
     let mounts = &new.task_template.container_spec.mounts;
     let old_directory = DataDirectory::of(old);
@@ -216,7 +217,11 @@ fn lost_mount<'a>(before: &Mount, after: Option<&'a Mount>) -> Loss<'a> {
     }
 }
 
-/// Finds data that is in the task, or in a part of a mount where the program no longer looks.
+/// Finds data that a change leaves behind although it replaces no mount. Either the data was in the task's own file
+/// system, or the program now looks in another directory, as after a change of `PGDATA`.
+///
+/// A directory's `path` is in the container, and its `location` is in the volume or on the node. Returns `None` if the
+/// location stays the same.
 fn moved_directory<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Option<Loss<'a>> {
     let old_directory = DataDirectory::of(old)?;
     let new_directory = DataDirectory::of(new)?;

@@ -48,7 +48,8 @@ pub(super) fn of_listed_tasks(
     }
 }
 
-/// Reports a replicated service that keeps a local volume, and whose new task can go to another node.
+/// Reports a deploy that replaces the tasks of a replicated service with a local volume, if a new task can start on
+/// another node. The volume of that name is empty there. `old` is the spec that runs now.
 fn check(
     old: &ServiceSpec,
     service: &Named<Service>,
@@ -78,6 +79,7 @@ fn check(
         && old.name == new.name
         && old.task_template.placement == new.task_template.placement;
 
+    // An ignore comment has to name the volume with `(restart)`, so that it doesn't also accept replacing the volume.
     let finding = context
         .draft_assuming_nodes(can_move)
         .with_acceptance_keys([format!("{}(restart)", volume.source)])
@@ -121,7 +123,11 @@ fn can_move(
     }
 }
 
-/// Says where the data is, and how to keep the service there.
+/// Adds the help that keeps a service on the nodes with its local data. `homes` are the indexes of the nodes on which
+/// its tasks run.
+///
+/// One node gets a constraint on its host name, and several get a label. If the nodes aren't known, the help has a
+/// placeholder.
 fn advise_pin(
     finding: &mut Finding,
     old: &ServiceSpec,
@@ -133,6 +139,7 @@ fn advise_pin(
     let is_real = cluster.running.as_ref().is_none_or(|it| it.is_whole);
     let hosts: Vec<&str> =
         homes.iter().map(|it| cluster.nodes[*it].hostname.value.as_str()).collect();
+    // If the service has a new name, say which service's data this is about.
     if is_real && old.name != new.name && !hosts.is_empty() {
         finding.note(format!(
             "The data of {} will stay on {}.",

@@ -11,8 +11,10 @@ use crate::models::message_format::backticked;
 use crate::models::services::backticked_name;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 
-/// Reports that both nodes have a volume if the only node that a service may use is one that it has left.
-/// Returns whether it did. Copying the volume would overwrite the older data there.
+/// Reports a deploy that moves a service with a local volume back to a node on which it ran before, as when a
+/// constraint goes from `node1` to `node2` and back. Returns whether it reported anything.
+///
+/// Both nodes then have a volume of that name. The usual advice to copy the volume would overwrite the older data.
 pub(super) fn to_earlier_node(
     change: &Change,
     old: &ServiceSpec,
@@ -28,6 +30,7 @@ pub(super) fn to_earlier_node(
 
     let Some(target) = allowed_nodes(new, cluster).pop_first() else { return false };
     let Some(current) = running.versions().last_nodes().pop_first() else { return false };
+    // The outcomes from `Unknown` on include all that may replace tasks.
     let moves = change.outcome >= Outcome::Unknown && current != target;
     if !moves || !is_return(running, new, target, cluster) {
         return false;

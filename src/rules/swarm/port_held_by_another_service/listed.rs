@@ -63,7 +63,8 @@ fn taken_ports<'a>(deployment: &StackOnCluster<'a>) -> FxHashMap<(u32, &'a str),
     taken
 }
 
-/// Reports a `port` that `other`, a running service from the inventory, already publishes.
+/// Reports that `service` publishes a `port` which `other`, a running service that the inventory lists, already has.
+/// `at` is the port's location in the stack file.
 fn report(
     service: &Named<Service>,
     port: &PortConfig,
