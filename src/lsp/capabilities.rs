@@ -9,6 +9,7 @@ use crate::lsp::tokens;
 pub(super) fn of(client: &EditorClient) -> Value {
     let mut capabilities = json!({
         "positionEncoding": client.encoding.name(),
+        // The value 2 asks for incremental changes instead of the whole text.
         "textDocumentSync": { "openClose": true, "change": 2, "save": true },
         "completionProvider": {
             "triggerCharacters": [":", " ", "$", "{", "*", "/", "=", "[", ","],
@@ -41,6 +42,7 @@ pub(super) fn of(client: &EditorClient) -> Value {
         },
     });
 
+    // A client that does not request diagnostics gets them pushed, which needs no capability.
     if client.pulls {
         capabilities["diagnosticProvider"] = json!({
             "identifier": "swarm-plan",
@@ -48,6 +50,7 @@ pub(super) fn of(client: &EditorClient) -> Value {
             "workspaceDiagnostics": true,
         });
     }
+    // The server can supply the page of a rule as a document with a `swarm-plan:` URI.
     if client.reads_pages {
         capabilities["workspace"]["textDocumentContent"] = json!({ "schemes": ["swarm-plan"] });
     }

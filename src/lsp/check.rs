@@ -51,7 +51,8 @@ pub(super) struct CheckSnapshot {
 /// The largest product of services and nodes for which tasks are placed while a request waits.
 const MAX_SYNCHRONOUS_PLACEMENTS: usize = 60;
 
-/// Checks a stack. Files that cannot be read are skipped.
+/// Checks the stack of a `job`, with the same analysis as the command line. `base` has the environment variables of the
+/// editor, and `disk` the files, with open documents in place of saved ones. Unreadable files are skipped.
 ///
 /// The snapshot keeps the inputs and the analysis besides the report, so that features such as code actions can
 /// reuse them. It also records which paths were read, to tell when it is out of date.
@@ -76,17 +77,19 @@ pub(super) fn check(
         analyzed.report.findings.retain(|it| is_about_nodes(it.rule));
     }
 
+    // The position of the stack in a report of the whole project decides under which stack a shared finding is listed.
     let index = related
         .keys
         .iter()
         .position(|it| it.name == job.key.name && *it == job.key)
         .unwrap_or_default();
+    // Keep what is needed to find the secrets that messages must mask.
     let clues = MaskingClues::of(&analyzed.stack, &inputs.environment);
     let record = recorded.take_record();
     let mut report = StackReport::new(index, &inputs, sources.clone(), &mut analyzed, clues);
     make_paths_absolute(&mut report, &sources, &inputs.working_dir);
 
-    // Fixes work on the analysis.
+    // Building the report has taken the findings out of the analysis. Put them back, because fixes work on it.
     analyzed.report.findings = report.tracked_findings().cloned().collect();
     analyzed.report.silenced = std::mem::take(&mut report.silenced);
 
@@ -106,7 +109,8 @@ pub(super) fn check(
         placements: OnceLock::new(),
     };
 
-    // Searching a commit for stacks is slow, so the findings do not wait for that.
+    // Compare with the last commit now only if it has already been read. Searching a commit for stacks is slow, and the
+    // findings should not wait for that.
     if projects.commits.is_ready_for(&snapshot) {
         snapshot.past(projects, base);
     }

@@ -158,7 +158,8 @@ fn repository(snapshot: &CheckSnapshot) -> Option<PathBuf> {
     folders.map(|it| root_of(it, &Disk)).find(|it| it.is_absolute() && is_repository(it, &Disk))
 }
 
-/// Compares a stack with the last commit, which is read first if necessary.
+/// Compares a stack with its version in the last Git commit, so that the editor can warn about the effects of the
+/// user's edits, such as a removed route. The result is `Unknown` if that version cannot be read.
 ///
 /// The commit is read once for all stacks of the repository. The old state of each stack is cached too, so that an
 /// edit only repeats the comparison.
@@ -168,6 +169,7 @@ pub(super) fn compare(
     variables: &Environment,
 ) -> SinceLastCommit {
     let Some(root) = repository(snapshot) else { return SinceLastCommit::Unknown };
+    // The current settings help to find the stacks of the commit, so a cached commit is dropped if they have changed.
     let today = projects.project_at(&root, &snapshot.tree);
     projects.commits.forget_if_corrected(&root, &today);
 
@@ -176,6 +178,7 @@ pub(super) fn compare(
     let commit = commit.get_or_init(|| read_commit(&root, &today, snapshot, projects, variables));
     let Some((commit, _)) = commit else { return SinceLastCommit::Unknown };
 
+    // `files` are those of the commit, and `old` is the deploy of this stack in it.
     let Ok((files, old)) = lock(commit).version(snapshot) else {
         return SinceLastCommit::Unknown;
     };

@@ -68,13 +68,16 @@ impl NestingLevel {
 pub(super) fn place(text: &str, offset: usize) -> Option<CursorContext> {
     let line_start = text.get(..offset)?.rfind('\n').map_or(0, |it| it + 1);
     let before = &text[line_start..offset];
+    // In a comment, only the rule ids of an ignore comment can be completed.
     if let Some(comment) = comment(before) {
         return directive(text, line_start + comment, offset);
     }
+    // Inside `[…]` or `{…}`, brackets decide the nesting instead of indentation.
     if let Some(place) = flow::place(text, offset) {
         return Some(place);
     }
 
+    // The segments are the dashes and keys before the word at the cursor, such as `-` and `target:` in `- target: 8`.
     let (segments, word_column) = segments(before);
     let typed = &before[word_column..];
     let quoted = typed.starts_with(['"', '\'']);
@@ -162,7 +165,7 @@ pub(super) fn segments(line: &str) -> (Vec<NestingLevel>, usize) {
             at = skip_whitespace(line, at + 1);
             continue;
         }
-        if let Some((name, end)) = key(rest) {
+        if let Some((name, end)) = leading_key(rest) {
             found.push(NestingLevel::Key(at, name));
             at = skip_whitespace(line, at + end);
         }
@@ -176,8 +179,9 @@ fn skip_whitespace(line: &str, from: usize) -> usize {
     from + rest.len() - rest.trim_start_matches([' ', '\t']).len()
 }
 
-/// Returns the key at the start of `text` and the offset after its colon.
-fn key(text: &str) -> Option<(String, usize)> {
+/// Returns the YAML key at the start of `text`, without quotes, and the offset after its colon. Returns `None` if the
+/// text does not start with a key, as in `nginx:1.27`, whose colon no blank follows.
+fn leading_key(text: &str) -> Option<(String, usize)> {
     if let Some(quote) = text.chars().next().filter(|it| ['"', '\''].contains(it)) {
         let end = text[1..].find(quote)? + 1;
         let rest = text[end + 1..].trim_start_matches(' ');
@@ -209,6 +213,9 @@ fn key(text: &str) -> Option<(String, usize)> {
 /// Returns the keys and list indexes that enclose the line at offset `start`, whose content begins
 /// at `column`. Returns `None` inside a block scalar, or if the parent key already has a value on
 /// its own line.
+///
+/// For a line under `deploy:` in the service `web`, the result is `services`, `web` and `deploy`. If the line `is_item`
+/// of a list, because it starts with a dash, the path ends with its index.
 pub(super) fn parents(
     text: &str,
     start: usize,
@@ -230,6 +237,7 @@ pub(super) fn parents(
             continue;
         }
 
+        // One line can open several levels, as the dash and the key in `- target: 80` do.
         let (segments, value_start) = segments(line);
         if let Some(count) = &mut earlier_items
             && segments.first() == Some(&NestingLevel::Dash(column))
@@ -240,6 +248,7 @@ pub(super) fn parents(
 
         let parent = segments.iter().rposition(|it| it.encloses(column, earlier_items.is_some()));
         let Some(parent) = parent else { continue };
+        // Nothing can be nested below `image: nginx`, or parsed as YAML below `command: |`.
         let is_last_on_line = parent + 1 == segments.len();
         if is_last_on_line && !opens(line.get(value_start..).unwrap_or_default()) {
             return None;

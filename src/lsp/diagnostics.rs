@@ -29,16 +29,17 @@ pub(super) type DiagnosticsByFile = BTreeMap<PathBuf, Vec<LspDiagnostic>>;
 /// The name that editors show as the source of a diagnostic.
 pub(super) const SOURCE: &str = "swarm-plan";
 
-/// Returns what the report of the `stacks` that use a file lists in that file.
+/// Returns the diagnostics for the file at `path`, from the checks of the `stacks` that use it, with secrets masked.
 ///
-/// The stacks are settled in one report, as `check` does it. A finding in a shared file therefore appears once, and
+/// The checks are merged into one report, as `check` does it. A finding in a shared file therefore appears once, and
 /// one that a baseline accepts does not appear.
 pub(super) fn of(
     path: &Path,
     mut stacks: Vec<&CheckSnapshot>,
     client: &EditorClient,
 ) -> Vec<LspDiagnostic> {
-    // The check of an inventory by itself only stands in for stacks.
+    // A snapshot without stack files is the check of an inventory by itself. It only counts if no stack uses that
+    // inventory.
     if stacks.iter().any(|it| !it.files.is_empty()) {
         stacks.retain(|it| !it.files.is_empty());
     }

@@ -124,7 +124,7 @@ impl Scanner {
             } else if scanner.quote == Some(c) {
                 scanner.quote = None;
             } else if scanner.quote.is_none() {
-                scanner.take(text, open + at, c, last);
+                scanner.scan_char(text, open + at, c, last);
             }
 
             if scanner.levels.is_empty() {
@@ -135,8 +135,12 @@ impl Scanner {
         scanner
     }
 
-    /// Takes the character at offset `at`, which follows `last` outside quotes and comments.
-    fn take(&mut self, text: &str, at: usize, c: char, last: char) {
+    /// Advances the scan of a YAML flow collection, such as `[a, {b: c}]`, by the character `c` at offset `at`. `last`
+    /// is the character before it. The caller skips what is in quotes and comments.
+    ///
+    /// It keeps track of the open brackets, and of where the current key or value starts. A bracket or a quote only
+    /// opens something at the start of a word, and not in `it's`.
+    fn scan_char(&mut self, text: &str, at: usize, c: char, last: char) {
         let next = at + c.len_utf8();
         match c {
             '[' if !self.in_word => self.levels.push(Level::List(0)),

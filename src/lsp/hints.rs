@@ -20,8 +20,10 @@ const PLAN: &str = "swarm-plan.plan";
 /// The maximum number of characters in a lens. Editors do not wrap lenses.
 const MAX_LENS_LENGTH: usize = 100;
 
-/// Builds the response from the cached preview, which may be outdated, using the current positions
-/// of the services.
+/// Builds the response to a request for code lenses or inlay hints. A lens above a service says what a deploy does to
+/// it, and a hint at the end of its line names its nodes. Hints are limited to the `range`.
+///
+/// The texts come from the cached preview of the deploy, which may be outdated, but the positions are current.
 pub(super) fn answer(
     server: &mut Server,
     path: &Path,
@@ -33,6 +35,7 @@ pub(super) fn answer(
     let lines = &document.lines;
     let text = &document.text;
 
+    // The preview lacks a service that was added since. One with a summary of `None` gets no lens.
     let title_if_unknown = (!preview.is_refused).then_some("new service");
     let lens = |(name, span): (String, Range<usize>)| {
         // Give a service that is still being typed a lens too, so that the text below it moves only

@@ -106,7 +106,7 @@ impl StacksAroundFile {
 
     /// Returns the hosts of the stacks that include the file.
     pub(super) fn own_hosts(&self) -> Vec<HostMention> {
-        self.own.iter().flat_map(|it| hosts(it, &self.workspace)).collect()
+        self.own.iter().flat_map(|it| called_hosts(it, &self.workspace)).collect()
     }
 
     /// Returns the hosts that lead to one of the `services`, among the `own` ones and those of the other
@@ -118,7 +118,7 @@ impl StacksAroundFile {
     ) -> Vec<HostMention> {
         let around = if services.is_empty() { &[] } else { &self.around[..] };
         let mut all = own;
-        all.extend(around.iter().flat_map(|it| hosts(it, &self.workspace)));
+        all.extend(around.iter().flat_map(|it| called_hosts(it, &self.workspace)));
         all.retain(|host| host.services.iter().any(|it| services.contains(it)));
         all.sort_by_key(|it| (it.path.clone(), it.range.start));
         all.dedup_by(|one, other| one.path == other.path && one.range == other.range);
@@ -136,7 +136,7 @@ fn is_neighbor(deploy: &StackDeploy, other: &StackDeploy) -> bool {
 ///
 /// An example is `db` in `DATABASE_URL: postgres://db:5432`. The place can also be in a configuration file of the
 /// service.
-fn hosts(deploy: &StackDeploy, workspace: &Workspace) -> Vec<HostMention> {
+fn called_hosts(deploy: &StackDeploy, workspace: &Workspace) -> Vec<HostMention> {
     // An editor's workspace skips what it cannot read, so this does not fail.
     let inputs = deploy.clone().read_from(workspace).unwrap_or_default();
     let mut sources = inputs.sources.clone();
@@ -144,6 +144,7 @@ fn hosts(deploy: &StackDeploy, workspace: &Workspace) -> Vec<HostMention> {
     let path_of = |name: &str| normalize_path(&inputs.working_dir.join(name));
 
     let to_mention = |call: &ServiceCall| {
+        // Point at the host itself, or at the whole value if the host comes from a variable.
         let span = call.span.unwrap_or(call.place.span);
         let (path, range) = match &call.file {
             Some(part) => (path_of(&part.path), part.range.clone()),
@@ -158,6 +159,7 @@ fn hosts(deploy: &StackDeploy, workspace: &Workspace) -> Vec<HostMention> {
             range,
             services: services.cloned().collect(),
             name: call.service_name_span().map(Span::range),
+            // A call by the service's name breaks if the service is renamed. One by an alias does not.
             uses_name: target.is_some_and(|it| matches!(it.name, NameKind::Short | NameKind::Full)),
         }
     };

@@ -133,7 +133,11 @@ fn read_messages(mut input: impl BufRead, events: &Sender<ServerEvent>) {
     let _ = events.send(ServerEvent::Disconnected);
 }
 
-/// The main loop. It handles events in order, and does postponed work when none arrive.
+/// Runs the main loop of the language server until it has to end, and returns whether that was orderly.
+///
+/// `receive` delivers the client's messages and the results of the worker, which gets `send` for that. Events are
+/// handled in order. If none arrives before the server's next deadline, it does postponed work, such as the check after
+/// an edit.
 fn run(
     output: impl Write + 'static,
     options: Options,
@@ -145,6 +149,7 @@ fn run(
     let mut queue = VecDeque::new();
 
     loop {
+        // Ask the client to watch the files that the last checks have read.
         server.watch()?;
         let Some(event) = next(receive, server.deadline()) else {
             server.idle()?;

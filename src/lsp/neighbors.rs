@@ -45,11 +45,14 @@ impl RelatedStacks {
             .collect()
     }
 
-    /// Whether a stack that ranks earlier reports the same conflict as `error`, and the conflict stops tasks.
-    /// `checked` keeps the findings of each stack by its index, so that none is checked twice.
+    /// Whether `check` would list an `error` of this stack under another stack instead.
     ///
-    /// The editor checks one stack at a time, so it has to check the other party here to learn what `check` would
-    /// list.
+    /// If two stacks conflict, as over a published port, both have the error, and a report lists the side with the
+    /// lowest `Rank`. This only returns true if another rule also reports that the tasks on one side cannot run,
+    /// because the conflict then has two errors already.
+    ///
+    /// The editor checks one stack at a time, so it has to check the other side here. `checked` keeps the findings of
+    /// each stack by its index, so that none is checked twice.
     fn is_listed_elsewhere(
         &self,
         error: &TrackedFinding,
@@ -86,8 +89,8 @@ impl RelatedStacks {
         false
     }
 
-    /// Returns the stacks of the project of `job`, linked to their neighbors. The stack of `job` is always among
-    /// them.
+    /// Returns all stacks of the project around `job`, each linked to its neighbors, which are the other stacks on its
+    /// swarm. Rules need those to find conflicts between stacks. The stack of `job` is always among the results.
     ///
     /// Linking involves every stack, so all checks between two edits share the result.
     pub(super) fn around(
@@ -115,8 +118,8 @@ impl RelatedStacks {
             return Arc::clone(found);
         }
 
-        // Discovery lacks this stack, as with a draft. Its own entry keeps it from becoming a neighbor in other
-        // checks.
+        // The project lacks this stack, as with a new file that nothing deploys yet. A cache entry of its own keeps it
+        // from becoming a neighbor in other checks.
         let with_own = || relate(std::iter::once(job.clone()).chain(project_jobs()).collect());
         Arc::clone(cache.entry((root, Some(job.key.clone()))).or_insert_with(with_own))
     }

@@ -46,7 +46,10 @@ fn open(server: &mut Server, path: &Path) -> Option<(OpenDocument, ParsedStackFi
     Some((server.documents.get(path)?.clone(), server.tree(path)?))
 }
 
-/// Returns the nested symbols for the keys of the mapping at `path`, except those that come from an alias.
+/// Returns the editor's outline of a YAML mapping: a `DocumentSymbol` for each key, with its nested keys as children.
+///
+/// `path` has the keys that lead to `node`, and is the same again on return. Keys that come from an alias (`via`) are
+/// left out, because their text is at the anchor.
 fn entries(document: &OpenDocument, node: &Node, path: &mut Vec<String>) -> Vec<Value> {
     if path.len() >= MAX_SYMBOL_DEPTH || node.place.via.is_some() {
         return Vec::new();
@@ -124,6 +127,7 @@ pub(super) fn workspace(server: &mut Server, params: &WorkspaceSymbolParams) -> 
     let query = params.query.to_lowercase();
     let mut paths: Vec<_> = server.documents.keys().cloned().collect();
     for folder in server.client.folders.clone() {
+        // Any path in the folder selects its project. The settings file need not exist.
         let stacks = server.projects.all(&folder.join(SETTINGS), &server.files());
         paths.extend(stacks.into_iter().flat_map(|it| it.key.files));
     }
@@ -149,6 +153,7 @@ pub(super) fn workspace(server: &mut Server, params: &WorkspaceSymbolParams) -> 
         }
     }
 
+    // The search has parsed files that are not open. Don't keep their trees in memory.
     server.drop_closed_trees();
     found.truncate(MAX_WORKSPACE_SYMBOLS);
     found
@@ -254,8 +259,10 @@ fn selection(document: &OpenDocument, root: &Node, offset: usize) -> SelectionRa
     found.unwrap_or(SelectionRange { range: Range::default(), parent: None })
 }
 
-/// Finds the child of `node` that contains `offset`. Returns its spans from outermost to innermost,
-/// and the node to descend into next, if any.
+/// Takes one step down the YAML tree for "expand selection": finds the child of `node` that contains `offset`. Returns
+/// its spans from outermost to innermost, such as a whole entry and then its value, and the node to descend into next.
+///
+/// Returns `None` for a scalar, between the children, and for an alias (`via`), whose children are written elsewhere.
 fn child_spans_at(node: &Node, offset: usize) -> Option<(Vec<Span>, Option<&Node>)> {
     if node.place.via.is_some() {
         return None;

@@ -35,13 +35,14 @@ pub(super) struct PlacementSummary {
 /// The maximum number of nodes named in a summary.
 const MAX_NAMED_NODES: usize = 4;
 
-/// Places the tasks of every service. Returns an empty list if Docker refuses
-/// the stack, or the plan would be too large.
+/// Simulates on which nodes the tasks of each service run, for the editor's hints and hovers. Returns an empty list if
+/// Docker refuses the stack, or if the plan would be too large to compute in an editor.
 pub(super) fn of(snapshot: &CheckSnapshot) -> Vec<PlacementSummary> {
+    // The real deploy may set the variables that the editor lacks.
     let inputs = snapshot.with_unknown_variables();
     let mut sources = inputs.sources.clone();
 
-    // Without an inventory, the stack itself suggests the nodes.
+    // Without an inventory, make up the nodes that the stack suggests.
     let assumed = inputs.cluster.is_none().then(|| {
         let nodes =
             assume([(&snapshot.analysis.stack, inputs.deploy.source.node_signs)].into_iter());
@@ -54,6 +55,7 @@ pub(super) fn of(snapshot: &CheckSnapshot) -> Vec<PlacementSummary> {
     };
     let prepared = prepare(&mut sources, context);
 
+    // `verdict` is Docker's first error.
     let is_refused = prepared.verdict.is_some();
     let nodes = prepared.context.request.cluster.map_or(0, |it| it.nodes.len());
     let is_too_large = nodes.saturating_mul(prepared.specs.services.len()) > MAX_PLACED_IN_EDITOR;
@@ -74,11 +76,13 @@ pub(super) fn of(snapshot: &CheckSnapshot) -> Vec<PlacementSummary> {
     placements
 }
 
-/// Extracts the placement of each of the stack's services from a plan.
+/// Sums up each service of a plan for the editor: how many tasks run on which nodes, why others are pending, and how an
+/// update goes. `entrances` says how requests reach each service, which decides whether an update loses some.
 pub(super) fn of_plan(plan: &Plan, entrances: &InboundRoutes) -> Vec<PlacementSummary> {
     let cluster = plan.cluster;
     let mut found = Vec::new();
     for (index, service) in plan.services.iter().enumerate() {
+        // A service without a key runs in the swarm, but is not in this stack.
         let Some(key) = service.key else { continue };
 
         let mut tasks_per_node = vec![0_usize; cluster.nodes.len()];

@@ -108,8 +108,11 @@ impl DeployPreview {
     }
 }
 
-/// Previews a deploy over the best available old state: the running swarm, the last commit, or a saved swarm.
-/// Returns `None` if there is none, or the comparison fails.
+/// Predicts what a deploy would do to each service, compared with the best available old state.
+///
+/// That is the `running` swarm if the user has turned it on, or else the last commit, which `past` describes. If the
+/// inventory has a saved swarm, `past` is `Unknown`, and that is used. Returns `None` if there is no old state, or if
+/// the comparison fails.
 fn compare_with_baseline(
     snapshot: &CheckSnapshot,
     running: Option<&RunningSwarm>,
@@ -141,7 +144,8 @@ fn compare_with_baseline(
     }
 }
 
-/// Previews a deploy of `inputs` over the `old` state. Returns `None` if the comparison fails.
+/// Predicts what a deploy of `inputs` over the `old` state does to each service. `baseline_name` names that state for
+/// the user, as in "the last commit". Returns `None` if Docker cannot load the files.
 fn compare_with(
     snapshot: &CheckSnapshot,
     inputs: &DeployInputs,
@@ -154,11 +158,12 @@ fn compare_with(
     // The deploy may set the variables that the editor lacks.
     let inputs = &inputs.with_unknown_variables();
 
-    let is_told = |it: &str| is_failure_told(snapshot, it);
+    // A lens need not repeat a failure that a diagnostic of the `snapshot` already explains.
+    let has_diagnostic = |it: &str| is_failure_told(snapshot, it);
     let preview = compare(inputs, old, options, |comparison| DeployPreview {
         placements: placements_after(comparison),
         summaries: comparison
-            .service_verdicts(&is_told)
+            .service_verdicts(&has_diagnostic)
             .into_iter()
             .map(|(service, summary)| (service, Some(summary)))
             .collect(),

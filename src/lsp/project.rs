@@ -294,7 +294,10 @@ impl ProjectCache {
         Some(normalize_path(&enclosing.unwrap_or(&self.folder).join(named)))
     }
 
-    /// Classifies an open document.
+    /// Decides whether an open document is a settings file, a stack file, an inventory of nodes, or none of these. The
+    /// role determines which features it gets.
+    ///
+    /// A `Draft` looks like a stack file by its name, language or content, but belongs to none of the project's stacks.
     pub(super) fn role(&self, document: &OpenDocument, files: &EditorFiles) -> DocumentRole {
         let path = &document.path;
         let Some(name) = path.file_name() else { return DocumentRole::Nothing };
@@ -307,6 +310,7 @@ impl ProjectCache {
             return DocumentRole::Stack;
         }
 
+        // An inventory is known by its name, or because the editor, the settings or a stack point to it.
         let configured_nodes = || self.settings(path, files).and_then(|it| it.nodes());
         let nodes_of_stacks =
             || self.all(path, files).into_iter().filter_map(|it| it.key.nodes).collect();
@@ -320,6 +324,7 @@ impl ProjectCache {
         let has_compose_language = LANGUAGES.contains(&document.language.as_str());
         let looks_like_stack = discover::kind_of(name).is_some()
             || has_compose_language
+            // There is no reason to pass over a file whose content is a stack.
             || discover::reason_to_pass(&document.text, Kind::Stack).is_none();
         if looks_like_stack { DocumentRole::Draft } else { DocumentRole::Nothing }
     }

@@ -162,7 +162,8 @@ impl Server {
         self.publish(files)
     }
 
-    /// Publishes the diagnostics of files if they have changed, except for those that are still being checked.
+    /// Pushes the diagnostics of the `files` to the client, if they or the document's version differ from what it last
+    /// got. A file that is still being checked is skipped, and is published when that check ends.
     fn publish(&mut self, files: BTreeSet<PathBuf>) -> io::Result<()> {
         for path in files {
             if self.is_checking(&path) {
@@ -176,6 +177,8 @@ impl Server {
 
             let has_changed = match self.published.sent.get(&path) {
                 Some(last_sent) => *last_sent != current,
+                // With diagnostics turned off, only a file that was published before needs a message, which clears
+                // them.
                 None if !self.client.wants("diagnostics") => continue,
                 None => !is_closed_and_clean,
             };

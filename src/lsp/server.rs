@@ -95,6 +95,8 @@ impl RequestError {
 }
 
 impl Server {
+    /// Creates a server that has no documents yet, and waits for `initialize`. It writes its messages to `out`, and
+    /// gives its background checks to the `worker`.
     pub(super) fn new(out: impl Write + 'static, options: Options, worker: Worker) -> Self {
         let Options { settings, environment, folder } = options;
         Self {

@@ -42,7 +42,8 @@ impl Server {
         snapshot.job.key.files.iter().filter_map(|it| self.documents.get(it)).any(|it| it.is_edited)
     }
 
-    /// Stores a snapshot. Returns the one that it replaces.
+    /// Stores the result of checking a stack as its current one. Returns the snapshot that it replaces, which is slow
+    /// to drop, so that the caller can first send the diagnostics.
     pub(super) fn store_snapshot(&mut self, snapshot: SharedSnapshot) -> Option<SharedSnapshot> {
         // Reuse the parsed files for other requests.
         for file in &snapshot.analysis.stack.files {
@@ -55,11 +56,13 @@ impl Server {
             }
         }
 
+        // The check has not compared the stack with the last commit yet, so have the worker do that.
         if snapshot.known_past().is_none() {
             self.worker.compare(&snapshot, &self.projects, &self.environment);
         }
 
-        // Remember the last check from which no half-typed line hid anything.
+        // A half-typed line can break the YAML, or make Docker refuse the stack, and so hide other findings. Keep the
+        // last check in which that did not happen, from which `restore_hidden_diagnostics` takes them.
         let key = snapshot.job.key.clone();
         let is_obscured = self.is_being_typed(&snapshot)
             && self
@@ -149,6 +152,7 @@ impl Server {
     /// restored.
     pub(super) fn diagnostics(&self, path: &Path) -> Vec<Diagnostic> {
         let document = self.documents.get(path);
+        // Don't complain about a document that is still empty and has not been saved.
         let is_blank = document.is_some_and(|it| !it.is_saved && it.text.trim().is_empty());
         if is_blank || !self.client.wants("diagnostics") {
             return Vec::new();
@@ -166,12 +170,13 @@ impl Server {
                 unfinished::hold_back(&mut found, it, self.role(path));
             }
             Some(_) => {}
-            // Like the terminal, the list for a whole workspace has no info.
+            // The file is not open. Like the terminal, the list for a whole workspace has only errors and warnings.
             None => found.retain(|it| {
                 matches!(it.severity, Some(DiagnosticSeverity::Error | DiagnosticSeverity::Warning))
             }),
         }
 
+        // Add the mistakes of a settings file, and the hint for a file that looks like a stack but is not checked.
         found.extend(self.published.settings.get(path).into_iter().flatten().cloned());
         if stacks.is_empty()
             && let Some(document) = document
@@ -201,6 +206,9 @@ impl Server {
     ///
     /// For example, an unfinished line can break the YAML of the whole file. Without this, the other diagnostics
     /// would vanish and come back while the user types.
+    ///
+    /// `found` has the current diagnostics of the file at `path`, from the checks in `stacks`. The earlier ones come
+    /// from `last_intact`, which has the last check of each stack in which nothing was hidden.
     fn restore_hidden_diagnostics(
         &self,
         found: &mut Vec<Diagnostic>,
@@ -221,15 +229,17 @@ impl Server {
         intact.retain(|stack| text(stack, path) == Some(old));
         let changed = ChangedLines::between(old, new);
 
-        // If the whole stack can still be read, only findings about its change can be hidden.
+        // If a part of the stack can no longer be read, any finding can be hidden. Otherwise, only those about the
+        // change since the last commit (`consequences`) can be, because Docker now refuses the stack.
         let is_partial = stacks
             .iter()
             .any(|now| self.last_intact.get(&now.job.key).is_some_and(|it| hides_part(it, now)));
-        let of_change = intact.iter().flat_map(|it| it.consequences());
-        let of_change: Vec<_> = of_change.map(|it| Some(Code::String(it.rule.into()))).collect();
+        let change_rule_codes = intact.iter().flat_map(|it| it.consequences());
+        let change_rule_codes: Vec<_> =
+            change_rule_codes.map(|it| Some(Code::String(it.rule.into()))).collect();
 
         let earlier = diagnostics::of(path, intact, &self.client).into_iter();
-        let hidden = earlier.filter(|it| is_partial || of_change.contains(&it.code));
+        let hidden = earlier.filter(|it| is_partial || change_rule_codes.contains(&it.code));
         for earlier in hidden.filter_map(|it| moved(it, &changed)) {
             let is_shown = found
                 .iter()

@@ -97,7 +97,7 @@ pub(super) fn of(tree: &ParsedStackFile) -> Vec<Symbol> {
         }
     }
     for service in entries(root.get("services")) {
-        collector.service(&service.node);
+        collector.collect_service_references(&service.node);
     }
 
     // The name starts after the `&` of an anchor, or the `*` of an alias.
@@ -132,7 +132,7 @@ pub(super) fn services_using<'a>(
 ) -> Vec<&'a str> {
     let refers_to_object = |service: &&Entry| {
         let mut collector = SymbolCollector { tree, found: Vec::new() };
-        collector.service(&service.node);
+        collector.collect_service_references(&service.node);
         collector.found.iter().any(|it| it.kind == kind && it.name == name)
     };
     let services = entries(tree.document.root.get("services"));
@@ -158,8 +158,9 @@ struct SymbolCollector<'a> {
 }
 
 impl SymbolCollector<'_> {
-    /// Collects the names that a service refers to, also in the paths of its secrets.
-    fn service(&mut self, service: &Node) {
+    /// Collects the networks, services, secrets, configs and volumes that a service refers to, for navigation and
+    /// renaming. Each can be in the short or the long syntax.
+    fn collect_service_references(&mut self, service: &Node) {
         for (key, kind) in
             [("networks", SymbolCategory::Network), ("depends_on", SymbolCategory::Service)]
         {
@@ -189,6 +190,8 @@ impl SymbolCollector<'_> {
             self.value(SymbolCategory::Config, config);
         }
 
+        // A value such as `PASSWORD_FILE: /run/secrets/db` refers to the secret `db` too, if the service lists it in
+        // the short syntax, which mounts it at that path.
         let secrets: Vec<_> = items(service.get("secrets")).filter_map(Node::as_text).collect();
         let environment = service.get("environment");
         for value in items(environment).chain(entries(environment).map(|it| &it.node)) {

@@ -85,7 +85,8 @@ impl Server {
         }
     }
 
-    /// Handles `textDocument/didOpen`.
+    /// Handles `textDocument/didOpen`: stores the editor's text, which from now on replaces the file on disk, and
+    /// schedules a check.
     fn open(&mut self, params: DidOpenTextDocumentParams) {
         let opened = params.text_document;
         let path = path_of(&opened.uri);
@@ -115,6 +116,7 @@ impl Server {
         }
         // Forget what was sent, so that the opened document gets its diagnostics even if they are unchanged.
         self.published.sent.remove(&path);
+        // Also look for changes on disk before that check.
         self.watching.must_look = true;
         // The user is not typing yet, so check immediately.
         self.deadline = Some(Instant::now());

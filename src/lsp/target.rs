@@ -28,6 +28,9 @@ impl NodeAtOffset<'_> {
 }
 
 /// Returns the key, alias or scalar at `offset`, or `None` if the offset is between them.
+///
+/// The result has the path to it, such as `services.web.image`. The search stops at an alias (`via`), and skips merged
+/// keys, because their spans are at the anchor.
 pub(super) fn target(root: &Node, offset: usize) -> Option<NodeAtOffset<'_>> {
     let mut found =
         NodeAtOffset { path: Vec::new(), key: None, node: root, on_key: false, alias: None };

@@ -35,7 +35,7 @@ pub(super) fn place(text: &str, offset: usize) -> Option<CursorContext> {
     let mut reader = Reader::default();
     let before = text.get(..offset)?;
     for (at, c) in before.char_indices() {
-        reader.take(before, at, c);
+        reader.scan_char(before, at, c);
     }
     let Reader { mut section, header, key, open, word, quote, comment } = reader;
     if comment {
@@ -95,8 +95,9 @@ fn steps(key: &str) -> Vec<String> {
 }
 
 impl Reader {
-    /// Takes the character at offset `at` of the text.
-    fn take(&mut self, text: &str, at: usize, c: char) {
+    /// Advances the scan of a TOML text by the character `c` at offset `at`. It keeps track of the current table, the
+    /// key of the line, the open brackets, and the offset at which the current `word` starts.
+    fn scan_char(&mut self, text: &str, at: usize, c: char) {
         let next = at + c.len_utf8();
         if c == '\n' {
             self.end_line(next);

@@ -93,7 +93,9 @@ impl<'t> TraefikSetting<'t> {
         let word_start = before.trim_end_matches(is_name_character).len();
         let word_end = text.len() - after.trim_start_matches(is_name_character).len();
 
-        // In a flow list, the cursor can be in a later item, which shows by the dots of its key.
+        // `typed` is the text from the key to the cursor, if the cursor is in the value. In a list such as
+        // `[traefik.enable=true, other.label]`, it can be in a later item instead, which shows by a dot. Only a rule,
+        // as in ``Host(`example.org`)``, is expected to have dots itself.
         let range = start..start + path.len();
         let may_have_dots = key.meaning == Some(TraefikValueKind::Rule);
         let typed = text.get(range.end..offset).filter(|it| !it.is_empty());
@@ -140,26 +142,34 @@ impl<'t> TraefikSetting<'t> {
         };
 
         let find = |stack: &Stack, _: &dyn Fn(Span) -> PathBuf| {
-            self.is_for_traefik(stack).then(|| self.names(meaning, &ProxyView::of_swarm(stack)))
+            self.is_for_traefik(stack)
+                .then(|| self.choices_for_meaning(meaning, &ProxyView::of_swarm(stack)))
         };
         let all = StacksAroundFile::of(server, path).read(None, find);
         Some(Vec::from_iter(all.into_iter().flatten().collect::<BTreeSet<_>>()))
             .filter(|it| !it.is_empty())
     }
 
-    /// Returns the names that a value of this `meaning` can have, such as the entry points of the proxy.
-    fn names(&self, meaning: TraefikValueKind, view: &ProxyView) -> Vec<SettingChoice> {
+    /// Returns the completions for a Traefik setting whose value has this `meaning`, such as the entry points of the
+    /// proxy for `traefik.http.routers.web.entrypoints`. `view` has what that Traefik sees in the swarm.
+    fn choices_for_meaning(
+        &self,
+        meaning: TraefikValueKind,
+        view: &ProxyView,
+    ) -> Vec<SettingChoice> {
         let protocol = self.protocol();
         let proxy = view.proxy();
         let choice = |name: &str, noun| SettingChoice { name: name.to_owned(), noun, values: 0 };
 
         match (meaning, TraefikSection::of(meaning)) {
+            // The value refers to something that is defined elsewhere, such as a middleware or a service.
             (_, Some(section)) => {
                 let names = view.names(protocol, section, self.option_of.is_some());
                 names.iter().map(|it| choice(it, section.noun())).collect()
             }
             (TraefikValueKind::EntryPoint, _) => {
                 let entry_points = proxy.into_iter().flat_map(traefik::TraefikProxy::entry_points);
+                // A UDP router needs a UDP entry point, and any other router a TCP one.
                 let usable = entry_points.filter(|point| {
                     point.address.is_none_or(|it| it.is_udp == (protocol == TraefikProtocol::Udp))
                 });
@@ -171,6 +181,7 @@ impl<'t> TraefikSetting<'t> {
                 resolvers.map(|it| choice(&it.name, "certificate resolver")).collect()
             }
             (TraefikValueKind::Rule, _) => {
+                // The path is like `http.routers.NAME.rule`. The router's syntax decides which matchers exist.
                 let router_name = self.path.split('.').nth(2);
                 let router =
                     view.routers().map(|it| it.object).find(|it| Some(it.name()) == router_name);

@@ -128,6 +128,8 @@ impl Server {
 
 /// Blanks out everything except the entry around `offset`, such as a service, and its top-level
 /// key. Byte offsets stay the same. Returns `None` if the offset is not in an entry.
+///
+/// Completion parses the result instead of a long file, which would be too slow after each keystroke.
 fn isolate_entry(text: &str, offset: usize) -> Option<String> {
     let offset = offset.min(text.len());
     let start = text.get(..offset)?.rfind('\n').map_or(0, |it| it + 1);

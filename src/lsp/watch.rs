@@ -79,6 +79,7 @@ impl Server {
     ///
     /// A missing file counts too, because creating it, as with an `env_file`, changes the findings.
     pub(super) fn watch(&mut self) -> io::Result<()> {
+        // A scheduled or running check may read more files, so wait for it.
         let is_busy = self.deadline().is_some() || !self.published.checking.is_empty();
         if !self.watching.is_started || is_busy || !self.is_running() {
             return Ok(());
@@ -86,8 +87,10 @@ impl Server {
 
         let mut unwatched = Vec::new();
         let covered = &mut self.watching.covered;
-        self.projects.for_each_question(|question, path| {
-            if question != FileAccess::Names && !covered.contains(path.as_os_str()) {
+        // Visit each recorded access to a file. Listings of directories (`Names`) are already covered by the pattern
+        // for files that come and go.
+        self.projects.for_each_question(|access, path| {
+            if access != FileAccess::Names && !covered.contains(path.as_os_str()) {
                 covered.insert(path.into());
                 unwatched.push(normalize_path(path));
             }

@@ -82,7 +82,10 @@ pub(super) fn start(events: Sender<ServerEvent>) -> Worker {
     Worker { work, comparisons, latest, events }
 }
 
-/// Starts the thread that checks the stacks of the `wanted` round.
+/// Starts the thread that checks stacks in the background, and returns the channel for its requests. Each result goes
+/// to the main loop through `events`.
+///
+/// An edit starts a new round of checks. `wanted` has the number of the current one, so that older ones can stop early.
 fn start_checking(events: Sender<ServerEvent>, wanted: Arc<AtomicU64>) -> Sender<CheckRequest> {
     let (send, receive) = mpsc::channel::<CheckRequest>();
     let run = move || {
@@ -140,8 +143,11 @@ impl Worker {
         let _ = self.work.send(work);
     }
 
-    /// Computes a deploy preview on a new thread, so that it does not delay checks. After sending
-    /// the result, the thread queries the swarm again if that is due.
+    /// Computes what a deploy would do to each service, for lenses and hints. It runs on a new thread, so that it does
+    /// not delay checks, and sends the result to the main loop.
+    ///
+    /// `others` are further stacks that use the same file, whose summaries are merged into the result. If the preview
+    /// `is_live`, it compares with the running swarm, and afterwards queries that again if it is due.
     pub(super) fn compute_preview(&self, request: PreviewRequest) {
         let events = self.events.clone();
         let run = move || {
@@ -157,9 +163,9 @@ impl Worker {
                     let past = stack.past(&projects, &environment);
                     DeployPreview::compute(stack, running.as_deref(), past)
                 };
-                let more: Vec<_> =
+                let other_previews: Vec<_> =
                     others.iter().map(|it| (it.deploy.label(), preview(it))).collect();
-                preview(&snapshot).and(&snapshot.deploy.label(), &more)
+                preview(&snapshot).and(&snapshot.deploy.label(), &other_previews)
             };
             // The panic hook has already printed the error.
             let preview = catch_unwind(AssertUnwindSafe(compute)).ok();

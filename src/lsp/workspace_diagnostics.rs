@@ -107,7 +107,10 @@ impl Server {
         Ok(())
     }
 
-    /// Checks one stack of a request, and reports the progress and the files that are done.
+    /// Checks one stack of a `workspace/diagnostic` request, and reports the progress. The caller has already taken the
+    /// `job` from the request.
+    ///
+    /// If the client accepts `partial` results, it also gets the diagnostics of the files that are now done.
     fn check_next(&mut self, request: &mut WorkspaceRequest, job: CheckJob) -> io::Result<()> {
         let key = job.key.clone();
         let files = self.files();

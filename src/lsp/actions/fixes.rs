@@ -18,6 +18,9 @@ pub(super) const ALL: &str = "source.fixAll.swarm-plan";
 const MAX_FINDINGS: usize = 20;
 
 /// Returns a quick fix for each fixable finding in the requested range.
+///
+/// `guard` marks a fix as unsafe if it would change a working deploy. An unsafe fix is still offered, but usually not
+/// as the preferred one, which an editor applies with a single key.
 pub(super) fn of(context: &ActionContext, guard: &FixSafetyGuard) -> Vec<EditorAction> {
     let snapshot = context.snapshot;
     let findings = snapshot.all_findings();
@@ -66,7 +69,10 @@ fn title(text: &str) -> String {
     chars.next().map_or_else(String::new, |it| it.to_uppercase().chain(chars).collect())
 }
 
-/// Returns one action that applies all safe fixes, or `None` if there are none.
+/// Returns the "fix all" action, which applies all safe fixes to the stack files, or `None` if there are none.
+///
+/// It fixes a copy of the files, as `check --fix` would, and turns the difference into edits. `guard` excludes the
+/// fixes that would change a working deploy.
 pub(super) fn all(context: &ActionContext, guard: &FixSafetyGuard) -> Option<EditorAction> {
     let snapshot = context.snapshot;
     // Copy only the stack files and the inventory. Each analysis adds the env files again.
@@ -77,10 +83,15 @@ pub(super) fn all(context: &ActionContext, guard: &FixSafetyGuard) -> Option<Edi
     }
 
     let mut analyze = |sources: &mut Sources| snapshot.analyze(sources);
-    let fixed =
-        fix::fix_guarded(&texts, &snapshot.files, Safety::Safe, &mut analyze, &|texts, now, _| {
-            guard.mark_unsafe(snapshot, texts, &now.stack, &mut now.diagnostics);
-        });
+    let fixed = fix::fix_guarded(
+        &texts,
+        &snapshot.files,
+        Safety::Safe,
+        &mut analyze,
+        &|texts, analysis, _| {
+            guard.mark_unsafe(snapshot, texts, &analysis.stack, &mut analysis.diagnostics);
+        },
+    );
 
     let mut edits = Vec::new();
     for &file in &snapshot.files {

@@ -37,8 +37,11 @@ pub(super) fn of(context: &ActionContext, fixes: &[EditorAction]) -> Vec<EditorA
     found
 }
 
-/// Returns the path and the node at `offset`, four levels deep, as in `services.web.ports.0`.
-/// Returns `None` if it comes from an alias.
+/// Returns the path and the node at `offset`, four levels deep, which is the depth of an item in a service's list, as
+/// in `services.web.ports.0`.
+///
+/// Returns `None` if there is none, or if the way to it leads through a YAML alias (`via`). The text is then at the
+/// anchor, and rewriting it would change every user of that anchor.
 fn service_item_at(root: &Node, offset: usize) -> Option<(Vec<String>, &Node)> {
     let mut node = root;
     let mut path = Vec::new();
@@ -148,11 +151,14 @@ fn has_only(node: &Node, keys: &[&str]) -> bool {
     map.is_some_and(|it| it.entries.iter().all(|it| keys.contains(&it.key.text.as_str())))
 }
 
-/// Returns the title of the action, and a port in its other syntax. Ranges and `mode: host` have only one.
+/// Converts a port to its other syntax: `"8080:80"` to a mapping with `target` and `published`, or the reverse. Returns
+/// the title of the action, and the new form.
+///
+/// Returns `None` for a range, which has no long form, and for `mode: host` or other keys, which have no short one.
 fn port_form(node: &Node) -> Option<(&'static str, Form)> {
     if let Some(text) = text_of(node) {
-        let read = port::read(&text).ok()?;
-        let [port] = read.ports.as_slice() else { return None };
+        let parsed = port::read(&text).ok()?;
+        let [port] = parsed.ports.as_slice() else { return None };
         let mut entries = vec![("target", port.target.to_string())];
         if port.published > 0 {
             entries.push(("published", port.published.to_string()));
@@ -176,21 +182,24 @@ fn port_form(node: &Node) -> Option<(&'static str, Form)> {
     Some((SHORT, Form::Short(text)))
 }
 
-/// Returns the title of the action, and a mount in its other syntax, if its only option is `read_only`.
+/// Converts a mount to its other syntax: `data:/var/lib/db:ro` to a mapping with `type`, `source`, `target` and
+/// `read_only`, or the reverse. Returns the title of the action, and the new form.
+///
+/// Returns `None` unless it is a volume or a bind mount with a source, and with no option other than `read_only`.
 fn mount_form(node: &Node) -> Option<(&'static str, Form)> {
     if let Some(text) = node.as_text() {
-        let read = mount::read(text).ok()?;
-        let source = read.source?;
-        if read.nocopy || read.propagation.is_some() || !read.ignored_options.is_empty() {
+        let parsed = mount::read(text).ok()?;
+        let source = parsed.source?;
+        if parsed.nocopy || parsed.propagation.is_some() || !parsed.ignored_options.is_empty() {
             return None;
         }
 
         let mut entries = vec![
-            ("type", read.kind.as_str().to_owned()),
+            ("type", parsed.kind.as_str().to_owned()),
             ("source", to_yaml_scalar(&source.text)),
-            ("target", to_yaml_scalar(&read.target.text)),
+            ("target", to_yaml_scalar(&parsed.target.text)),
         ];
-        if read.read_only {
+        if parsed.read_only {
             entries.push(("read_only", "true".to_owned()));
         }
         return Some((LONG, Form::Long(entries)));

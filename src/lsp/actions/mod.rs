@@ -100,7 +100,11 @@ fn snapshots(server: &mut Server, path: &Path) -> Vec<SharedSnapshot> {
     jobs.into_iter().map(|it| server.current_snapshot(it, &files)).collect()
 }
 
-/// Returns the actions of one stack. Only the findings that the report has `listed` get quick fixes.
+/// Returns the code actions that one checked stack offers in the requested range of the file at `path`, or `None` if
+/// the file is not open or not part of that check. A file that is no stack file is the inventory.
+///
+/// `listed` are the diagnostics that the editor shows. A finding that is not among them, as when a baseline accepts it,
+/// gets no quick fix.
 fn actions_for_stack(
     server: &Server,
     snapshot: &SharedSnapshot,
@@ -116,29 +120,31 @@ fn actions_for_stack(
 
     let wants = |kind: &str| is_requested(kind, params);
 
-    let mut found = Vec::new();
+    let mut actions = Vec::new();
     if server.is_stack(path) {
         let workspace = server.projects.workspace(&files, &server.environment);
         let guard = FixSafetyGuard::new(snapshot.related.deploys.values(), workspace);
         if wants("quickfix") {
-            found.extend(fixes::of(&context, &guard));
-            found.extend(given_variables::of(&context, &server.projects));
-            found.extend(ignore::of(&context));
-            found.retain(|it| it.external.is_some() || resolves_any(it, listed, document));
+            actions.extend(fixes::of(&context, &guard));
+            actions.extend(given_variables::of(&context, &server.projects));
+            actions.extend(ignore::of(&context));
+            // An `external` action edits a file outside the stack, and is always kept.
+            actions.retain(|it| it.external.is_some() || resolves_any(it, listed, document));
         }
         if wants(forms::KIND) {
-            found.extend(forms::of(&context, &found));
+            // Pass the quick fixes, so that no refactoring repeats one of them.
+            actions.extend(forms::of(&context, &actions));
         }
         if wants(fixes::ALL) {
-            found.extend(fixes::all(&context, &guard));
+            actions.extend(fixes::all(&context, &guard));
         }
     } else if wants("quickfix") {
-        found.extend(inventory::of(&context));
+        actions.extend(inventory::of(&context));
     }
 
     let sent = serde_json::to_value(&params.context.diagnostics).unwrap_or_default();
     let sent = sent.as_array().cloned().unwrap_or_default();
-    Some(found.into_iter().map(|it| to_json(it, server, snapshot, document, &sent)).collect())
+    Some(actions.into_iter().map(|it| to_json(it, server, snapshot, document, &sent)).collect())
 }
 
 /// Whether a client that asks for `only` some kinds of action, or for any, wants this kind.

@@ -13,7 +13,8 @@ use crate::lsp::edits;
 use crate::lsp::server::Server;
 use crate::rules::framework::diagnostic::Edit;
 
-/// Returns a quick fix for each misspelled word in the requested range.
+/// Returns a quick fix for each misspelled word in the requested range of a settings file, `swarm-plan.toml`. A fix
+/// that would leave invalid TOML is not offered.
 pub(super) fn of(server: &Server, path: &Path, params: &CodeActionParams) -> Vec<Value> {
     let Some(document) = server.documents.get(path) else { return Vec::new() };
     let requested = document.lines.bytes(&document.text, params.range);

@@ -14,7 +14,8 @@ use crate::lsp::cursor::ExpectedElement;
 use crate::lsp::trees;
 use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment};
 
-/// Completes the value in `NAME: VALUE` or `NAME=VALUE`.
+/// Completes the value of a service's environment variable, in `NAME: VALUE` or `NAME=VALUE`. The name decides what is
+/// offered: the paths of secrets for `DB_PASSWORD_FILE`, or other services for `DB_HOST`.
 pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     if !context.is_at("services.*.environment.*") {
         return Vec::new();
@@ -28,6 +29,7 @@ pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
         (&typed[..=name.len()], name, value)
     };
 
+    // Most images read a secret from the file in `NAME_FILE`. Those of `linuxserver` use `FILE__NAME`.
     let upper = name.to_ascii_uppercase();
     let found = if upper.ends_with("_FILE") || upper.starts_with("FILE__") {
         secret_paths(context, &upper)
@@ -43,8 +45,10 @@ pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     found.into_iter().map(with_name_prefix).collect()
 }
 
-/// Offers the paths of the service's secrets, and then of other secrets, which are also added to
-/// the service. Secrets named like the variable come first.
+/// Offers paths such as `/run/secrets/db_password` for a `variable` that names a file. The service's own secrets come
+/// first, and then the other secrets of the stack, whose completion also adds them to the service.
+///
+/// A secret whose name is part of the variable's, as `db-password` is of `DB_PASSWORD_FILE`, moves to the top.
 fn secret_paths(context: &CompletionInputs, variable: &str) -> Vec<CompletionCandidate> {
     let service = context.service();
     let listed = service.and_then(|it| it.get("secrets")).and_then(Node::as_list);
@@ -63,6 +67,7 @@ fn secret_paths(context: &CompletionInputs, variable: &str) -> Vec<CompletionCan
 
     let declared_secrets = trees::declared(context.trees, "secrets").into_iter();
     for name in declared_secrets.filter(|it| !mounted.contains(it)) {
+        // The extra edit that lists the secret under the service's `secrets`, if that is possible.
         let also = elsewhere(context, |top| {
             let service = top.child("services")?.child(context.place.path.get(1)?)?;
             list_secret(&service, &name)

@@ -89,10 +89,12 @@ impl CompletionWriter<'_> {
     /// Converts an item to its LSP form. `rank` is its position in the list that the user sees.
     pub(super) fn write(&self, rank: usize, item: CompletionCandidate) -> CompletionItem {
         let text = &self.document.text;
+        // `place.typed` is the part of the word before the cursor, and `place.end` is the end of the whole word.
         let is_key = item.kind == CompletionItemKind::Property;
         let rest = text.get(self.place.end..).unwrap_or_default();
         let replaces_key_name = is_key && rest.trim_start_matches(' ').starts_with([':', '=']);
 
+        // A snippet has placeholders such as `${1:name}`. A client without snippets gets plain text.
         let keeps_snippet = item.is_snippet && self.client.snippets;
         let new_text = if replaces_key_name {
             // The key already has a colon, so replace only its name.
@@ -119,6 +121,7 @@ impl CompletionWriter<'_> {
         let is_variable = item.kind == CompletionItemKind::Variable;
         let filter = if is_variable { new_text.clone() } else { item.label.clone() };
 
+        // Edits elsewhere in the file, such as the declaration of a new network.
         let also = item.also.into_iter();
         let also = also.map(|edit| {
             TextEdit::new(self.document.lines.range(text, edit.span.range()), edit.replacement)
@@ -128,6 +131,7 @@ impl CompletionWriter<'_> {
         CompletionItem {
             label: item.label,
             kind: Some(item.kind),
+            // Editors strike through a deprecated item, which suits a key that Swarm ignores.
             tags: item.is_dead.then(|| vec![CompletionItemTag::Deprecated]),
             detail: item.detail,
             filter_text: Some(filter),

@@ -10,6 +10,9 @@ use crate::lsp::cursor::ExpectedElement;
 use crate::lsp::trees;
 
 /// Offers the keys that are valid here and not yet present, or list items if a list is expected.
+///
+/// The schema of stack files can allow several shapes at the cursor. A `Record` has fixed keys, as a service does. In a
+/// `Map`, such as `networks` or `labels`, the user chooses the keys, so known names are offered.
 pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     let shapes = context.shapes();
     let mut found = Vec::new();
@@ -64,7 +67,7 @@ fn present(context: &CompletionInputs) -> Vec<String> {
     others.map(|it| it.key.text.clone()).collect()
 }
 
-/// Offers the first item of a new list, including its dash.
+/// Offers the first item of a new list, including its dash, such as `- "8080:80"` on the empty line below `ports:`.
 fn new_list_items(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     // Complete as if the dash were already there.
     let mut path = context.place.path.clone();
@@ -76,13 +79,14 @@ fn new_list_items(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     };
     let folder = context.folder.clone();
     let found_here = Vec::new();
-    let inner = CompletionInputs { place: &place, folder, found_here, ..*context };
+    let item_context = CompletionInputs { place: &place, folder, found_here, ..*context };
 
-    let mut found = super::values(&inner);
-    found.extend(of(&inner));
+    let mut found = super::values(&item_context);
+    found.extend(of(&item_context));
     for item in &mut found {
         item.insert.insert_str(0, "- ");
         item.label.insert_str(0, "- ");
+        // Align the later lines of a mapping with its first key, which now follows the dash.
         if item.insert.contains('\n') {
             item.insert = item.insert.replace('\n', "\n  ");
         }

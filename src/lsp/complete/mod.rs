@@ -152,7 +152,8 @@ fn completions_at(
     Some(found.into_iter().enumerate().map(|(rank, item)| writer.write(rank, item)).collect())
 }
 
-/// Returns the place at an offset in a stack file, and what can be written there.
+/// Returns the cursor's context at an offset in a stack file, and what can be written there. Returns `None` if nothing
+/// can be completed, as in a block scalar.
 fn in_stack(
     server: &mut Server,
     path: &Path,
@@ -161,6 +162,7 @@ fn in_stack(
     files: &EditorFiles,
 ) -> Option<(CursorContext, Vec<CompletionCandidate>)> {
     let place = cursor::place(&document.text, offset)?;
+    // The value of a Traefik label can list several names, so replace only the one at the cursor.
     if let Some((word, found)) = traefik::values(server, path, &document.text, offset) {
         return Some((CursorContext { typed: word.start..offset, end: word.end, ..place }, found));
     }
@@ -170,6 +172,7 @@ fn in_stack(
     let snapshot = server.last_snapshot(path);
     let settings_variables = server.settings_variables(path, files);
     let line = document.lines.line_of(offset);
+    // Collecting the images of the whole project is only worth it for the key `image`.
     let is_image = matches(&place.path, "services.*.image");
     let images = if is_image { server.images(path, files) } else { Vec::new() };
 

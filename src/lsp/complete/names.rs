@@ -54,8 +54,11 @@ fn data_of(context: &CompletionInputs) -> &'static str {
     image.and_then(|it| it.data()).unwrap_or_default()
 }
 
-/// Returns names that are not declared yet: objects that exist in the swarm, or a conventional name
-/// if the section is empty. Each comes with a description and the value that declares it.
+/// Returns names that a service could use although the top-level `section`, such as `networks`, does not declare them
+/// yet. Each comes with a description, and with the YAML that the completion adds as its declaration.
+///
+/// These are the objects that exist in the swarm, which become `external`. If there are none and nothing is declared, a
+/// conventional name gives the user a start.
 fn undeclared(
     context: &CompletionInputs,
     section: &str,
@@ -68,6 +71,7 @@ fn undeclared(
     let existing: Vec<&String> = match (section, context.cluster) {
         ("networks", Some(cluster)) => {
             let names = cluster.networks.iter().flatten().map(|it| &it.name.value);
+            // A service cannot join the network of the routing mesh.
             names.filter(|it| *it != "ingress").collect()
         }
         ("secrets", Some(cluster)) => {
@@ -93,9 +97,10 @@ fn undeclared(
         "volumes" => found.push(("data".to_owned(), "also declares it", plain())),
         "secrets" => {
             // Name them after the first two passwords that the image can read from a file.
-            let read = context.image().map(image::file_variables).unwrap_or_default().into_iter();
+            let variables =
+                context.image().map(image::file_variables).unwrap_or_default().into_iter();
             let words =
-                read.map(|(name, _)| name.to_lowercase()).filter(|it| it.contains("password"));
+                variables.map(|(name, _)| name.to_lowercase()).filter(|it| it.contains("password"));
             let what = "also declares it; create it with `docker secret create`";
             found.extend(words.take(2).map(|it| (it, what, external())));
         }

@@ -30,7 +30,9 @@ pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     }
 }
 
-/// Offers constraints such as `node.role == manager`, with `sign` as their operator.
+/// Offers placement constraints such as `node.role == manager`, with `sign` as their operator, `==` or `!=`.
+///
+/// Labels, host names and platforms come from the nodes of the `cluster`, so only values that exist are offered.
 fn constraints(cluster: Option<&Cluster>, sign: &str) -> Vec<CompletionCandidate> {
     let condition = |key: &str, value: &str| condition(cluster, key, sign, value);
     let mut found = vec![condition("node.role", "manager"), condition("node.role", "worker")];

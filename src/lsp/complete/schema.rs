@@ -18,15 +18,16 @@ use crate::rules;
 const FILES: &[&str] =
     &["nodes", "stacks.*.files.*", "stacks.*.env-files.*", "stacks.*.rewritten-by"];
 
-/// Offers completions in an inventory.
+/// Offers keys and values in an inventory, the `nodes.yml` that lists the nodes of a swarm. They come from its JSON
+/// schema. Under `nodes`, where the user chooses the keys, it also offers a template for a whole node.
 pub(super) fn inventory(root: &Node, place: &CursorContext) -> Vec<CompletionCandidate> {
     // The key at the cursor does not count as present.
     let map = trees::at(root, &place.path).and_then(Node::as_map);
-    let others = map.into_iter().flat_map(|it| &it.entries);
-    let others = others.filter(|entry| {
+    let other_entries = map.into_iter().flat_map(|it| &it.entries);
+    let other_entries = other_entries.filter(|entry| {
         entry.key.span.end() < place.typed.start || entry.key.span.start() > place.typed.end
     });
-    let present: Vec<String> = others.map(|it| it.key.text.clone()).collect();
+    let present: Vec<String> = other_entries.map(|it| it.key.text.clone()).collect();
 
     let mut found = Vec::new();
     if matches(&place.path, "nodes") && place.slot == ExpectedElement::Key && !place.flow {
@@ -66,7 +67,8 @@ fn yaml(value: &Value, flow: bool) -> String {
     }
 }
 
-/// Offers completions in a settings file.
+/// Offers table headers, keys and values in the settings file, `swarm-plan.toml`. Most come from its JSON schema. Paths
+/// come from the disk, starting at `folder`.
 pub(super) fn settings(
     document: &OpenDocument,
     place: &CursorContext,
@@ -74,6 +76,7 @@ pub(super) fn settings(
 ) -> Vec<CompletionCandidate> {
     let text = &document.text;
     let typed = text.get(place.typed.clone()).unwrap_or_default();
+    // TOML needs quotes around a string. Add them unless the user has typed the first.
     let quoted = |item: CompletionCandidate| {
         let insert = if place.quoted { item.insert } else { format!("\"{}\"", item.insert) };
         CompletionCandidate { insert, ..item }
@@ -101,6 +104,7 @@ pub(super) fn settings(
         return headers(root, text, place);
     }
 
+    // `flow` means that the cursor is in an inline table, to which the keys on other lines don't belong.
     let present = if place.flow { Vec::new() } else { toml::present(text, place.typed.start) };
     let is_top = place.path.is_empty() && !place.flow;
     subschemas
@@ -167,7 +171,8 @@ fn headers(root: &Value, text: &str, place: &CursorContext) -> Vec<CompletionCan
     properties.filter_map(header).collect()
 }
 
-/// Offers the keys of `schema` that are not `present`, each with a snippet for its value.
+/// Offers the keys of a JSON `schema` that are not yet `present` in the file. `root` is the whole schema, for resolving
+/// references. `snippet` builds the text to insert from a key's name and the schema of its value.
 fn keys(
     root: &Value,
     schema: &Value,
@@ -184,19 +189,19 @@ fn keys(
     // A table with `propertyNames` maps rule ids to levels. The rules themselves supply its keys and their
     // summaries.
     if schema.get("propertyNames").is_some() {
-        let all = rules::BUILT_IN.iter();
-        let all = all.filter(|it| !present.iter().any(|own| own == it.id));
+        let all_rules = rules::BUILT_IN.iter();
+        let all_rules = all_rules.filter(|it| !present.iter().any(|name| name == it.id));
         let level = &schema["additionalProperties"];
-        return all.map(|it| key(it.id, level).detail(it.summary).rule(it.id)).collect();
+        return all_rules.map(|it| key(it.id, level).detail(it.summary).rule(it.id)).collect();
     }
 
     let properties = schema.get("properties").and_then(Value::as_object).into_iter().flatten();
-    let others = properties.filter(|(name, _)| !present.contains(name));
+    let missing = properties.filter(|(name, _)| !present.contains(name));
     let item = |(name, value): (&String, &Value)| {
         let description = value.get("description").and_then(Value::as_str);
         key(name, value).detail(description.unwrap_or_default())
     };
-    others.map(item).collect()
+    missing.map(item).collect()
 }
 
 fn word(text: &str) -> CompletionCandidate {

@@ -78,16 +78,20 @@ const MOUNTED: &[&str] = &["services.*.volumes.*", "services.*.volumes.*.source"
 /// The maximum number of files to offer.
 const MAX_FILES: usize = 200;
 
-/// Offers paths, common values, or what the schema allows for the key at the cursor.
+/// Offers plain values for the key at the cursor in a stack file. The first source that applies wins: paths for a key
+/// that names a file, the common values in `WORDS`, or what the schema allows.
 pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     if FILES.iter().any(|it| context.is_at(it)) {
         return files(&context.folder, context.typed(), "./");
     }
 
-    let written = context.typed();
-    let is_path = ["./", "../"].iter().any(|it| written.starts_with(it)) && !written.contains(':');
+    // A mount can start with the name of a volume, so it only gets paths once `./` or `../` is typed, and only before
+    // the colon that ends its source.
+    let typed_text = context.typed();
+    let is_path =
+        ["./", "../"].iter().any(|it| typed_text.starts_with(it)) && !typed_text.contains(':');
     if is_path && MOUNTED.iter().any(|it| context.is_at(it)) {
-        return files(&context.folder, written, "./");
+        return files(&context.folder, typed_text, "./");
     }
 
     if let Some((_, words)) = WORDS.iter().find(|(pattern, _)| context.is_at(pattern)) {
@@ -122,8 +126,8 @@ fn word(text: &str) -> CompletionCandidate {
     CompletionCandidate::word(text).of_kind(CompletionItemKind::EnumMember)
 }
 
-/// Offers the entries of the directory in `typed`, directories first. `start` is prepended if
-/// `typed` has no directory.
+/// Completes a path: offers the entries of the directory that is `typed` so far, relative to `folder`, with directories
+/// first. Each candidate is the whole path. `start`, such as `./`, is prepended if `typed` has no directory.
 pub(super) fn files(folder: &Path, typed: &str, start: &str) -> Vec<CompletionCandidate> {
     let (directory, start) = match typed.rfind('/') {
         Some(0) => ("/", "/"),

@@ -119,7 +119,9 @@ fn ports(text: &str) -> Option<String> {
     Some(description)
 }
 
-/// Describes a well-known image: its data, ports, end of support, and variables that name files.
+/// Returns the hover text for an image such as `postgres:16`: where it stores its data, its ports, the end of its
+/// support, and the variables such as `POSTGRES_PASSWORD_FILE` with which it reads secrets. Returns `None` if nothing
+/// is known about it.
 fn image_text(text: &str) -> Option<String> {
     let mut description = Vec::new();
     if let Some(known) = image::recognize_image(text) {

@@ -63,7 +63,10 @@ fn use_at(target: &NodeAtOffset, offset: usize) -> Option<(VariableUse, Span)> {
     Some((own, span))
 }
 
-/// Says which value a variable has, and from where. A value that may be a secret stays hidden.
+/// Returns the hover text for a variable such as `${TAG}` in the file at `path`: its value, where that comes from, and
+/// any default.
+///
+/// A value is hidden if it looks like a secret, or if any stack that uses the file masks it.
 fn describe(server: &mut Server, path: &Path, used: &VariableUse) -> String {
     let files = server.files();
     let jobs = server.projects.stacks_of(path, &files);

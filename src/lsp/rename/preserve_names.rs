@@ -54,8 +54,9 @@ impl<'t> Use<'t> {
 }
 
 impl Rename<'_> {
-    /// Adds `name:` to an external object, a volume, or an object whose full name something uses, such as a label of
-    /// Traefik or another stack. Fails with advice if that is not possible.
+    /// Keeps the name that a renamed network, volume, secret or config has in the swarm, by adding `name:` to it. That
+    /// is needed for an external object, a volume, or an object whose full name something uses, such as a label of
+    /// Traefik or another stack. Fails with advice if it is not possible.
     ///
     /// Docker derives an object's name from its key. Renaming the volume `data` of the stack `shop` would deploy a
     /// new, empty volume, unless it gets `name: shop_data`.
@@ -74,6 +75,7 @@ impl Rename<'_> {
             )
         };
 
+        // Collect the texts that could mention the full name: the inputs of these stacks, and all other stack files.
         let files = server.files();
         let mut texts = self.texts(server);
         let stacks = server.projects.all(&self.symbol.path, &files);
@@ -129,11 +131,13 @@ impl Rename<'_> {
         }
     }
 
-    /// Adds `target:` to the uses of a secret or config that have none, unless each service learns the new path from
-    /// a variable and nothing else has the old one. Fails with advice if that is not possible.
+    /// Keeps the file of a renamed secret or config at its path in the container, by adding `target:` to the uses that
+    /// have none. Fails with advice if that is not possible.
     ///
     /// By default, the secret `db` is mounted at `/run/secrets/db`, so renaming it moves the file. A service with
     /// `PASSWORD_FILE: /run/secrets/db` can follow, but a program with a built-in path would lose its secret.
+    ///
+    /// The file may therefore only move if each service learns the path from a variable, and nothing else mentions it.
     pub(super) fn keep_paths(&mut self, server: &Server) -> Result<(), String> {
         let kind = self.symbol.kind;
         let section = match kind.section() {
@@ -149,7 +153,8 @@ impl Rename<'_> {
         let all_get_path_from_variable =
             kind == SymbolCategory::Secret && uses.iter().all(|it| it.is_told(&path));
 
-        // The path may change only if the edits cover every mention of it.
+        // The rename has already edited the name in values such as `/run/secrets/db`. Separate those edits from the
+        // others, to see whether they cover every mention of the path.
         let mut without_paths = self.edits.clone();
         without_paths.retain(|(file, start, _), _| {
             !trees.iter().any(|it| it.path == *file && it.text[..*start].ends_with(SECRETS))

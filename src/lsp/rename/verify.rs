@@ -11,12 +11,14 @@ use crate::lsp::symbols::{SECRETS, SymbolCategory};
 use crate::rules::framework::diagnostic::Severity;
 
 impl Rename<'_> {
-    /// Returns warnings about the next deploy. Fails with the reason if a stack gets a new error, if its specs change in
-    /// more than the name, or if data would be damaged.
+    /// Checks a rename by analyzing each affected stack before and after its edits.
+    ///
+    /// Fails with the reason if a stack gets a new error, if its specs change in more than the name, or if data would
+    /// be damaged. Otherwise returns warnings about the next deploy, such as the services that will restart.
     pub(super) fn verify(&self, server: &Server) -> Result<Vec<String>, String> {
-        let trees = [server.files(), self.applied(server.files())];
+        let file_versions = [server.files(), self.applied(server.files())];
         let workspaces =
-            trees.each_ref().map(|it| server.projects.workspace(it, &server.environment));
+            file_versions.each_ref().map(|it| server.projects.workspace(it, &server.environment));
 
         let mut warnings = Vec::new();
         for job in &self.jobs {
@@ -29,6 +31,7 @@ impl Rename<'_> {
 
             self.require_same_deploy(&before, &after, &job.deploy.label())?;
 
+            // Docker does not rename a service. It creates a new one, and the old one can keep running.
             if self.symbol.kind == SymbolCategory::Service {
                 let [old, new] = &workspaces;
                 warnings.extend(effects::left_running(deploy.with_unknown_variables(), old, new)?);
@@ -48,13 +51,16 @@ impl Rename<'_> {
         after: &Analysis,
         label: &str,
     ) -> Result<(), String> {
-        let count = |of: &Analysis, rule: &str| errors(of).filter(|it| *it == rule).count();
+        // Compare the numbers of errors by rule, because the rename changes their messages and positions.
+        let count =
+            |analysis: &Analysis, rule: &str| errors(analysis).filter(|it| *it == rule).count();
         if let Some(rule) = errors(after).find(|it| count(after, it) > count(before, it)) {
             return Err(format!(
                 "the stack {label} would get the error `{rule}`, so nothing is renamed"
             ));
         }
 
+        // `verdict` returns Docker's first error. The specs are only compared if Docker accepted the stack before.
         let is_accepted = |it: &Analysis| verdict(&it.stack.problems).is_none();
         let deploys_the_same = || {
             is_accepted(after)
