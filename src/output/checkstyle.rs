@@ -20,7 +20,9 @@ pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Resul
         for (name, findings) in xml::by_file(report, &stacks) {
             let file = writer.create_element("file").with_attribute(("name", &*fit(&name)));
             file.write_inner_content(|writer| {
-                findings.into_iter().try_for_each(|(stack, finding)| error(writer, stack, finding))
+                findings
+                    .into_iter()
+                    .try_for_each(|(stack, finding)| write_error_element(writer, stack, finding))
             })?;
         }
         Ok(())
@@ -28,8 +30,9 @@ pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Resul
     writeln!(out)
 }
 
-/// Writes the element for one finding.
-fn error(
+/// Writes the `<error>` element for one finding. Checkstyle's format uses that name at every severity, and has no field
+/// for help, so the help is appended to the message.
+fn write_error_element(
     writer: &mut Writer<impl io::Write>,
     stack: &StackDiagnostics,
     finding: &Diagnostic,

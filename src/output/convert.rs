@@ -165,7 +165,9 @@ impl ConversionReport<'_> {
         Ok(())
     }
 
-    /// Writes each message of a kind once, with all its places.
+    /// Writes the notes of one `kind` about the conversion of a Compose project, each after a colored `label`.
+    ///
+    /// Notes with the same message and the same `choices` for the user are printed once, with all their places.
     fn write_notes(
         &self,
         out: &mut dyn WriteColor,
@@ -191,6 +193,7 @@ impl ConversionReport<'_> {
             )?;
             self.write_places(out, &notes)?;
             for action in help_lines(choices) {
+                // The prefix is 8 columns wide, and later lines are aligned with its end.
                 writeln!(out, "  help: {}", wrap_to(&escape_control_chars(action), 8, 8, width))?;
             }
         }

@@ -27,8 +27,11 @@ struct LineSpan {
     range: Range<usize>,
 }
 
-/// Returns the lines on which the indexed spans in `places` start, in order and at most `max_width`
-/// columns wide. All spans must be in `source`, and `hidden` must be sorted.
+/// Returns the source lines that a finding quotes: those on which its spans start, in order, at most `max_width`
+/// columns wide, and with stars in place of the `hidden` secrets.
+///
+/// Each of the `places` has an index, by which the caller finds its label again. All spans must be in `source`, and
+/// `hidden` must be sorted.
 pub(super) fn lines(
     source: &Source,
     places: &[(usize, Span)],
@@ -38,6 +41,7 @@ pub(super) fn lines(
     let line_spans = places.iter().map(|(index, span)| {
         let line = source.line_of(span.start());
         let range = source.line_range(line);
+        // Cut the span off at the end of its first line, on character boundaries.
         let start = floor(&source.text, span.start().clamp(range.start, range.end));
         let end = floor(&source.text, span.end().clamp(start, range.end));
         LineSpan { index: *index, line, range: start..end }
@@ -65,10 +69,14 @@ fn overlapping<'a>(spans: &'a [Span], range: &Range<usize>) -> &'a [Span] {
     &from_first[..from_first.partition_point(|span| span.start() < range.end)]
 }
 
-/// Prepares the line that contains all spans in `shown`: cuts it around the first, and puts stars for what is `hidden`.
-fn line(source: &Source, shown: &[LineSpan], hidden: &[Span], max_width: usize) -> ExcerptLine {
-    let whole = source.line_range(shown[0].line);
-    let cut = window(&source.text, &whole, shown[0].range.start, max_width);
+/// Prepares one source line for printing: cuts it to `max_width` around the first of its `spans`, and puts stars for
+/// the `hidden` secrets.
+///
+/// Cutting, and escaping tabs and control characters, move the text. The result therefore has the new range of each
+/// span, for its underline.
+fn line(source: &Source, spans: &[LineSpan], hidden: &[Span], max_width: usize) -> ExcerptLine {
+    let whole = source.line_range(spans[0].line);
+    let cut = window(&source.text, &whole, spans[0].range.start, max_width);
     let hidden = overlapping(hidden, &cut);
 
     let mut text = String::new();
@@ -76,24 +84,24 @@ fn line(source: &Source, shown: &[LineSpan], hidden: &[Span], max_width: usize) 
         text.push('…');
     }
     // Maps the byte offset of each character in the source to its offset in `text`.
-    let mut marks: Vec<(usize, usize)> = vec![(cut.start, text.len())];
+    let mut offsets: Vec<(usize, usize)> = vec![(cut.start, text.len())];
     for (at, c) in source.text[cut.clone()].char_indices() {
         let at = cut.start + at;
         let is_hidden = hidden.iter().any(|it| it.range().contains(&at));
         push(&mut text, if is_hidden { '*' } else { c });
-        marks.push((at + c.len_utf8(), text.len()));
+        offsets.push((at + c.len_utf8(), text.len()));
     }
     if cut.end < whole.end {
         text.push('…');
     }
 
     let offset = |at: usize| {
-        let next = marks.partition_point(|(in_source, _)| *in_source <= at);
-        let (_, in_text) = marks[next.saturating_sub(1)];
+        let next = offsets.partition_point(|(in_source, _)| *in_source <= at);
+        let (_, in_text) = offsets[next.saturating_sub(1)];
         in_text
     };
-    let places = shown.iter().map(|it| (it.index, offset(it.range.start)..offset(it.range.end)));
-    ExcerptLine { number: shown[0].line + 1, places: places.collect(), text }
+    let places = spans.iter().map(|it| (it.index, offset(it.range.start)..offset(it.range.end)));
+    ExcerptLine { number: spans[0].line + 1, places: places.collect(), text }
 }
 
 /// Returns the byte range to show of a line: all of it if it fits, otherwise the part around `at`.

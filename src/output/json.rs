@@ -252,7 +252,10 @@ fn fix<'a>(sources: &'a Sources, diagnostic: &'a Diagnostic) -> Option<Fix<'a>> 
     Some(Fix { title: fix.title(), safe: fix.safety == Safety::Safe, edits: edits.collect() })
 }
 
-/// Converts a finding to its JSON form. Some fields are only known with a `mark`.
+/// Converts a finding to its form in `check --format json`. `key` is its YAML path, such as `services.web.image`.
+///
+/// `mark` has the facts that a `Diagnostic` lacks, such as what the finding stops and which stacks have it. Without it,
+/// those fields are `None`.
 fn finding<'a>(
     stack: &StackDiagnostics<'a>,
     diagnostic: &'a Diagnostic,

@@ -127,17 +127,20 @@ fn leading_key_length(text: &[u8]) -> Option<usize> {
 }
 
 impl Outline {
-    /// Finds the key of each line, and the line of the key that encloses it.
+    /// Finds the YAML key on each line, and the line of the key that encloses it, so that a finding can be given a path
+    /// such as `services.web.image`.
+    ///
+    /// It only looks at the indentation, so it also works for a file that does not parse.
     fn of(source: &Source) -> Self {
         let mut lines = vec![Line::default(); source.lines()];
         // The indentation and line of each enclosing key.
-        let mut open: Vec<(usize, usize)> = Vec::new();
-        for (at, line) in lines.iter_mut().enumerate() {
-            let range = source.line_range(at);
+        let mut enclosing_keys: Vec<(usize, usize)> = Vec::new();
+        for (line_number, line) in lines.iter_mut().enumerate() {
+            let range = source.line_range(line_number);
             let text = &source.text[range.clone()];
             let body = text.trim_start_matches([' ', '-']);
             if body.is_empty() || body.starts_with('#') {
-                line.above = open.last().map(|(_, parent)| *parent);
+                line.above = enclosing_keys.last().map(|(_, parent)| *parent);
                 continue;
             }
 
@@ -146,15 +149,15 @@ impl Outline {
             let spaces = text.len() - text.trim_start_matches(' ').len();
             let is_item = text[spaces..].starts_with("- ");
             let depth = if is_item { spaces + 1 } else { indent };
-            while open.last().is_some_and(|(key_indent, _)| *key_indent >= depth) {
-                open.pop();
+            while enclosing_keys.last().is_some_and(|(key_indent, _)| *key_indent >= depth) {
+                enclosing_keys.pop();
             }
-            line.above = open.last().map(|(_, parent)| *parent);
+            line.above = enclosing_keys.last().map(|(_, parent)| *parent);
 
             if let Some(key) = key(body) {
                 let from = range.start + indent + key.start;
                 line.key = from..from + key.len();
-                open.push((indent, at));
+                enclosing_keys.push((indent, line_number));
             }
         }
         Self { lines }

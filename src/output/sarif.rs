@@ -64,11 +64,15 @@ const ROOT: &str = "%SRCROOT%";
 /// The tag that marks a rule as a security rule in code scanning.
 const SECURITY: &str = "security";
 
-/// Describes a rule, with its page as the help. Rules about secrets and security also get a score.
+/// Returns SARIF's description of a rule, with its page of the manual as the help.
+///
+/// GitHub ranks a security alert by the `security-severity` of its rule, and shows 8.0 as high and 5.0 as medium. Rules
+/// about secrets and security get that score, and the tag that it requires.
 fn rule(id: &str) -> Value {
     let Some(rule) = rules::lookup(id) else { return json!({ "id": id }) };
 
     let page = rule.readable_page();
+    // The introduction is the text before the first heading.
     let introduction = page.split("\n\n## ").next().unwrap_or(&page).trim().replace('\n', " ");
 
     let mut properties = json!({

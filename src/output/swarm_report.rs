@@ -170,28 +170,31 @@ impl<T> Swarms<T> {
         write!(out, "{}", not_checked::markdown(&conclusion.gaps, conclusion.main_limit.as_deref()))
     }
 
-    /// Returns the findings of the report: those of the rejected stacks, and then those that `of_swarm` returns. Unless
-    /// it `shows_all`, a rejected stack gets only its first error.
+    /// Returns the finding blocks for a report on one or more swarms, merged by remedy. The errors of the stacks that
+    /// Docker rejects come first. They are followed by what `of_swarm` returns for each swarm, the most severe first.
+    ///
+    /// Unless the report `shows_all`, a rejected stack gets only its first error, and Docker's messages are not quoted.
     pub(super) fn findings(
         &self,
         shows_all: bool,
         of_swarm: impl Fn(&T) -> Vec<FindingBlock>,
     ) -> Vec<FindingBlock> {
-        let most = if shows_all { usize::MAX } else { 1 };
-        let rejected = self.rejections().flat_map(|it| it.errors.iter().take(most).cloned());
+        let max_errors = if shows_all { usize::MAX } else { 1 };
+        let rejected = self.rejections().flat_map(|it| it.errors.iter().take(max_errors).cloned());
 
-        let mut others = Vec::new();
+        let mut swarm_blocks = Vec::new();
         for (name, content) in self.named() {
             for mut block in of_swarm(content) {
+                // Without a file name, only this prefix says which swarm is meant.
                 if block.locations.is_empty() && self.are_several() {
                     block.message = format!("{name}: {}", block.message);
                 }
-                others.push(block);
+                swarm_blocks.push(block);
             }
         }
-        others.sort_by_key(|it| std::cmp::Reverse(it.severity));
+        swarm_blocks.sort_by_key(|it| std::cmp::Reverse(it.severity));
 
-        let blocks = rejected.chain(others).map(|mut block| {
+        let blocks = rejected.chain(swarm_blocks).map(|mut block| {
             if !shows_all {
                 block.notes.retain(|it| !block.docker_notes.contains(it));
             }

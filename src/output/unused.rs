@@ -149,7 +149,11 @@ impl UnusedReport<'_> {
         self.human_for(SwarmSelection::DEFAULT, None, width, out)
     }
 
-    /// Like [`Self::human`], with commands that reach `swarm`. `kept` comes from [`Self::kept_for_reverts`].
+    /// Writes the report of `unused` for a terminal: how many configs, secrets and networks nothing uses, the commands
+    /// that remove them from `swarm`, and how to find unused volumes.
+    ///
+    /// `kept` is the clause from [`Self::kept_for_reverts`], about objects that are not listed because the revert of a
+    /// failing service might need them.
     pub(crate) fn human_for(
         &self,
         swarm: &SwarmSelection,
@@ -164,6 +168,7 @@ impl UnusedReport<'_> {
             if let Some(kept) = kept {
                 page.verdict(status, kept)?;
             } else {
+                // Claim nothing about a kind of object whose list the manager did not show.
                 let seen: Vec<_> =
                     KINDS.into_iter().map(list).filter(|it| !self.unknown.contains(it)).collect();
                 page.verdict(status, &format!("no unused {}", join_abbreviated_with_or(&seen)))?;

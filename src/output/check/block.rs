@@ -11,14 +11,19 @@ use crate::rules::framework::finding::{NoteRole, TrackedFinding};
 use crate::rules::framework::rule::FailureScope;
 
 impl ListedFinding<'_> {
-    /// Returns the finding with the notes that the report shows.
+    /// Converts the finding to a printable block, and decides by the role of each note whether and where it appears.
+    ///
+    /// A report prints each of the block's `notes` only under the first finding that has it, but repeats
+    /// `pinned_notes`. Docker's own error is quoted only with `-v`. A note that suggests an ignore comment becomes a
+    /// hint with its location, and only if the finding fails this command or CI, or with `-v`.
     pub(super) fn block(self, report: &CheckReport) -> FindingBlock {
         let facts = &self.mark.facts;
         let finding = self.masked();
         let mut block = self.mention_at(finding.span);
         block.help = finding.help_lines().map(HelpLine::new).collect();
 
-        // The usual note says what Docker will do, which is no longer certain once the error is lowered.
+        // Docker would reject the file, but the finding is no error, because the deploy might pass Docker something
+        // else. The usual notes say what Docker will do, so a more careful one replaces them.
         let is_doubted_rejection = self.is_doubted_rejection();
         if is_doubted_rejection {
             block.notes.push("Docker would reject the stack as it is written.".to_owned());

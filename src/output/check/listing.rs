@@ -52,7 +52,7 @@ impl<'a> Listing<'a> {
         let groups =
             group(wanted.map(|(index, it)| ((options.shows_all.then_some(index), key(it)), it)));
 
-        let (shown, omitted) = select(groups, report);
+        let (shown, omitted) = split_shown_from_counted(groups, report);
 
         let mut blocks = in_parallel(shown, |(first, rest): FindingGroup<'a>| {
             (block_of_group(first, &rest, report), first)
@@ -105,15 +105,16 @@ impl<'a> Listing<'a> {
     }
 }
 
-/// Divides the groups into those that get a block, and those that are only counted. Both keep their order.
+/// Divides groups of similar findings into those that are printed, and those that are only counted, so that a large
+/// repository doesn't flood the terminal. Both lists keep their order.
 ///
-/// An overview of all stacks has `MAX_BLOCKS` blocks, and beyond that the first error of each rule. Any other report
-/// only limits the blocks of each rule and severity.
-fn select<'a>(
+/// A report on all findings of the selected stacks, down to warnings, is an overview. It prints `MAX_BLOCKS` groups,
+/// and beyond that the first error of each rule. Any other report only limits the groups of each rule and severity.
+fn split_shown_from_counted<'a>(
     groups: Vec<FindingGroup<'a>>,
     report: &CheckReport,
 ) -> (Vec<FindingGroup<'a>>, Vec<FindingGroup<'a>>) {
-    // A report leaves findings out only if it can say how to see them.
+    // Leave findings out only if the report can suggest a command that shows them. `again` has its arguments.
     let options = report.options;
     if options.again.is_none() || options.shows_all {
         return (groups, Vec::new());

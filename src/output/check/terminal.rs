@@ -11,7 +11,8 @@ use crate::output::summary::{CheckSummary, finding_counts, suggested_commands};
 use crate::output::text::{prose_width, wrap_to};
 use crate::output::{escape_control_chars, not_checked};
 
-/// Writes the whole report.
+/// Writes the report of `check` for a terminal: the findings, the optional tables, the closing sentences, and the
+/// verdict as the last line.
 pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {
     let options = report.options;
     let listing = Listing::of(report);
@@ -28,6 +29,8 @@ pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Resul
     }
 
     let CheckSummary { status, verdict, sentences } = CheckSummary::of(report);
+    // `column` is where the text starts. Later lines are indented by two spaces, the width of the status symbol and its
+    // space.
     let wrap = |text: &str, column| {
         wrap_to(&escape_control_chars(text), column, 2, prose_width(options.width))
     };

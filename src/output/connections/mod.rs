@@ -242,8 +242,11 @@ const PROXIES: [Router; 2] = [
 ];
 
 impl Router {
-    /// Returns the routes to the services of a stack and to their `callers` in other stacks. If the stack
-    /// runs the proxy, returns the routes to all stacks for which `has_own_table` does not hold.
+    /// Returns the public routes of this kind of proxy, Traefik or Caddy, that an outage in the stack `own` can affect.
+    ///
+    /// These are the routes to its services, and to the `callers` in other stacks that connect to them. If `own` runs
+    /// the only such proxy, the routes to all other stacks depend on it too. Those for which `has_own_table` holds are
+    /// then skipped, because the report collects their routes separately.
     fn routes(
         &self,
         own: &CallingStack,

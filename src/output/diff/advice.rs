@@ -42,8 +42,11 @@ impl fmt::Display for RejectionAdvice {
     }
 }
 
-/// Returns how to avoid the refusal of a change, or `None` if no fix is known. `message` is Docker's
-/// error, with secrets masked.
+/// Returns how to keep Swarm from rejecting the change of one object, or `None` if no fix is known. `message` is
+/// Docker's error, with secrets masked.
+///
+/// The known causes are a port that another service still publishes, a missing external object, new content in a secret
+/// or config, a new service mode, and a renamed service.
 pub(super) fn advice(
     reviewed: &ReviewedComparison,
     change: &Change,
@@ -173,8 +176,11 @@ fn conflicts(one: &PortConfig, other: &PortConfig) -> bool {
         && (one.is_ingress() || other.is_ingress())
 }
 
-/// Starts the commands that take some ports from a service and keep its others. Docker removes all ports with
-/// the same target, protocol and mode, and only a second command can add some of them again.
+/// Returns up to two `docker service update` commands that unpublish the `ports` for which `is_freed` holds, and keep
+/// the others. The caller appends the name of the service.
+///
+/// `--publish-rm` removes all ports with the same target, protocol and mode. Freeing `80:8080` therefore also removes
+/// `81:8080`, which only a second command can add again.
 fn unpublish(
     swarm: &SwarmSelection,
     ports: &[PortConfig],

@@ -242,7 +242,11 @@ struct Volume<'a> {
 }
 
 impl<'a> DiffJson<'a> {
-    /// Builds the document of one stack, with its secrets masked.
+    /// Builds the document that `diff --format json` prints for one stack, with its secrets masked. The reports for
+    /// people take their masked values from it too.
+    ///
+    /// Later steps add the verdict to the summary, and fill in `undeclared` and `standalone_services`, which are about
+    /// the whole swarm.
     pub(super) fn of(reviewed: &ReviewedComparison<'a>, mask: &Mask) -> Self {
         let swarm = &reviewed.review.swarm;
         let diff = reviewed.diff;
@@ -264,6 +268,7 @@ impl<'a> DiffJson<'a> {
                 ..Summary::default()
             },
             steps: steps.collect(),
+            // These objects stay in the swarm, although the stack file no longer has them.
             left: (diff.left.iter())
                 .map(|it| OrphanedObject {
                     object: it.object.word(),
@@ -298,8 +303,13 @@ impl<'a> DiffJson<'a> {
         }
     }
 
-    /// Builds the document of a stack whose files Docker cannot load. No step of its deploy is done.
+    /// Builds the JSON document for a stack whose files Docker cannot load, as after a YAML syntax error. `old` names
+    /// the version that it is compared with.
+    ///
+    /// It has the same shape as any other document, so that a script needs no special case. Each stage of
+    /// `docker stack deploy` is listed as not reached, and the findings say why.
     pub(super) fn of_rejected(stack: &'a str, old: &'a str, problems: &[Problem]) -> Self {
+        // The document borrows these two fields, so their empty values must outlive this call.
         static EMPTY: LazyLock<(NotChecked, Connections)> = LazyLock::new(Default::default);
         let (not_checked, connections) = &*EMPTY;
         let steps = diff::Stage::ALL.iter().enumerate().map(|(at, stage)| Step {

@@ -94,13 +94,18 @@ struct OrphanedService<'a> {
 }
 
 impl ComparedChange {
-    /// Writes the JSON output.
+    /// Writes the output of `diff --format json`. A single stack that the user has named gets the schema `diff`.
+    /// Anything else gets the schema `diffs`, which lists the stacks.
+    ///
+    /// Both also have what belongs to no compared stack: "loose" findings, such as those about a deploy script, and the
+    /// running stacks and services that no file declares.
     pub(crate) fn write_json(&self, out: &mut dyn WriteColor) -> io::Result<()> {
         let undeclared = UndeclaredStackJson::all(&self.undeclared.stacks);
         let standalone_services: Vec<_> =
             self.undeclared.services.iter().map(String::as_str).collect();
 
         if let (JsonShape::OneStack, [only]) = (self.shape, &self.stacks[..]) {
+            // The stack's document was serialized while its analysis was still alive, so parse it to add to it.
             let mut document: Value = serde_json::from_slice(&only.document)?;
             self.add_loose_findings(&mut document)?;
             if !undeclared.is_empty() {

@@ -173,7 +173,8 @@ impl GateReport {
         self.has_edit || self.change.is_none() || self.is_incomplete || !self.shown.is_empty()
     }
 
-    /// Writes the report to the `log`, and returns it as Markdown. `checked` has all findings, and the verdict.
+    /// Writes the report of a CI job to its `log`, and returns the same report as Markdown, for a comment on the pull
+    /// request. `checked` has all findings of `check`, and the verdict of the job.
     ///
     /// The report is that of `diff`, followed by the findings of `check` that it does not already show.
     pub(crate) fn write(
@@ -184,10 +185,12 @@ impl GateReport {
         let CheckOptions { least, width, below, .. } = checked.options;
         let verdict = &checked.verdict;
         let stacks = checked.masked_stacks();
-        let findings: Vec<_> = stacks.iter().map(|it| self.other_findings(it, least)).collect();
-        let stacks = stacks.iter().zip(&findings).map(|(stack, diagnostics)| {
+        let other_findings: Vec<_> =
+            stacks.iter().map(|it| self.other_findings(it, least)).collect();
+        let stacks = stacks.iter().zip(&other_findings).map(|(stack, diagnostics)| {
             ReportedStack::of_findings(StackDiagnostics { diagnostics, ..*stack }, None)
         });
+        // Wrap the other findings in a report of their own, to reuse the printers of `check`.
         let other_findings_report = CheckReport::of_findings(
             stacks.collect(),
             CheckOptions { again: None, ..checked.options },
@@ -213,12 +216,13 @@ impl GateReport {
         let mut printer = Printer::new(view, log);
         printer.body(&report)?;
 
-        let severities = findings.iter().flatten().map(|it| it.severity);
+        let severities = other_findings.iter().flatten().map(|it| it.severity);
         if severities.clone().next().is_some() {
             let title = format!("Other findings: {}", finding_counts(severities));
             let out = printer.paragraph()?;
             writeln!(out, "{title}")?;
             ReportFormat::Short.print(&other_findings_report, out)?;
+            // Collapse the list in the comment, unless one of its findings counts in the verdict.
             let is_folded = change.listed_elsewhere.is_empty();
             check::markdown::add_findings(
                 &other_findings_report,

@@ -55,7 +55,10 @@ impl PlanData {
 }
 
 impl DiffReport<'_> {
-    /// Writes the page.
+    /// Writes the report of `diff` as one HTML page, with its styles and scripts inline.
+    ///
+    /// The changes are plain HTML. If the nodes are known, the plans are embedded as JSON, from which a script draws
+    /// them.
     pub(super) fn write_page(&self, out: &mut dyn WriteColor) -> io::Result<()> {
         // Unchanged stacks are left out of the title and the plans, unless there is only one stack.
         let changed = self.stacks.iter().filter(|it| !it.rows.is_empty() || self.stacks.len() == 1);
@@ -71,10 +74,11 @@ impl DiffReport<'_> {
         )?;
 
         let plans = self.stacks.iter().filter(|it| !it.rows.is_empty() || self.stacks.len() == 1);
+        // `PlanData` has already escaped its JSON for a `script` element.
         let plans: Vec<_> =
             plans.flat_map(|it| &it.details.plan).map(|PlanData(it)| it.as_str()).collect();
         let mut main = String::new();
-        self.fill(!plans.is_empty(), &mut main).map_err(io::Error::other)?;
+        self.write_main_element(!plans.is_empty(), &mut main).map_err(io::Error::other)?;
         write!(out, "{main}{}", not_checked::folded_html(&self.all_gaps))?;
 
         if !plans.is_empty() {
@@ -88,8 +92,11 @@ impl DiffReport<'_> {
         writeln!(out, "</body>\n</html>")
     }
 
-    /// Writes the `main` element.
-    fn fill(&self, has_plan: bool, page: &mut String) -> fmt::Result {
+    /// Writes the `main` element: the verdict, the changes, the findings, the closing sentences, and the optional
+    /// listings. With `has_plan`, it also leaves an empty element in which the script draws the plans.
+    ///
+    /// All text must be escaped, with `shown`, or with `prose` if backticks in it mark code.
+    fn write_main_element(&self, has_plan: bool, page: &mut String) -> fmt::Result {
         writeln!(page, "<main class=\"changes\">")?;
         self.banner(page)?;
         self.sections.iter().try_for_each(|it| section(it, page))?;

@@ -25,10 +25,12 @@ pub(super) const TITLE: &str = "No longer in the stack file, but Docker will not
 /// The order in which the kinds are listed.
 const KINDS: [Object; 3] = [Object::Network, Object::Secret, Object::Config];
 
-/// Groups the objects that stay in the swarm, sorted by kind. Services get a finding or a row instead.
+/// Groups the networks, secrets, configs and volumes that stay in the swarm although the stack no longer has them.
+/// `docker stack deploy` never removes these. Leftover services get a finding or a row instead.
 ///
-/// Each group becomes one sentence. Objects share one if they have the same kind and the same users, and either all
-/// or none of them have former users. Volumes come last, in one group without an `object`.
+/// Each group becomes one sentence. Objects share one if they have the same kind, the same services still use them, and
+/// either all or none of them have former users. Groups are sorted by kind. Volumes come last, in one group without an
+/// `object`.
 pub(super) fn groups(diff: &Diff, swarm: &SwarmSelection) -> Vec<OrphanGroup> {
     let mut groups: Vec<OrphanGroup> = Vec::new();
     for leftover in diff.left.iter().filter(|it| it.object != Object::Service) {

@@ -16,7 +16,11 @@ pub(super) fn is_saved_as_hash(path: &str, value: &Value) -> bool {
 /// The depth from which nested values are shown as JSON.
 const MAX_DEPTH: usize = 4;
 
-/// Formats a value without a unit. Ports, mounts and the like are recognized by their keys in the Engine API.
+/// Formats a value of a spec on one line, if it is no size, duration or other quantity. `depth` is its nesting level.
+/// From `MAX_DEPTH` on, lists and unknown objects are printed as JSON.
+///
+/// Ports, mounts and the like are recognized by their keys in the Engine API, and are reduced to the part that the name
+/// of the field doesn't already give.
 fn plain(value: &Value, depth: usize) -> String {
     match value {
         Value::Null => "null".to_owned(),
@@ -31,17 +35,21 @@ fn plain(value: &Value, depth: usize) -> String {
             format!("[{}]", items.join(", "))
         }
         Value::Object(map) if map.is_empty() => "{}".to_owned(),
+        // A published port.
         Value::Object(map) if map.contains_key("TargetPort") => {
             let mode = map.get("PublishMode").and_then(Value::as_str);
             mode.unwrap_or("ingress").to_owned()
         }
         Value::Object(map) if map.contains_key("Target") && map.contains_key("Type") => mount(map),
+        // A placement preference.
         Value::Object(map) if map.contains_key("Spread") => {
             format!("spread over {}", plain(&map["Spread"]["SpreadDescriptor"], depth + 1))
         }
+        // A number of generic resources, such as GPUs.
         Value::Object(map) if map.contains_key("DiscreteResourceSpec") => {
             map["DiscreteResourceSpec"]["Value"].as_i64().unwrap_or(0).to_string()
         }
+        // A reference to a secret or config.
         Value::Object(map) if map.contains_key("File") => {
             let name = map.get("SecretName").or(map.get("ConfigName")).and_then(Value::as_str);
             name.unwrap_or_default().to_owned()

@@ -82,7 +82,8 @@ impl Context {
         !self.begins && self.with.is_empty() && self.key.is_none() && self.below.is_none()
     }
 
-    /// Returns whether the match at `range` meets the conditions.
+    /// Whether the text at `range`, which matches a known error message, really is that error. `words` are the values
+    /// of the message's placeholders.
     ///
     /// Other programs print some of Docker's words too. So an entry can require that the match `begins` a message, or
     /// that its lines have one of the texts in `with`. It can also exclude texts (`without`), and restrict the
@@ -95,6 +96,7 @@ impl Context {
     ) -> bool {
         let lines = input.lines(range);
         let before = &input.text[lines.start..range.start];
+        // `PREFIX` matches what can precede a message, such as "Error response from daemon: ".
         let has_required_context = (!self.begins && self.with.is_empty())
             || (self.begins && PREFIX.as_ref().is_some_and(|it| it.is_match(before)))
             || self.with.iter().any(|it| input.text[lines.clone()].contains(it));

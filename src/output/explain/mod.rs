@@ -155,24 +155,28 @@ struct Located {
 }
 
 impl Entry {
-    /// Adds its messages in the input to those that earlier entries have `found`.
+    /// Searches the user's pasted `input` for this known error message, and adds each occurrence with its explanation
+    /// to `found`. `swarm` is the swarm that suggested commands must reach.
+    ///
+    /// Entries are tried from the most specific to the most general, so `found` already has the better matches.
     fn locate(
         &'static self,
         swarm: &SwarmSelection,
         input: &NormalizedInput,
         found: &mut Vec<Located>,
     ) {
-        let first_own = found.len();
+        let first_of_entry = found.len();
         for (range, words) in self.patterns.iter().flat_map(|it| it.find(&input.text)) {
             let lines = input.lines(&range);
             // A line can have several wordings of this entry, but gets one explanation.
             let has_other_wording = !self.also.is_empty()
-                && found[first_own..].iter().any(|it| lines.contains(&it.range.start));
+                && found[first_of_entry..].iter().any(|it| lines.contains(&it.range.start));
             if has_other_wording {
                 continue;
             }
 
-            // Skip text that a more specific entry has already matched.
+            // Skip text that a more specific entry has already matched. A fallback (`alone`) needs the whole line to be
+            // free.
             let claimed = if self.alone { &lines } else { &range };
             let is_taken =
                 found.iter().any(|it| it.range.start < claimed.end && claimed.start < it.range.end);
@@ -208,7 +212,11 @@ impl Entry {
         explained
     }
 
-    /// Fills the texts of this entry with the `words` that its pattern has captured in the message `text`.
+    /// Builds the explanation of an error message `text` from the templates of this entry: what it means, why it
+    /// happens, and what to do.
+    ///
+    /// `words` are the values that the pattern has captured, such as the name of a network. They replace the
+    /// placeholders in the templates. `{docker}` becomes a Docker command that reaches `swarm`.
     fn explain(
         &'static self,
         swarm: &SwarmSelection,
@@ -225,6 +233,7 @@ impl Entry {
 
         let mut remedy =
             self.todo.replace("{docker}", &SuggestedCommand::client(swarm).to_string());
+        // `cost` warns that the remedy removes, restarts or moves something.
         remedy.extend(self.cost.iter().flat_map(|it| [" ", it]));
         let explanation = Explanation {
             text: pattern::unquoted(text).to_owned(),

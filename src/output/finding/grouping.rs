@@ -59,6 +59,9 @@ pub(in crate::output) fn group<K: Hash + Eq, T>(
 
 /// Makes one block of the findings with the same rule, severity and remedy. The first is shown in full, and names the
 /// others with their subjects. With `shows_all`, only the copies of one finding are merged.
+///
+/// For example, ten services that need the same edit get one block. The `key` of a block decides its group. The two
+/// maps redirect a block to the key of an earlier one that it must join although their remedies differ.
 pub(crate) fn group_by_remedy(
     blocks: impl Iterator<Item = FindingBlock>,
     shows_all: bool,
@@ -72,13 +75,14 @@ pub(crate) fn group_by_remedy(
         let can_share = unique_part.is_none();
         let mut key = (block.is_existing, Remedy::of_block(&block), unique_part);
         if can_share {
-            // A help for a missing label names all its services, so taking out only the own name makes equal helps differ.
+            // `Remedy` compares helps without the name of each finding's own service. A help that lists several
+            // services then differs for each of them, so also join blocks whose full texts are equal.
             let help: String =
                 block.help.iter().map(|it| it.text.clone() + &it.commands.concat()).collect();
             let text = (block.is_existing, block.rule, block.severity, block.message.clone(), help);
             key = keys_by_text.entry(text).or_insert(key).clone();
         }
-        // All sides of a conflict join the group of the first.
+        // All sides of a conflict between stacks, such as over a published port, join the group of the first.
         if let Some(conflict) = &block.conflict {
             key = conflict_keys.entry((conflict.clone(), block.severity)).or_insert(key).clone();
         }

@@ -96,7 +96,11 @@ impl fmt::Display for Downtime {
 }
 
 impl InboundRoutes {
-    /// Returns how long requests fail during a simulated update, given the way in which they reach the service.
+    /// Returns which requests fail during a simulated update, and for how long. That depends on the way in which they
+    /// reach the service: through Traefik, a port in host mode, or Swarm's virtual address.
+    ///
+    /// Returns `None` if none fail, or if the service has no clients to lose: it has no tasks before or after the
+    /// update, or is meant to exit.
     pub(crate) fn downtime(&self, plan: &Plan, update: &Update) -> Option<Downtime> {
         let service = &plan.services[update.service];
         let course = &update.course;
@@ -111,17 +115,20 @@ impl InboundRoutes {
         }
 
         let entrance = self.of(service.spec);
+        // `all` and `some` are the milliseconds in which every request fails, and in which at least some do.
         let Some(Outage { all, some }) = entrance.outage(update, plan.assumptions) else {
             // The outage outlasts the update, so its timeline does not matter.
             return Downtime::without_simulation(service.spec, &entrance, false);
         };
         if some == 0 {
+            // No request is known to fail, but the service is still down while fewer than one task runs.
             return (course.min_running == 0).then(|| Downtime::Whole(update.below(1)));
         }
 
         // If some of several tasks always run, to call the service down would contradict its number of running tasks.
         let keeps_task = course.min_running > 0;
         let is_down = all > 0 && !(keeps_task && course.initial_running > 1);
+        // Whether Traefik keeps sending requests to a task that has been told to stop.
         let lags = entrance.lag().is_some();
         Some(match entrance.way {
             RequestPath::HostPort if keeps_task => Downtime::OnEachNode(Some(all)),
@@ -137,7 +144,8 @@ impl InboundRoutes {
         })
     }
 
-    /// Returns help on how the updates of these services stop losing requests, with one action per line.
+    /// Returns help on how the updates of these services stop losing requests, such as by adding a health check, with
+    /// one action per line. Returns `None` if no edit would help.
     pub(in crate::output) fn advice<'a>(
         &self,
         services: impl IntoIterator<Item = &'a ServiceSpec>,
@@ -146,11 +154,13 @@ impl InboundRoutes {
         let mut previous = None;
         let mut clauses = Vec::new();
         for (edit, names) in &edits {
+            // If the previous line has listed the same services, refer to them instead of listing them again.
             let is_repeated = previous.replace(names) == Some(names) && names.len() > 1;
             let services =
                 if is_repeated { "these services".to_owned() } else { join_abbreviated(names) };
             clauses.push(match edit {
                 OutageEdit::Refresh { proxy, option } => {
+                    // This line names no service, so the next one cannot refer to it.
                     previous = None;
                     format!("configure {} with {option}", proxy.as_deref().unwrap_or("Traefik 3"))
                 }

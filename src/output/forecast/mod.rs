@@ -78,7 +78,10 @@ impl UpdateForecast {
         forecast
     }
 
-    /// Describes an update from its `update_config` alone.
+    /// Predicts an update from the service's `update_config`, without simulating it on nodes.
+    ///
+    /// `one_shot` is set for a service that is meant to exit, such as a job. `entrances` says how requests reach each
+    /// service, which decides whether they fail.
     pub(crate) fn configured(
         spec: &ServiceSpec,
         tasks: UpdatedTasks,
@@ -86,9 +89,12 @@ impl UpdateForecast {
         entrances: &InboundRoutes,
     ) -> Self {
         let config = spec.update_config.as_ref();
+        // Swarm replaces one task at a time by default, and all at once with `parallelism: 0`.
         let batch = config.map_or(1, |it| it.parallelism);
+        // The spec has nanoseconds, and a forecast has milliseconds.
         let delay =
             config.and_then(|it| u64::try_from(it.delay / 1_000_000).ok()).unwrap_or_default();
+        // The start of a task takes an unknown time, so only count the delays between the batches.
         let length = match tasks.replaced {
             _ if batch == 0 => UpdateLength::AtLeast(0),
             Some(tasks) => {

@@ -81,7 +81,11 @@ pub(in crate::output) fn unread_inputs(gaps: &NotChecked) -> Option<String> {
     (!phrases.is_empty()).then(|| format!("Could not read: {}.", phrases.join("; ")))
 }
 
-/// Returns the sentence about what an option or a setting would check. It starts with the `main_limit`.
+/// Returns a sentence such as "Not checked: your swarm (use --live) and images (--images).", or `None` if it would be
+/// empty.
+///
+/// It covers the `gaps` that an option or a setting would close, but not the files that could not be read. `main_limit`
+/// is a phrase that comes first, such as the one about unknown nodes in `plan`.
 pub(in crate::output) fn offline_limits(
     gaps: &NotChecked,
     main_limit: Option<&str>,
@@ -89,7 +93,7 @@ pub(in crate::output) fn offline_limits(
     let mut topics = topics(gaps, Coverage::Usual);
     topics.sort_by_key(|it| it.kind);
     let mut with_options = Vec::from_iter(swarm_subject(&topics).map(|it| (it, "--live")));
-    let mut others = Vec::new();
+    let mut without_options = Vec::new();
     for topic in topics.iter().filter(|it| place(it.kind) == Place::Limit) {
         match topic.kind {
             GapKind::Images => with_options.push(("images".to_owned(), "--images")),
@@ -99,7 +103,7 @@ pub(in crate::output) fn offline_limits(
             GapKind::Variables => {
                 with_options.push((format_count(topic.len(), "variable"), "--env-file"))
             }
-            _ => others.push(topic.with_explanation()),
+            _ => without_options.push(topic.with_explanation()),
         }
     }
 
@@ -107,7 +111,7 @@ pub(in crate::output) fn offline_limits(
     let phrases = with_options.iter().enumerate().map(|(index, (subject, option))| {
         format!("{subject} ({}{option})", if index == 0 { "use " } else { "" })
     });
-    let phrases: Vec<_> = phrases.chain(others).collect();
+    let phrases: Vec<_> = phrases.chain(without_options).collect();
     let rest = (!phrases.is_empty()).then(|| join_with_and(&phrases));
     let parts: Vec<_> = main_limit.into_iter().chain(rest.as_deref()).collect();
     (!parts.is_empty()).then(|| format!("Not checked: {}.", parts.join("; ")))

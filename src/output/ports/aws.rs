@@ -22,7 +22,8 @@ variable \"vpc_id\" {
 }
 ";
 
-/// Writes the security groups, and the rules for each required port.
+/// Writes Terraform for AWS security groups, with a rule for each port that the swarm needs. Ports between nodes
+/// (`inner`) are open to the other nodes, and published ones (`outer`) to the `clients`.
 ///
 /// Ports between nodes and those of the routing mesh go into `swarm_node`, except for the control port, which only
 /// `swarm_manager` needs. A port in host mode gets its own group, because only the nodes with its tasks need it.

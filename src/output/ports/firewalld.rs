@@ -36,7 +36,10 @@ fn ip_sets(peers: &Peers) -> Vec<IpSet> {
     sets.into_iter().filter(|it| !it.addresses.is_empty()).collect()
 }
 
-/// Writes the script: it fills the IP sets again, and opens the ports of each node to them.
+/// Writes a shell script that makes firewalld open the swarm's own ports to the other nodes, the `peers`.
+///
+/// Their addresses go into IP sets, which the script deletes and creates again, so that a second run drops the nodes
+/// that have left. Published ports get no rules, because Docker opens them itself.
 pub(super) fn write(matrix: &Matrix, peers: &Peers, out: &mut dyn Write) -> io::Result<()> {
     script::head(
         out,
@@ -58,6 +61,7 @@ pub(super) fn write(matrix: &Matrix, peers: &Peers, out: &mut dyn Write) -> io::
     }
 
     writeln!(out)?;
+    // Managers need more ports than workers, so the rules depend on the role of the node.
     script::each_role(matrix, out, &|rows, indent, out| {
         let rules =
             sets.iter().flat_map(|set| rows.iter().map(|row| rule(row, set.rule_family, set.name)));

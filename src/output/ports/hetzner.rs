@@ -20,7 +20,10 @@ const HEAD: &str = "\
 
 ";
 
-/// Writes the addresses of the nodes and the clients as Terraform locals, and the firewalls that use them.
+/// Writes Terraform for Hetzner Cloud firewalls: one for managers with the control port, one for all nodes, and one for
+/// each port in host mode, which only the nodes with its tasks need.
+///
+/// The addresses of the nodes (`peers`) and of the `clients` become Terraform locals, which the rules refer to.
 pub(super) fn write(
     matrix: &Matrix,
     peers: &Peers,
@@ -51,7 +54,7 @@ pub(super) fn write(
         let transport = words::transport(&row.ports).unwrap_or_default();
         writeln!(out, "\n# For the port in host mode. Its tasks now run on: {to}")?;
         let name = format!("swarm_{transport}_{}", words::numbers(&row.ports, "_"));
-        block(out, &name, std::iter::once(row))?;
+        write_firewall_resource(out, &name, std::iter::once(row))?;
     }
     Ok(())
 }
@@ -62,11 +65,14 @@ fn firewall<'r>(
     rows: impl Iterator<Item = &'r Row<'r>>,
 ) -> io::Result<()> {
     writeln!(out)?;
-    block(out, name, rows)
+    write_firewall_resource(out, name, rows)
 }
 
-/// Writes an `hcloud_firewall` resource with a rule for each row.
-fn block<'r>(
+/// Writes an `hcloud_firewall` resource with a rule for each row, which is a port or a range of ports.
+///
+/// A port between nodes is open to the nodes, and a published one to the clients. A row without a transport protocol
+/// stands for ESP, which encrypted overlay networks use, and which has no port numbers.
+fn write_firewall_resource<'r>(
     out: &mut dyn Write,
     name: &str,
     rows: impl Iterator<Item = &'r Row<'r>>,

@@ -64,7 +64,11 @@ impl Firewall {
         self.write_with(matrix, &PortFindings::default(), peers, clients, out)
     }
 
-    /// Like [`Self::write`], but the rules do not open a port that is an error, and a comment says so.
+    /// Writes the rules of this firewall for the ports in `matrix`. `peers` are the addresses of the nodes, and
+    /// `clients` the networks that may use the published ports.
+    ///
+    /// `objections` are the findings about published ports. A port with an error is forbidden, and the rules block it
+    /// or leave it out if the firewall allows that. A comment at the end says what happens to each such port.
     pub(crate) fn write_with(
         self,
         matrix: &Matrix,
@@ -81,9 +85,10 @@ impl Firewall {
             // Published ports bypass these two firewalls, so they cannot close a forbidden one.
             Self::Ufw => ufw::write(matrix, peers, out),
             Self::Firewalld => firewalld::write(matrix, peers, out),
-            // These let every port through that they do not name.
+            // These two let every port through that they do not name, so they must block a forbidden one explicitly.
             Self::Nftables => nftables::write(&allowed, &forbidden, peers, clients, out),
             Self::DockerUser => docker_user::write(&allowed, &forbidden, clients, out),
+            // These two close every port that they do not name.
             Self::TerraformAws => aws::write(&allowed, clients, out),
             Self::TerraformHetzner => hetzner::write(&allowed, peers, clients, out),
         }?;

@@ -77,12 +77,14 @@ fn write_input_chain(
         "\n\tchain input {{\n\t\ttype filter hook input priority filter - 5; policy accept;\n\t\tiif lo accept"
     )?;
 
+    // Accept the swarm's own ports from the nodes, and then drop them for everyone else.
     for row in inner {
         let ports = matched(&row.ports, "dport");
         for (family, name) in [("ip", "nodes4"), ("ip6", "nodes6")] {
             writeln!(out, "\t\t{family} saddr @{name} {ports} accept")?;
         }
     }
+    // ESP, the protocol of encrypted overlay networks, has no port number, and is not dropped.
     for row in inner.iter().filter(|it| it.ports != Ports::Esp) {
         writeln!(out, "\t\t{} counter drop", matched(&row.ports, "dport"))?;
     }

@@ -23,7 +23,7 @@ pub(super) fn result(swarms: &Swarms<SwarmPorts>) -> Option<SwarmResult> {
     } else {
         None
     };
-    Some(SwarmResult { subject, text: text(outcome, &worst) })
+    Some(SwarmResult { subject, text: describe_outcome(outcome, &worst) })
 }
 
 /// Orders the outcomes, starting with the most serious.
@@ -39,8 +39,8 @@ fn rank(outcome: PortsOutcome) -> u8 {
     }
 }
 
-/// Describes the outcome that these swarms have in common.
-fn text(outcome: PortsOutcome, swarms: &[&SwarmPorts]) -> String {
+/// Words the last line of `ports` for the `swarms` that share an `outcome`. There must be at least one.
+fn describe_outcome(outcome: PortsOutcome, swarms: &[&SwarmPorts]) -> String {
     match outcome {
         PortsOutcome::Blocked => "a firewall blocks a required port".to_owned(),
         PortsOutcome::Unreliable => swarms[0].problem.unwrap_or_default().to_owned(),
@@ -55,6 +55,8 @@ fn text(outcome: PortsOutcome, swarms: &[&SwarmPorts]) -> String {
             let sources = Vec::from_iter(sources.collect::<IndexSet<_>>());
             format!("no firewall in {} blocks a required port", join_abbreviated(&sources))
         }
+        // Nothing confirms that the ports are open, so say which ones matter: the published ones, or else those between
+        // nodes.
         PortsOutcome::Unconfirmed => {
             let rows = || swarms.iter().flat_map(|it| &it.matrix.rows);
             if rows().any(|it| !it.purpose.is_inner()) {

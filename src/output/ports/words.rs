@@ -70,8 +70,11 @@ fn has_one_node(matrix: &Matrix) -> bool {
     matrix.cluster.nodes.len() == 1
 }
 
-/// Returns a row for each port that must be open. With one node, these are the published ones, and their source
-/// and destination go without saying.
+/// Returns the table of `ports`, with a row for each group of ports that must be open: from whom, on which nodes, and
+/// for what.
+///
+/// A single node needs no ports between nodes. Only the published ones are then listed, and the columns FROM and TO are
+/// dropped if they go without saying.
 pub(super) fn table(ports: &SwarmPorts) -> ColumnTable {
     let matrix = &ports.matrix;
     let mut groups = groups(matrix);
@@ -104,6 +107,7 @@ pub(super) fn table(ports: &SwarmPorts) -> ColumnTable {
         ]);
     }
 
+    // These services publish a port in host mode without a number, so no firewall rule can name it.
     if !matrix.unforeseen.is_empty() {
         let names: Vec<&str> = matrix.unforeseen.iter().copied().collect();
         add([

@@ -36,14 +36,18 @@ pub(crate) struct OldFailure {
 }
 
 impl ChangeOmissions {
-    /// Returns the verdict of a report that lists only the added findings, and the sentences above it. `gaps` are
-    /// those that the change adds.
+    /// Returns the last line of `check --new`, and the sentences above it. That report lists only the findings that a
+    /// change adds, and `self` has those that it omits.
+    ///
+    /// `gaps` are the unchecked inputs that the change adds. `doubts` are the changes whose effect is not known.
+    /// Without `-v`, the skipped files are added to them, for the caller to print.
     pub(super) fn summary(
         &self,
         report: &CheckReport,
         gaps: &NotChecked,
         doubts: &mut Doubts,
     ) -> (String, Vec<String>) {
+        // A deploy that fails without any new finding. It goes into the verdict or, below, into a sentence.
         let mut failure = self.failure();
 
         // The most serious fact is the verdict, and the others precede it.
@@ -67,6 +71,7 @@ impl ChangeOmissions {
             .extend(self.unnamed_impacts.iter().map(|it| format!("Ignored by a comment: {it}.")));
         sentences.extend(needs::sentence(&new_needs(report, gaps)));
         if !report.options.shows_all {
+            // The skipped files go into `doubts` instead, so that they are named only once.
             let mut unread = gaps.clone();
             unread.remove(GapKind::SkippedFiles);
             sentences.extend(not_checked::unread_inputs(&unread));

@@ -15,35 +15,38 @@ use crate::rules::{self, id};
 /// From this number of errors on, a report offers a way to leave the old ones for later.
 const MANY_ERRORS: usize = 3;
 
-/// Returns a sentence for the command that helps most with a report, or with `-v` for all that help.
+/// Returns the closing advice of `check`, such as "Run `swarm-plan check --fix` to fix 2 problems." It has the most
+/// helpful command, or with `-v` all that help.
+///
+/// The commands repeat the user's own arguments, which `options.again` has. Without those, there is no advice.
 pub(in crate::output) fn suggested_commands(report: &CheckReport) -> Vec<String> {
-    let Some(again) = report.options.again else { return Vec::new() };
+    let Some(user_args) = report.options.again else { return Vec::new() };
     let mut commands = Vec::new();
-    let mut offer = |command: String, purpose: &str| {
+    let mut suggest = |command: String, purpose: &str| {
         commands.push(format!("Run `{command}` {purpose}."));
     };
 
     // A second command could not read standard input again.
-    let reads_stdin = again.paths.iter().chain(&again.options).any(|it| it == "-");
+    let reads_stdin = user_args.paths.iter().chain(&user_args.options).any(|it| it == "-");
     if !reads_stdin {
         if let Some(files) = compose_project(report) {
             let command =
                 SuggestedCommand::local("swarm-plan convert").arguments(files).to_string();
-            offer(command, "to write a stack file for Swarm");
+            suggest(command, "to write a stack file for Swarm");
         }
 
         let (safe_fixes, fixes_to_review) = fixable(printed(report).map(ListedFinding::unmasked));
-        let narrowed = for_fixes(again, report);
+        let args_for_fixes = for_fixes(user_args, report);
         if safe_fixes > 0 {
-            offer(
-                narrowed.with(&["--fix"]),
+            suggest(
+                args_for_fixes.with(&["--fix"]),
                 &format!("to fix {}", plural::format_count(safe_fixes, "problem")),
             );
         }
 
         let errors = report.findings().filter(|it| it.severity == Severity::Error).count();
-        if errors >= MANY_ERRORS && again.is_of_whole_repository() {
-            offer(again.with(&["--new"]), "to see only problems added since the last commit");
+        if errors >= MANY_ERRORS && user_args.is_of_whole_repository() {
+            suggest(user_args.with(&["--new"]), "to see only problems added since the last commit");
         }
 
         if fixes_to_review > 0 {
@@ -51,7 +54,7 @@ pub(in crate::output) fn suggested_commands(report: &CheckReport) -> Vec<String>
                 "to fix {}, then review the changes",
                 plural::format_count(safe_fixes + fixes_to_review, "problem")
             );
-            offer(narrowed.with(&["--fix", "--unsafe-fixes"]), &purpose);
+            suggest(args_for_fixes.with(&["--fix", "--unsafe-fixes"]), &purpose);
         }
     }
 
@@ -59,7 +62,7 @@ pub(in crate::output) fn suggested_commands(report: &CheckReport) -> Vec<String>
         // The commands were added with the most helpful one first.
         commands.truncate(1);
     } else if let Some(worst) = report.ranked().iter().find(|it| rules::lookup(it.rule).is_some()) {
-        offer(format!("swarm-plan rules {}", worst.rule), "for an explanation");
+        suggest(format!("swarm-plan rules {}", worst.rule), "for an explanation");
     }
     commands
 }

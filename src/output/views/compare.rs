@@ -124,7 +124,7 @@ fn review(
     options: ComparisonOptions,
 ) -> DiffReview {
     let NewSide { inputs, prepared, outcome, sources, hidden } = new;
-    let Comparison { diff, plan, sources: named, .. } = comparison;
+    let Comparison { diff, plan, sources: display_sources, .. } = comparison;
     let is_masked = !options.show_secrets;
     let to_mask = is_masked.then_some(hidden);
 
@@ -132,9 +132,11 @@ fn review(
     let change = outcome.report.change.clone().unwrap_or_default();
     let gaps = not_checked(inputs, old, &prepared.stack, sources, diff, &change, plan.is_some());
 
+    // Docker rejects the old files, so all services count as new.
     let is_old_refused = old.stack.as_ref().is_some_and(|it| it.is_refused);
+    // Decide how much each finding counts in the verdict.
     let weighed = options.scale(inputs, old).weigh(outcome, diff);
-    // The editor shows no edits.
+    // Loading the files as they are written is only worth it if there are edits to show. The editor shows none.
     let has_edits =
         !diff.is_empty() || !change.unshown_edits.is_empty() || old.fixed_rejection.is_some();
     let written = if has_edits && !inputs.in_editor {
@@ -151,6 +153,8 @@ fn review(
         variables: old_variables
             .map(|it| inputs.changed_variables(&prepared.stack, it))
             .unwrap_or_default(),
+        // The variables that can restart services besides the edits. A swarm has their values, so only a comparison
+        // with old files needs them.
         release_variables: if has_edits && old.stack.is_some() {
             let outside = inputs.outside_values(&prepared.stack);
             inputs.release_variables(&prepared.stack, sources, |name| outside.contains(name))
@@ -167,6 +171,7 @@ fn review(
         connections: connections::describe(prepared, sources, to_mask, inputs, &[]),
         image_reasons: digests::reasons(prepared, &old.running),
         is_old_refused,
+        // Docker rejects the old files, and their valid parts are assumed to run.
         is_old_guessed: old.stack.as_ref().is_some_and(OldStack::is_guessed)
             || old.fixed_rejection == Some(FixedRejection::WithoutHistory),
         base_note: change.base_note.clone(),
@@ -176,7 +181,8 @@ fn review(
         shares_files: prepared.stack.may_share_files(),
         // Suggested commands then have a placeholder for the stack's name.
         is_name_guessed: prepared.stack.unknown.name && !diff.running.is_whole,
-        asides: status_findings::asides(outcome, named),
+        // These sentences mention the findings that comments ignore without naming them.
+        asides: status_findings::asides(outcome, display_sources),
         not_checked: gaps,
         external_objects: outside_inputs::external_objects(&prepared.stack, diff),
         new_variables: new_variables(&prepared.stack, sources, old),
@@ -220,8 +226,10 @@ fn new_variables(stack: &Stack, sources: &Sources, old: &OldState) -> BTreeSet<S
     names.filter(|it| required.contains(it) && !known.contains(it)).map(str::to_owned).collect()
 }
 
-/// Describes stack files that Docker cannot load, after the state `old`. `dockers_error` is the reason if no finding
-/// gives one.
+/// Collects what `diff` shows if Docker cannot load the new stack files: the findings, and the edits since `old` as
+/// they are written. There are no specs to compare.
+///
+/// `dockers_error` supplies Docker's message, and is only called if no finding explains the rejection.
 pub(crate) fn rejection(
     inputs: &DeployInputs,
     refused: RejectedFiles,
@@ -234,6 +242,7 @@ pub(crate) fn rejection(
 
     let hidden = inputs.secrets(&refused.sources, &refused.stack);
     let to_mask = (!options.show_secrets).then_some(&hidden);
+    // The edits have old values too, so the mask needs the secrets of both versions.
     let mut versions =
         vec![StackDiagnostics { hidden: &hidden, ..StackDiagnostics::new(&refused.sources, &[]) }];
     versions.extend(old.stack.iter().map(|it| StackDiagnostics {
@@ -242,7 +251,8 @@ pub(crate) fn rejection(
     }));
 
     let is_untouched = old.impact.as_ref().is_some_and(|it| !it.is_touched);
-    // One misindented line can turn `ports` into a service, and take all later keys from the real one.
+    // One misindented line can turn `ports` into a service, and take all later keys from the real one. The edits would
+    // then mislead, so show none.
     let is_misindented = outcome.report.findings.iter().any(|it| it.cause.is_indentation);
     let written = if is_untouched || is_misindented {
         WrittenVersions::default()

@@ -12,8 +12,11 @@ use crate::deploy::relativize_path;
 use crate::output::{CallingStack, Connections, StackDiagnostics};
 use crate::repository::disk;
 
-/// Returns the calls and routes of a deploy, with the `hidden` secrets masked. Those of the stacks in
-/// `others` are left out, because the report has their own tables.
+/// Returns who connects to whom in a deploy, such as `web` to `db` through `DATABASE_URL`, and the public routes to its
+/// services. A report uses this to say who notices an outage. The `hidden` secrets are masked.
+///
+/// Calls from other stacks are included, except from the stacks named in `others`, for which the caller collects them
+/// separately.
 pub(super) fn describe(
     prepared: &PreparedDeploy,
     sources: &Sources,

@@ -140,14 +140,15 @@ fn order_constraints(diff: &Diff, mut dependencies: Dependencies) -> Dependencie
     dependencies
 }
 
-/// Draws the updates on the known nodes, or else on assumed ones.
+/// Returns the chart of the rolling updates that this deploy causes, or `None` if there are none to draw. Without known
+/// nodes, it simulates them on assumed ones, and the chart says so.
 fn timeline(
     comparison: &Comparison,
     review: &DiffReview,
     prepared: &PreparedDeploy,
     options: ComparisonOptions,
 ) -> Option<UpdateChart> {
-    // The simulation assumes that the new tasks work.
+    // The simulation assumes that the new tasks work, so leave out the services for which a finding says otherwise.
     let failing: BTreeSet<_> = review.failing_services().collect();
     let chart_of = |plan: &Plan| {
         let works =
@@ -161,6 +162,7 @@ fn timeline(
     }
 
     let times = options.simulation.unwrap_or_default().assumptions;
+    // The outer `None` means that no plan could be made, and the inner one that it has no update to draw.
     let mut chart = prepared.with_assumed_plan(comparison.sources, times, chart_of)??;
     chart
         .assumptions

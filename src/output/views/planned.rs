@@ -109,6 +109,8 @@ impl PlannedSwarm {
             if let Some(cluster) = prepared.context.request.cluster {
                 not_checked.add(GapKind::NodeSizes, nodes_without_size(&prepared.stack, cluster));
             }
+            // Docker would refuse this deploy. Record the external objects that it lacks, so that the plan can say what
+            // runs once they exist.
             if prepared.verdict.is_some() {
                 let objects = prepared.stack.problems.iter().filter_map(missing_object);
                 missing.extend(objects.map(|(kind, name)| (kind, name.to_owned())));

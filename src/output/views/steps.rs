@@ -36,8 +36,11 @@ enum Step<'a> {
     Deploy(Vec<&'a str>),
 }
 
-/// Returns the commands for the `steps`, which have the full names of services, and what the commands leave to the
-/// user. If no command would be correct, returns the order in words.
+/// Returns the instructions for deploying a stack in `steps`, followed by their caveats. Each step has the full names
+/// of the services that can be updated together. The removals of `--prune` become an extra first step.
+///
+/// The instructions are commands if possible. If those would not do what the real deploy does, as when a script renders
+/// the files first, the order is given in words.
 pub(super) fn describe(
     steps: &[Vec<&str>],
     diff: &Diff,
@@ -53,7 +56,8 @@ pub(super) fn describe(
     let steps: Vec<Step> = removal(diff).into_iter().chain(updates).collect();
 
     let deploy = &inputs.deploy;
-    // A deploy of the whole stack would also write to a service that is failing.
+    // A single step needs no special commands, unless a service is failing: a deploy of the whole stack would also
+    // write to that one.
     let has_outage = diff.running.services_of(diff.name).any(|(_, it)| it.is_failing());
     let listing = match obstacle_to_commands(deploy, stack) {
         // Commands can be pasted as they are only if the usual deploy supplies no values to the stack.

@@ -396,7 +396,8 @@ impl WatchView {
         self.end_event_with(now, end, &WatchEvidence::default(), &[], out)
     }
 
-    /// Writes the result of the deploy as the last line of JSON, with the evidence and notes.
+    /// Writes the last event of `watch --format json`, which says how the deploy has ended. `now` is the number of
+    /// milliseconds since the start. `evidence` has the logs and states that explain a failure.
     pub(crate) fn end_event_with(
         &self,
         now: u64,
@@ -405,12 +406,15 @@ impl WatchView {
         notes: &[WatchNote],
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
-        let none = BTreeMap::new();
+        let no_differences = BTreeMap::new();
+        // `services` names those at fault: they differ from the stack files, or have not converged.
         let (services, differences) = match end {
             WatchEnd::Differs(differences) => {
                 (differences.keys().map(String::as_str).collect(), differences)
             }
-            _ => (end.unconverged().iter().map(|it| it.service.as_str()).collect(), &none),
+            _ => {
+                (end.unconverged().iter().map(|it| it.service.as_str()).collect(), &no_differences)
+            }
         };
 
         let event = EndEvent {
@@ -476,13 +480,15 @@ fn doing(progress: &Progress, details: Option<&ProgressDetails>) -> &'static str
     }
 }
 
-/// Describes which tasks of a failing service still serve requests.
+/// Says which tasks of a failing or starting service still run, such as "2 tasks of the old version still running".
+/// This tells the user whether the service is down. Returns `None` if the state needs no such remark.
 fn still_running(progress: &Progress, details: &ProgressDetails) -> Option<String> {
     let old_tasks = details.old_tasks;
+    // `done` counts the tasks of the current spec that run or have completed, and `tasks` those that are wanted.
     let Progress { state, done, tasks, .. } = *progress;
     let is_rollback = matches!(state, State::RolledBack | State::RollbackPaused);
-    let shows_count = matches!(state, State::Starting | State::Restarting);
-    let is_down = state.is_bad() && state != State::Removed && tasks > 0;
+    let is_starting = matches!(state, State::Starting | State::Restarting);
+    let has_failed = state.is_bad() && state != State::Removed && tasks > 0;
 
     // In a rollback the roles are swapped: the old tasks have the failed version, and the current ones the previous
     // version.
@@ -496,11 +502,11 @@ fn still_running(progress: &Progress, details: &ProgressDetails) -> Option<Strin
         format!("{done}/{tasks} tasks of the {version} version {}", doing(progress, Some(details)))
     };
 
-    // The text of such a state already has the number of current tasks.
-    if shows_count && old_tasks > 0 {
+    // The text of a starting service already has the number of current tasks.
+    if is_starting && old_tasks > 0 {
         return Some(describe_old());
     }
-    if !is_down {
+    if !has_failed {
         return None;
     }
 

@@ -28,7 +28,8 @@ pub(super) struct WatchVerdict<'a> {
 }
 
 impl WatchVerdict<'_> {
-    /// Writes how the deploy has ended, and the differences or failures if there are any.
+    /// Writes the end of `watch`: whether all services run and match the stack files, or else the differences or
+    /// failures.
     pub(super) fn write(&self, page: &mut TerminalPage) -> io::Result<()> {
         let all_run = self.all_run();
         let took = self.took();
@@ -39,10 +40,12 @@ impl WatchVerdict<'_> {
                     &format!("{all_run} as specified in the stack files (took {took})"),
                     page,
                 )?;
+                // Admit it if the networks could not be compared.
                 if *with_networks { Ok(()) } else { page.line(0, NO_NETWORKS) }
             }
             WatchEnd::Converged => {
                 self.running(&format!("{all_run} (took {took})"), page)?;
+                // Only some services were followed, so don't suggest a comparison of the whole stack.
                 if self.is_partial() {
                     return Ok(());
                 }

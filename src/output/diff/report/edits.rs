@@ -48,7 +48,7 @@ pub(super) struct EditWriter<'a> {
 impl<'a> EditWriter<'a> {
     /// Returns the edits of an object in the files, whatever their effect is.
     pub(super) fn as_written(self, section: &'static str, key: &str) -> Vec<EditLine> {
-        match self.pair(section, key) {
+        match self.old_and_new_entry(section, key) {
             (None, Some(new)) if section == "services" => written::of_new_service(new, self.mask),
             (_, None) => Vec::new(),
             (old, new) => {
@@ -68,16 +68,21 @@ impl<'a> EditWriter<'a> {
     /// specs instead, with its origin. For example, `image: app:${TAG}` stays the same in the file if only `TAG`
     /// changes. `shown` has the same fields as `change`, but masked.
     pub(super) fn of_change(self, change: &Change, shown: &JsonChange) -> Vec<EditLine> {
+        // The service as it is written in the old and the new files. `old` is `None` for a new service, and if the old
+        // side is a swarm. Other objects have neither.
         let (old, new) = match &change.key {
-            Some(key) if change.object == Object::Service => self.pair("services", key),
+            Some(key) if change.object == Object::Service => {
+                self.old_and_new_entry("services", key)
+            }
             _ => (None, None),
         };
+        let is_rejected_edit = old.is_some() && change.outcome == Outcome::Fails;
+
+        // No field of the spec differs, so only the files can have something to show.
         if change.fields.is_empty() && change.outcome != Outcome::Restart {
             return match &change.key {
                 // The specs lack an edit that Docker rejects, such as an undeclared network.
-                Some(key) if old.is_some() && change.outcome == Outcome::Fails => {
-                    self.as_written("services", key)
-                }
+                Some(key) if is_rejected_edit => self.as_written("services", key),
                 _ => new.iter().flat_map(|it| written::of_new_service(it, self.mask)).collect(),
             };
         }
@@ -95,10 +100,13 @@ impl<'a> EditWriter<'a> {
                     || !edits.iter().any(|it| explains(it, field, shown))
             })
             .collect();
-        if old.is_some() && change.outcome == Outcome::Fails {
+        // A spec omits a volume, secret, config or network that is not declared. The user has not removed it from the
+        // service, so don't show it as an edit.
+        if is_rejected_edit {
             unexplained_fields.retain(|(field, _)| !is_lost_reference(field));
         }
 
+        // First list the edits in the files.
         let mut lines = written::take_moved_labels(&mut edits);
         for edit in &edits {
             let has_effect =
@@ -125,8 +133,9 @@ impl<'a> EditWriter<'a> {
             unexplained_fields.retain(|(_, it)| !is_variable(it));
         }
 
+        // Then list the remaining fields of the spec, each with the origin of its value.
         for (field, shown) in unexplained_fields {
-            let source = self.source_of(field, shown, new.filter(|_| old.is_some()));
+            let source = self.describe_origin(field, shown, new.filter(|_| old.is_some()));
             let location = shown.place.as_ref().filter(|_| self.shows_locations);
             let edit = with_remark(resolved::lines(shown), source);
             lines.extend(with_remark(edit, location.map(|it| format!("{}:{}", it.file, it.line))));
@@ -145,11 +154,15 @@ impl<'a> EditWriter<'a> {
 
     /// Whether the files have an edit of a service.
     pub(super) fn is_edited(self, key: &str) -> bool {
-        let (old, new) = self.pair("services", key);
+        let (old, new) = self.old_and_new_entry("services", key);
         old != new
     }
 
-    fn pair(self, section: &'static str, key: &str) -> (Option<&'a Setting>, Option<&'a Setting>) {
+    fn old_and_new_entry(
+        self,
+        section: &'static str,
+        key: &str,
+    ) -> (Option<&'a Setting>, Option<&'a Setting>) {
         let object = |version: &'a Option<WrittenStack>| version.as_ref()?.get(section, key);
         (object(&self.versions.old), object(&self.versions.new))
     }
@@ -169,11 +182,12 @@ impl<'a> EditWriter<'a> {
         format!("{}:{line}", self.sources.get(span.source).name)
     }
 
-    /// Says where the new value of a field comes from. `service` is its entry, if both sides have files.
+    /// Says why a field of a spec has changed although no edit of the service explains it. `shown` is the masked form
+    /// of `field`, and `service` is the service's entry in the new files, if both sides have one.
     ///
-    /// The result is a remark such as `from prod.env`. It names another file, an `env_file`, the variables in the
-    /// value, or a top-level declaration.
-    fn source_of(
+    /// The result is a remark such as `from prod.env`, or `from TAG` for `image: app:${TAG}`. It names another file, an
+    /// `env_file`, the variables in the value, or a top-level declaration. Returns `None` if the origin is not known.
+    fn describe_origin(
         self,
         field: &diff::Field,
         shown: &FieldChangeJson,
@@ -187,6 +201,7 @@ impl<'a> EditWriter<'a> {
 
         let (key, item) = resolved::key_and_item(shown);
         let mut setting = service.at(key).or_else(|| service.at(top_key(key)));
+        // Narrow a list such as `environment` to the changed entry, so that only its variables are named.
         if settings::has_named_entries(key) && key != "networks" {
             setting = setting.and_then(|it| it.entries()?.get(item?));
         }

@@ -143,7 +143,9 @@ impl ComparedChange {
 impl<'a> DiffReport<'a> {
     /// Arranges the compared stacks into a report, and words the `verdict`, which is already decided.
     ///
-    /// A problem that is shown becomes either a finding block or one of the closing sentences.
+    /// Most problems become finding blocks. Two kinds become closing sentences instead: "doubts", which are changes
+    /// whose effect is not known, such as an edit of a script that could not be followed, and failures that only the
+    /// simulation shows.
     pub(crate) fn new(
         change: &'a ComparedChange,
         verdict: &'a Verdict,
@@ -153,15 +155,16 @@ impl<'a> DiffReport<'a> {
         let stacks = &change.stacks[..];
 
         // A problem with an unknown effect gets no block, unless it fails the command.
-        let (doubts, others): (Vec<_>, Vec<_>) = change.problems().partition(|(_, it)| {
+        let (doubts, other_problems): (Vec<_>, Vec<_>) = change.problems().partition(|(_, it)| {
             it.weight.effect() == Effect::Unknown && !policy.rejects(it.weight)
         });
         let doubts = doubts.into_iter().map(|(_, it)| it).filter(|it| it.weight.is_of_change());
         let doubts = closing::doubts(doubts, stacks, &change.gaps);
-        let shown = shown_problems(others, change, options);
+        let shown = shown_problems(other_problems, change, options);
 
         let mut findings = counted_findings(&shown, policy);
         findings.extend(change.listed_elsewhere.iter().map(|it| it.weight));
+        // Collect the numbers that the last line mentions.
         let counts = verdict::Counts {
             stacks,
             findings: &findings,
@@ -180,8 +183,11 @@ impl<'a> DiffReport<'a> {
         closing.extend(simulated.iter().map(|(stack, it)| {
             format!("In {stack}, {}. Run `swarm-plan plan` for details.", it.block.message)
         }));
+        // Name the external objects and variables that the deploy did not need before.
         closing.extend(closing::needs(stacks));
         closing.extend(doubts.sentences(view.shows_all()));
+        // With `-v`, `all_gaps` lists all that was not checked. Otherwise, one sentence names only what could hide an
+        // effect of this deploy.
         if !view.shows_all() {
             closing
                 .extend(not_checked::sentence(&stacks.iter().map(|it| &it.hiding_gaps).collect()));
@@ -194,7 +200,7 @@ impl<'a> DiffReport<'a> {
             origin: change.origin.as_deref(),
             base_notes: base_notes(stacks),
             sections: sections::of(stacks, view),
-            findings: blocks(&shown, stacks, options),
+            findings: to_finding_blocks(&shown, stacks, options),
             stacks,
             closing: Vec::from_iter(closing),
             all_gaps: if shows_gaps { change.all_gaps() } else { NotChecked::default() },
@@ -271,8 +277,11 @@ fn counted_findings(shown: &[(&str, &Problem)], policy: Policy) -> Vec<ProblemAs
     weights
 }
 
-/// Turns problems into the blocks that a report prints.
-fn blocks(
+/// Turns problems, each with the label of its stack, into the blocks that a report prints.
+///
+/// Problems with the same remedy share a block, and a note is printed only once. Without `-v`, a finding does not quote
+/// Docker's error.
+fn to_finding_blocks(
     problems: &[(&str, &Problem)],
     stacks: &[ComparedStack],
     options: ReportOptions,
@@ -283,6 +292,7 @@ fn blocks(
     let blocks = problems.iter().map(|(stack, problem)| {
         let mut block = problem.block.clone();
         block.stacks = vec![(*stack).to_owned()];
+        // Without a file name, only the label tells the reader which stack is meant.
         if block.locations.is_empty() && has_several_stacks {
             block.message = format!("{stack}: {}", block.message);
         }
@@ -302,10 +312,10 @@ fn blocks(
 
     // A finding in a file that several stacks share names them, unless it applies to all.
     for block in &mut blocks {
-        let is_user = |stack: &&ComparedStack| {
+        let uses_file = |stack: &&ComparedStack| {
             block.locations.iter().any(|it| stack.about.files.contains(&it.path))
         };
-        block.shows_stacks = stacks.iter().filter(is_user).count() > block.stacks.len();
+        block.shows_stacks = stacks.iter().filter(uses_file).count() > block.stacks.len();
     }
     blocks
 }

@@ -52,7 +52,8 @@ impl Problem {
 /// The help for a failure that no finding explains.
 pub(super) const SEE_CHECK: &str = "run `swarm-plan check` to find the line";
 
-/// Returns the problems of a deploy. The comparison adds what it knows to the findings.
+/// Returns the problems of a deploy: its findings, and any failure that none of them explains. `document` has the
+/// masked form of each change, in the same order as the diff.
 ///
 /// Each change that Docker rejects is matched with the finding that reports it, which gains the advice. A failure
 /// without a finding, as when its rule is turned off, becomes a problem of its own.
@@ -73,13 +74,16 @@ pub(super) fn of_comparison(
     let changes = reviewed.diff.changes().zip(document.steps.iter().flat_map(|it| &it.changes));
     let rejected = changes.filter(|(it, _)| it.outcome == Outcome::Fails || it.may_fail());
     let mut unexplained = Vec::new();
+    // Skip a secret or config that is only in doubt because its content is unavailable.
     for (change, shown) in rejected.filter(|(it, _)| !it.is_unread()) {
-        match problem_about(&mut problems, change, shown) {
+        match problem_reporting_rejection(&mut problems, change, shown) {
             Some(problem) => add_advice(problem, shown),
             None => unexplained.push((change, shown)),
         }
     }
 
+    // The verdict has found a failure that no finding explains. If tasks break, the simulation has the reason.
+    // Otherwise, the rejected changes have it.
     if let Some(weight) = reviewed.review.unexplained {
         let blocks = if weight.effect() == Effect::Breaks {
             Vec::from_iter(failure_of_plan(reviewed, weight, mask))
@@ -124,8 +128,12 @@ fn rejection(change: &Change, shown: &JsonChange, weight: ProblemAssessment) -> 
     block
 }
 
-/// Returns the problem that reports the rejection of a change.
-fn problem_about<'p>(
+/// Finds the problem whose finding reports that Docker rejects a `change`, so that the failure is not listed twice.
+/// `shown` is the JSON form of the change, which has the files and lines of its edits.
+///
+/// Only a finding that stops the deploy command counts. The best match is a new one on an edited line, then any one on
+/// such a line, and then any one in the same service.
+fn problem_reporting_rejection<'p>(
     problems: &'p mut [Problem],
     change: &Change,
     shown: &JsonChange,

@@ -25,17 +25,22 @@ pub(super) fn key_and_item<'a>(field: &'a FieldChangeJson) -> (&'a str, Option<&
 /// Returns the edit lines for a changed field of a spec, in the syntax of a stack file.
 ///
 /// A field has a `key` such as `environment`, and may have an `item` below it, such as `DEBUG`.
+///
+/// A `Slot` formats the lines for a key, and repeats its `prefix`, such as `DEBUG=`, before each value.
 pub(super) fn lines(field: &FieldChangeJson) -> Vec<EditLine> {
     let (key, item) = key_and_item(field);
     let [old, new] = [&field.old, &field.new].map(|it| it.as_ref().map(|it| text(field, it)));
     let without_prefix = Slot { key, prefix: "" };
 
+    // The content of a secret or config is never printed.
     if field.unit == Unit::Content {
         return vec![content(field)];
     }
     if field.order {
         return vec![without_prefix.line(Mark::Changed, "only the order has changed")];
     }
+    // A name such as `app_${HASH}`, whose variable the deploy computes anew, has the stand-in `${new HASH}`. Put that
+    // into words.
     if let Some((_, rest)) = new.as_ref().and_then(|it| it.split_once(RENEWED)) {
         let variable = rest.split('}').next().unwrap_or_default();
         let subject = item.map(|it| format!("{it} has ")).unwrap_or_default();
@@ -50,6 +55,7 @@ pub(super) fn lines(field: &FieldChangeJson) -> Vec<EditLine> {
         return without_prefix.edit(Some(without_digest(old)), Some(without_digest(new)));
     }
 
+    // Variables, labels and options are written as `NAME=value`, and other items as `name: value`.
     let is_assignment = has_named_entries(key) && key != "networks" || key.ends_with(".options");
     let prefix = match item {
         Some(item) if is_assignment => format!("{item}="),
@@ -59,6 +65,7 @@ pub(super) fn lines(field: &FieldChangeJson) -> Vec<EditLine> {
     let slot = Slot { key, prefix: &prefix };
 
     match (&field.old, &field.new, item) {
+        // Both values are lists, such as the words of a command.
         (Some(Value::Array(old)), Some(Value::Array(new)), _) => {
             let [old, new] =
                 [old, new].map(|it| it.iter().map(|it| text(field, it)).collect::<Vec<_>>());

@@ -135,6 +135,9 @@ fn merged(rows: &[Row]) -> Vec<Row> {
 ///
 /// The usual form is `shop (stack.yml)`. Many variants of one stack are only counted, as in
 /// `shop (12 deploys of stack.yml)`.
+///
+/// Stacks with the same files are named together, as in `shop and blog (stack.yml)`. A file that no known command
+/// deploys (`is_hypothetical`) appears without a stack name. `shows_all` turns the counting off.
 fn heading(stacks: &[&ComparedStack], all: &[ComparedStack], shows_all: bool) -> String {
     let first = &stacks[0].about;
     let are_variants = stacks.iter().all(|it| it.about.name == first.name && !it.is_hypothetical);
@@ -219,7 +222,7 @@ impl<'a> RowFolder<'a> {
             predicate = format!("{predicate}{link} {names}");
         }
 
-        let (edits, omitted) = self.edits(row, stack);
+        let (edits, omitted) = self.shortened_edits(row, stack);
         let notes = omitted.into_iter().chain(row.notes.iter().cloned()).collect();
         ShownRow {
             symbol: row.effect.kind.symbol(),
@@ -243,11 +246,11 @@ impl<'a> RowFolder<'a> {
         }
     }
 
-    /// Returns the edits to print, and a line that stands for the others.
+    /// Returns the edits to print for a `row` of the stack with this label, and a line that stands for any others.
     ///
     /// Without `-v`, edits that an earlier row has shown are replaced by a reference to it, and a long list is cut.
     /// Rows must therefore be passed in the order in which they are printed.
-    fn edits(&mut self, row: &'a Row, stack: &'a str) -> (Vec<EditLine>, Option<String>) {
+    fn shortened_edits(&mut self, row: &'a Row, stack: &'a str) -> (Vec<EditLine>, Option<String>) {
         if self.shows_all {
             return (row.edits.iter().map(EditLine::in_full).collect(), None);
         }
@@ -258,11 +261,12 @@ impl<'a> RowFolder<'a> {
         }
         // One file can be deployed under several names, so that only the edits with the name of the stack differ.
         if let Some((earlier, other)) = self.by_service.get(&row.names[..]) {
-            let (same, own): (Vec<_>, Vec<_>) =
+            let (same, differing): (Vec<_>, Vec<_>) =
                 row.edits.iter().partition(|it| earlier.contains(it));
-            if row.edits.len() == earlier.len() && same.len() > 2 * own.len().max(1) {
+            // A reference pays off only if it replaces at least three edits, and more than twice as many as remain.
+            if row.edits.len() == earlier.len() && same.len() > 2 * differing.len().max(1) {
                 let note = format!("(otherwise the same edits as in {other})");
-                return (own.into_iter().cloned().collect(), Some(note));
+                return (differing.into_iter().cloned().collect(), Some(note));
             }
         }
         self.by_service.insert(&row.names, (row.edits.iter().collect(), stack));

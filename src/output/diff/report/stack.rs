@@ -113,7 +113,11 @@ impl ComparedStack {
         Self { about, label, state, ..Self::default() }
     }
 
-    /// Describes a stack that Docker can load. It `is_new` if the old side does not have it.
+    /// Builds all that the report of `diff` shows about a stack that Docker can load, with its secrets masked. It
+    /// `is_new` if the old side does not have it.
+    ///
+    /// The result owns its texts, because `reviewed` only lives during the analysis of one stack. The data for HTML and
+    /// JSON is therefore serialized here, which is the only step that can fail.
     pub(crate) fn of(
         about: StackDescription,
         is_new: bool,
@@ -122,6 +126,7 @@ impl ComparedStack {
     ) -> io::Result<Self> {
         let review = reviewed.review;
         let mask = Mask::of_comparison(reviewed);
+        // Every format needs the JSON document, because the rows and problems take their masked values from it.
         let mut document = DiffJson::of(reviewed, &mask);
         let label = review.label.clone().unwrap_or_else(|| reviewed.diff.name.to_owned());
 
@@ -132,7 +137,7 @@ impl ComparedStack {
             base_note: review.base_note.clone(),
             needs: needs(reviewed, &mask),
             all_gaps: review.not_checked.clone(),
-            details: details(reviewed, options),
+            details: optional_sections(reviewed, options),
             ..Self::new(about, label, StackState::Unchanged)
         };
         stack.add_gaps(reviewed);
@@ -155,7 +160,10 @@ impl ComparedStack {
         Ok(stack)
     }
 
-    /// Describes a stack whose files Docker cannot load.
+    /// Builds what the report of `diff` shows about a stack whose new files Docker cannot load.
+    ///
+    /// There are no specs to compare, so the rows only have the edits as they are written, and predict no effect. If no
+    /// finding explains the rejection, Docker's error becomes a problem of its own.
     pub(crate) fn of_rejected(
         about: StackDescription,
         label: String,
@@ -184,7 +192,10 @@ impl ComparedStack {
         Ok(stack)
     }
 
-    /// Returns what would happen if a command deployed the file. Only a new rejection is reported.
+    /// Rewords the result for a file that no known command deploys, so that it only says what would happen.
+    ///
+    /// Such a file may be an override that is only valid together with others, so its problems are dropped and don't
+    /// affect the verdict. If the edit makes Docker reject the file, a note says so.
     pub(crate) fn into_hypothetical(self) -> Self {
         let Self { about, label, mut rows, problems, .. } = self;
         let rejections = problems.iter().filter_map(|it| it.finding.as_ref());
@@ -198,11 +209,13 @@ impl ComparedStack {
                 it.message
             )
         });
+        // Otherwise, predict the usual effect of each edit, even if Docker rejects the file on its own.
         if notes.is_none() {
             rows.iter_mut().for_each(Row::assume_accepted);
         }
 
-        // A service that leaves the file usually has a finding instead of a row.
+        // A service that leaves the file usually has a finding instead of a row. The findings are dropped, so give it a
+        // row.
         let findings = problems.iter().filter_map(|it| it.finding.as_ref());
         let keys: BTreeSet<_> = findings
             .flat_map(|it| &it.cause.removed_service)
@@ -318,6 +331,7 @@ impl ComparedStack {
             self.notes.push(mask.redact(&applied_before_error.join(" ")));
         }
 
+        // The simulated deploy succeeds, but a new finding says that Docker rejects the files as they are written.
         if diff.succeeds() && reviewed.might_be_rejected() {
             let name = &self.about.name;
             self.notes.push(format!(
@@ -325,6 +339,8 @@ impl ComparedStack {
             ));
         }
 
+        // Add the caveats: managers that are down, simulations that were skipped in a large swarm, findings that
+        // comments ignore, and what is not known about images and placement.
         self.notes
             .extend(reviewed.plan.and_then(lost_managers).map(|it| format!("Note that {it}.")));
         self.notes.extend(reviewed.plan.and_then(left_out).map(|it| it + "."));
@@ -332,8 +348,8 @@ impl ComparedStack {
         self.notes.extend(unedited::image_caveat(&self.rows, reviewed).map(|it| mask.redact(&it)));
         self.notes.extend(unedited::placement_caveat(reviewed).map(str::to_owned));
 
-        // This note doesn't depend on the edit, so it would repeat for every commit. A diff of revisions only has
-        // it with `-v`.
+        // A deploy without changes can still restart tasks, as when a tag has a new image. That is true of every
+        // commit, so a comparison of Git revisions, which has `old_gaps`, says it only with `-v`.
         if reviewed.review.old_gaps.is_none() && !reviewed.review.is_untouched || view.shows_all() {
             self.notes.extend(restarts_without_change(reviewed).map(str::to_owned));
         }
@@ -383,8 +399,12 @@ fn restarts_without_change(reviewed: &ReviewedComparison) -> Option<&'static str
     })
 }
 
-/// Collects the sections that the user has asked for.
-fn details(reviewed: &ReviewedComparison, options: ReportOptions) -> Details {
+/// Collects the optional sections for one stack: the chart of the updates, the steps of a safe deploy, advice against
+/// failed requests, leftover and unchanged objects, and the table of placements.
+///
+/// An HTML page always has the advice and the leftovers. It draws the placements from `plan` instead, which the caller
+/// fills in.
+fn optional_sections(reviewed: &ReviewedComparison, options: ReportOptions) -> Details {
     let ReportOptions { view, format, .. } = options;
     let review = reviewed.review;
     let is_page = format == PlanFormat::Html;

@@ -35,9 +35,11 @@ pub(super) struct Counts<'a> {
     pub names_threshold: bool,
 }
 
-/// Returns the text after the symbol. If the command fails, it starts with the reason.
+/// Returns the last line of `diff`, without its symbol, such as "1 warning; 3 services will restart". If the command
+/// fails, it starts with the reason.
 ///
-/// If the text would take more than two lines, it keeps the worst outcome, and the second value has the counts.
+/// If it would take more than two lines of a terminal, the counts of the services move into a separate sentence, which
+/// is the second value.
 pub(super) fn text(verdict: &Verdict, counts: &Counts) -> (String, Option<String>) {
     let mut parts = problem_clauses(verdict, counts);
 
@@ -48,6 +50,7 @@ pub(super) fn text(verdict: &Verdict, counts: &Counts) -> (String, Option<String
         parts.push(format!("Docker no longer rejects {}", counts.stack_names(&fixed)));
     }
 
+    // These are rows about the current state of the swarm, and not about the change.
     if counts.troubles > 0 {
         parts.push(format!(
             "the swarm needs attention in {}",
@@ -56,6 +59,7 @@ pub(super) fn text(verdict: &Verdict, counts: &Counts) -> (String, Option<String
     }
 
     let stacks: Vec<_> = counts.stacks.iter().collect();
+    // A row of the kind `Noted` only describes an object, to which the deploy does nothing.
     let has_effects = stacks.iter().any(|it| {
         let is_deployed = !matches!(it.state, StackState::Fails | StackState::Refused);
         let has_rows = it.rows.iter().any(|it| it.effect.kind != EffectKind::Noted);
@@ -64,6 +68,7 @@ pub(super) fn text(verdict: &Verdict, counts: &Counts) -> (String, Option<String
             || it.state == StackState::Gone
     });
     let effects_at = parts.len();
+    // If there is nothing else to report, this adds "no changes".
     if has_effects || parts.is_empty() && counts.doubts.is_none() {
         parts.push(effects(&stacks));
     }
@@ -95,19 +100,25 @@ pub(super) fn text(verdict: &Verdict, counts: &Counts) -> (String, Option<String
     (parts.join("; "), Some(sentence(&all_effects)))
 }
 
-/// Returns the parts about the reason to fail and the findings.
+/// Returns the clauses of the last line of `diff` that are about problems, such as "Docker will reject shop because of
+/// 1 error" and "2 warnings".
 ///
 /// The order is: why the deploy or the command fails, the new findings, and the existing ones. Each finding is
 /// counted at most once.
+///
+/// The `Blame` of a finding says how it relates to the change: `Change` is new, and `Past` or more is in a stack that
+/// the change touches.
 fn problem_clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
     let mut findings = counts.findings.to_vec();
     let mut parts = Vec::new();
 
     let failure = match verdict.reason() {
         Some(Reason::Deploy(failure)) => Some(failure),
+        // The command fails because findings reach the level of `--fail-on`. Only the new ones are mentioned.
         Some(Reason::Threshold(level)) => {
             findings.retain(|it| it.blame() == Blame::Change);
             let counted = finding_counts(findings.iter().map(|it| it.severity()));
+            // Nobody wonders why errors fail a CI job.
             let is_obvious = *level == Severity::Error && !counts.names_threshold;
             return vec![if is_obvious {
                 counted
@@ -286,6 +297,7 @@ fn effect_clauses(stacks: &[&ComparedStack], will: &str) -> Vec<String> {
     let effects: Vec<_> = distinct.flat_map(|(_, it)| it.service_effects()).collect();
     let number = |kinds: &[Kind]| effects.iter().filter(|it| kinds.contains(it)).count();
 
+    // All kinds of restart share one clause, and its suffix counts those that clients notice.
     let restarts = number(&[Kind::Fails, Kind::Downtime, Kind::FailedRequests, Kind::Restarts]);
     let disruptions =
         [(Kind::Downtime, "with downtime"), (Kind::FailedRequests, "with failed requests")];

@@ -34,14 +34,15 @@ const KEYS_OF_NEW_SERVICE: [&str; 5] =
 /// The two places in which a service can have labels.
 const LABEL_KEYS: [&str; 2] = ["labels", "deploy.labels"];
 
-/// Returns the lines of one edit.
+/// Returns the report's lines for one edit of a stack file, with its old and new value masked.
 ///
 /// `edit.name` is set for a named entry, such as `DEBUG` under `environment`. The values then follow a prefix such as
-/// `DEBUG=`.
+/// `DEBUG=`. A `Slot` formats the lines for a key and a prefix, and `flow` puts a value on one line, in YAML's flow
+/// style.
 pub(super) fn lines(edit: &SettingEdit, mask: &Mask) -> Vec<EditLine> {
     let key = mask.redact(&edit.key);
     if !settings::is_harmless(&edit.key) && engine_path(&edit.key).is_none() {
-        // Docker does not load this key, so nothing has searched it for secrets.
+        // The value could be a secret, and the mask doesn't know how to search this key, so show only the key.
         return vec![EditLine::without_value(
             Mark::of(edit.old.is_some(), edit.new.is_some()),
             &key,
@@ -50,6 +51,7 @@ pub(super) fn lines(edit: &SettingEdit, mask: &Mask) -> Vec<EditLine> {
 
     let shown = |setting: &Setting| masked(setting, &edit.key, edit.name.unwrap_or_default(), mask);
     let [old, new] = [edit.old, edit.new].map(|it| it.map(shown));
+    // Both values are lists, such as the words of a command.
     if let (Some(Value::Array(old)), Some(Value::Array(new)), None) = (&old, &new, edit.name) {
         let [old, new] = [old, new].map(|it| it.iter().map(flow).collect::<Vec<_>>());
         let [old, new] = [&old, &new].map(|it| it.iter().map(String::as_str).collect::<Vec<_>>());
@@ -61,6 +63,7 @@ pub(super) fn lines(edit: &SettingEdit, mask: &Mask) -> Vec<EditLine> {
         return Slot { key: &key, prefix: "" }.edit(old.as_deref(), new.as_deref());
     };
 
+    // These entries have options, not a value, as in `backend {aliases: [db]}`.
     let is_attachment = matches!(edit.key.as_str(), "networks" | "depends_on");
     let prefix = format!("{name}{}", if is_attachment { " " } else { "=" });
     // A name without a value stands alone, as in `- DEBUG`.
@@ -139,6 +142,9 @@ fn engine_path(key: &str) -> Option<&'static str> {
 ///
 /// Masks know fields by their paths in the Engine API, so the key is translated first. A reference such as
 /// `${DB_PASSWORD}` is no secret, and is restored afterwards.
+///
+/// Masking replaces characters with stars, so the `with_…` functions can compare the original with its `starred` form
+/// to restore line breaks and references.
 fn masked(setting: &Setting, key: &str, name: &str, mask: &Mask) -> Value {
     let path = engine_path(key).unwrap_or_default();
     match &setting.value {
@@ -148,13 +154,15 @@ fn masked(setting: &Setting, key: &str, name: &str, mask: &Mask) -> Value {
             let line =
                 if key.starts_with("healthcheck") { text.clone() } else { with_joined_lines(text) };
             let starred = with_line_breaks(text, &line, &masked_line(&line, path, mask));
-            with_shell_variables(text, &with_variables(text, &starred, name, mask)).into()
+            with_shell_variables(text, &with_variables_restored(text, &starred, name, mask)).into()
         }
         SettingValue::Text(text) => {
+            // The last part of a key such as `logging.options.splunk-token` names the value, and can mark it as a
+            // secret.
             let name =
                 if name.is_empty() && key.contains(".options.") { last_key(key) } else { name };
             let starred = mask.value(path, name, &text.as_str().into());
-            with_variables(text, starred.as_str().unwrap_or_default(), name, mask).into()
+            with_variables_restored(text, starred.as_str().unwrap_or_default(), name, mask).into()
         }
         SettingValue::List(items) if settings::is_command(key) => {
             // Mask the words together, because `--password` makes the next word a secret.
@@ -164,7 +172,9 @@ fn masked(setting: &Setting, key: &str, name: &str, mask: &Mask) -> Value {
             words
                 .iter()
                 .zip(starred)
-                .map(|(word, it)| with_shell_variables(word, &with_variables(word, &it, "", mask)))
+                .map(|(word, it)| {
+                    with_shell_variables(word, &with_variables_restored(word, &it, "", mask))
+                })
                 .collect()
         }
         SettingValue::List(items) => items.iter().map(|it| masked(it, key, name, mask)).collect(),
@@ -210,10 +220,14 @@ fn masked_words(words: &[&str], path: &str, mask: &Mask) -> Vec<String> {
     masked
 }
 
-/// Shows the variables of a `text` again in its `starred` form, since `${DB_PASSWORD}` is no secret. A default can be one,
-/// judging by the name of the variable or by the `name` of the setting.
-fn with_variables(text: &str, starred: &str, name: &str, mask: &Mask) -> String {
+/// Restores the variable references of `text` in its masked form `starred`, in which stars replace the characters of
+/// secrets. `${DB_PASSWORD}` is no secret, and the reader needs it to understand the edit.
+///
+/// A default can be one, as in `${DB_PASSWORD:-hunter2}`. It is masked if the name of the variable or the `name` of the
+/// setting suggests that.
+fn with_variables_restored(text: &str, starred: &str, name: &str, mask: &Mask) -> String {
     let is_name_char = |it: char| it.is_ascii_alphanumeric() || it == '_';
+    // Without braces, only an upper-case name counts, because a password can start with `$` too.
     let is_bare_variable = text.strip_prefix('$').is_some_and(|it| {
         it.starts_with(|it: char| it.is_ascii_uppercase())
             && it.chars().all(|it| is_name_char(it) && !it.is_ascii_lowercase())
@@ -238,6 +252,7 @@ fn with_variables(text: &str, starred: &str, name: &str, mask: &Mask) -> String 
         let default = rest.trim_start_matches(':').trim_start_matches(['-', '?', '+']);
         let operator = &rest[..rest.len() - default.len()];
 
+        // Mask a value as that of an environment variable, whose path in a spec has `Env[`.
         let hide = |text: Value, name| mask.value("Env[", name, &text);
         // The message in `${TOKEN:?set the token}` never becomes the value, unless it contains a `-`.
         let is_message = operator.contains('?') && !default.contains('-');
@@ -251,6 +266,7 @@ fn with_variables(text: &str, starred: &str, name: &str, mask: &Mask) -> String 
         let (bytes, characters) = previous_offsets;
         let at = characters + text[bytes..start].chars().count();
         previous_offsets = (start, at);
+        // Write `${NAME:-` over the stars, and then the default and the closing brace.
         let opening = format!("${{{variable}{operator}");
         let default_at = at + opening.len();
         shown.iter_mut().skip(at).zip(opening.chars()).for_each(|(old, new)| *old = new);

@@ -81,6 +81,9 @@ enum Link {
 }
 
 impl ServiceMap {
+    /// Builds the map on the HTML page of a plan. It has a box for each service, and arrows for the published ports,
+    /// proxy routes and calls that lead to it.
+    ///
     /// Returns `None` if there is no arrow to draw, or if the swarm is too large for a map.
     pub(super) fn of(swarm: &SwarmSummary) -> Option<Self> {
         let connections = swarm.planned.connections;
@@ -193,7 +196,8 @@ fn service_box(planned: &SwarmPlan, row: &ServiceRow) -> Item {
     }
 }
 
-/// Returns the badge of a service: why it fails, or else what the deploy does to it.
+/// Returns the badge on a service's box in the map: why it fails, or else what the deploy does to it. The `kind` of a
+/// badge has its CSS classes. Returns `None` if there is nothing to point out.
 fn mark(planned: &SwarmPlan, row: &ServiceRow) -> Option<Mark> {
     let plan = planned.plan;
     let service = row.service;
@@ -204,6 +208,7 @@ fn mark(planned: &SwarmPlan, row: &ServiceRow) -> Option<Mark> {
     if service.is_refused() {
         return failure_mark("fails", "rejected");
     }
+    // The task count of a row only has a status if some tasks will not run.
     if row.tasks.status.is_some() {
         let runs = service.running() > 0 && !service.is_rejected();
         return if runs {
@@ -212,11 +217,14 @@ fn mark(planned: &SwarmPlan, row: &ServiceRow) -> Option<Mark> {
             failure_mark("down", "cannot run")
         };
     }
+    // A rule has found an error that the simulation cannot see. The row already describes it.
     if planned.broken.contains_key(service.name) {
         let problem = row.update.mark.as_ref().map_or(&row.update.text, |(_, text)| text);
         return mark("fails certain", problem);
     }
 
+    // A plan also simulates later updates, so `is_deploy` selects that of this deploy. Only a service that already
+    // exists has a `change`.
     match (plan.update_of(row.index).filter(|it| it.is_deploy), &service.change) {
         (Some(update), _) if update.never_ends() => failure_mark("fails", "update cannot finish"),
         (Some(_), _) => {

@@ -24,7 +24,11 @@ const MOST: usize = 40;
 /// The maximum number of services that get their own command to spread their tasks.
 const MAX_COMMANDS: usize = 3;
 
-/// Writes the effect of `--down` and `--drain` on each service.
+/// Writes what happens to each service if the nodes of `--down` or `--drain` are lost. Writes nothing without those
+/// options, or if no service is affected.
+///
+/// Each affected service (a `hit`) gets a line about its tasks, and further ones for the addresses that stop answering,
+/// the `dependents` that notice, and the nodes of its new tasks.
 pub(super) fn write_asked(
     plan: &Plan,
     swarm: &SwarmSelection,
@@ -96,7 +100,10 @@ fn write_rebalance_advice(
     }
 }
 
-/// Writes the table of failures and services, split into several if it is too wide.
+/// Writes the section of `--show failures`: a table of how many tasks of each service survive each simulated failure,
+/// followed by a legend, the reasons and advice. A table that is too wide is split into several.
+///
+/// `fault` is the symbol for a bad result. It is only a risk if the simulation rests on a guess.
 pub(super) fn write(
     plan: &Plan,
     swarm: &SwarmSelection,
@@ -110,7 +117,7 @@ pub(super) fn write(
 
     let matrix = wording::matrix(plan, &listed_failures, fault);
     let rows = rows(plan, &listed_failures, &matrix.lines);
-    write_parts(plan, &rows, &matrix.services[..matrix.services.len().min(MOST)], page)?;
+    write_split_tables(plan, &rows, &matrix.services[..matrix.services.len().min(MOST)], page)?;
 
     let omitted_services = matrix.services.len().saturating_sub(MOST);
     if omitted_services > 0 {
@@ -153,7 +160,7 @@ fn write_reasons(plan: &Plan, failures: &[&Failure], page: &mut TerminalPage) ->
 }
 
 /// Writes at least one table, each with as many of the `services` as fit. The last also has the column for the managers.
-fn write_parts(
+fn write_split_tables(
     plan: &Plan,
     rows: &[(String, &FailureRow)],
     mut services: &[usize],
@@ -164,7 +171,7 @@ fn write_parts(
     loop {
         let table = |count: usize| {
             let is_last = count == services.len();
-            part(plan, rows, written_columns, &services[..count], is_last && has_managers)
+            table_part(plan, rows, written_columns, &services[..count], is_last && has_managers)
         };
         let fits = |count: &usize| table(*count).width() <= page.width;
         // Take one service even if it is too wide, so that the loop ends.
@@ -211,7 +218,7 @@ pub(in crate::output::plan) fn failures(plan: &Plan, fault: StatusSymbol) -> Opt
     let rows = rows(plan, &listed_failures, &matrix.lines);
     let services = &matrix.services[..matrix.services.len().min(MOST)];
     let has_managers = !plan.quorum.managers.is_empty();
-    (!rows.is_empty()).then(|| part(plan, &rows, 0, services, has_managers))
+    (!rows.is_empty()).then(|| table_part(plan, &rows, 0, services, has_managers))
 }
 
 /// Explains the arrows in the table, using one of its cells as the example.
@@ -258,11 +265,14 @@ fn rows<'l>(
     rows.into_iter().map(named).collect()
 }
 
-/// Returns the table for `services`, whose cells start at index `from` of each row.
-fn part(
+/// Returns one part of the table of failures, with a column for each of these `services`, which are indexes into the
+/// plan. Each of the `rows` has the name of a failure, and the cells of all parts.
+///
+/// The cells of this part start at `first_column`. With `has_managers`, a last column counts the remaining managers.
+fn table_part(
     plan: &Plan,
     rows: &[(String, &FailureRow)],
-    from: usize,
+    first_column: usize,
     services: &[usize],
     has_managers: bool,
 ) -> ColumnTable {
@@ -279,7 +289,7 @@ fn part(
             )
         };
         let mut row = vec![TableCell::from(name.as_str())];
-        row.extend(line.cells[from..from + services.len()].iter().map(cell));
+        row.extend(line.cells[first_column..first_column + services.len()].iter().map(cell));
         row.extend(has_managers.then(|| cell(&line.managers)));
         table.rows.push(row);
     }

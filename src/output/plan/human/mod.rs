@@ -31,10 +31,15 @@ pub(super) fn write(
     })
 }
 
-/// Writes the services and the nodes, or else the answer to `--down` and `--drain`.
+/// Writes the table of services and the table of nodes for one swarm. With `--down` or `--drain`, it writes the effect
+/// of that failure instead.
+///
+/// If the report `is_whole`, every service gets a row. Otherwise, a long table is shortened, and a failure only lists
+/// the affected services.
 fn write_tables(swarm: &SwarmSummary, is_whole: bool, page: &mut TerminalPage) -> io::Result<()> {
     let planned = &swarm.planned;
     page.blank()?;
+    // If the nodes are made up and the report shows them, say so first.
     if let Some(assumption) = wording::assumed_nodes(planned).filter(|_| !planned.hides_nodes()) {
         page.title(&assumption)?;
         page.blank()?;

@@ -8,7 +8,9 @@ use crate::output::plan::chart::update_title;
 use crate::output::plan::page::TerminalPage;
 use crate::output::plan::{SwarmPlan, UpdateChart, wording};
 
-/// Draws the updates of this deploy. If it makes none, draws an update of every service.
+/// Writes the section of `--show updates`: a chart of the rolling updates, and lists of what it doesn't show.
+///
+/// The chart has the updates that this deploy causes. If it causes none, it has a future update of every service.
 pub(super) fn write(planned: &SwarmPlan, page: &mut TerminalPage) -> io::Result<()> {
     let plan = planned.plan;
     let name = |update: &Update| plan.services[update.service].name;
@@ -39,7 +41,7 @@ pub(super) fn write(planned: &SwarmPlan, page: &mut TerminalPage) -> io::Result<
         .map(|it| format!("{}: {}", plan.services[it.service].name, wording::job(it)));
     write_list("Jobs:", jobs, page)?;
 
-    // Only the dead ends that are a risk are listed here, not those that block the update.
+    // List the obstacles that an update might run into. Those that block it for certain are reported elsewhere.
     for update in &plan.updates {
         for (_, risk) in wording::dead_ends(plan, update).into_iter().filter(|(blocks, _)| !blocks)
         {

@@ -98,6 +98,7 @@ impl<'a> FailureJson<'a> {
             Lost::Asked { .. } => FailureKind::Asked,
         };
 
+        // Only for `--down` and `--drain`, mark the services whose recovery depends on Swarm's random choices.
         let varying = matches!(failure.lost, Lost::Asked { .. }).then(|| plan.left_to_chance());
         let hit = |hit: &plan::Hit| AffectedService {
             varies: varying.as_ref().map(|it| it.contains(&hit.service)),

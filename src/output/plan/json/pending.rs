@@ -58,11 +58,13 @@ struct FailedFilter {
 }
 
 impl<'a> PendingJson<'a> {
+    /// Converts the pending tasks of one service to JSON: Swarm's own messages, what each group of nodes lacks, and the
+    /// remedies. Commands in the remedies reach `swarm`.
     pub(super) fn new(plan: &'a Plan, swarm: &SwarmSelection, pending: &'a plan::Pending) -> Self {
         let message = |(text, tasks): (&'a Sentence, usize)| Message { text, tasks };
-        let reason = |given: &'a plan::Reason| RejectedNodes {
-            nodes: given.nodes.iter().map(|it| plan.node(*it)).collect(),
-            refusals: (given.refusals.iter())
+        let reason = |group: &'a plan::Reason| RejectedNodes {
+            nodes: group.nodes.iter().map(|it| plan.node(*it)).collect(),
+            refusals: (group.refusals.iter())
                 .map(|it| FailedFilter {
                     filter: it.name(),
                     lacks: it.lacks.iter().map(wording::lack).collect(),

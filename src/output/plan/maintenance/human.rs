@@ -29,7 +29,10 @@ pub(super) fn write(report: &SwarmMaintenance, page: &mut TerminalPage) -> io::R
     report.spread.iter().try_for_each(|it| page.command(2, it))
 }
 
-/// Writes a step, with no status that is worse than the `verdict` of the report.
+/// Writes the maintenance of one node: what its drain and reboot do to the services and the quorum, and then the
+/// commands to run and the states to wait for.
+///
+/// An uncertain plan lowers the `verdict` of the report to a risk, so each service's status is capped at it.
 fn write_step(
     step: &ShownMaintenanceStep,
     verdict: DeployStatus,

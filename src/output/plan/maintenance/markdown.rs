@@ -32,7 +32,10 @@ pub(super) fn write(report: &SwarmMaintenance, out: &mut dyn Write) -> io::Resul
     write!(out, "\n{SPREAD}\n\n{}", fenced_code_block(&report.spread.join("\n")))
 }
 
-/// Writes a step, with no status that is worse than the `verdict` of the report.
+/// Writes the maintenance of one node as a list: what its drain and reboot do to the services and the quorum, and then
+/// a checkbox for each action.
+///
+/// An uncertain plan lowers the `verdict` of the report to a risk, so each service's status is capped at it.
 fn write_step(
     step: &ShownMaintenanceStep,
     verdict: DeployStatus,

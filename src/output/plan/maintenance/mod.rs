@@ -140,13 +140,14 @@ impl<'a> SwarmMaintenance<'a> {
         });
         let steps: Vec<ShownMaintenanceStep> = steps.collect();
 
-        // The tasks that wait for a drained node are no fault if the steps bring them back.
+        // The user may be halfway through a maintenance, with a node still drained. The tasks that wait for it are no
+        // fault if the steps bring them back.
         let is_resumed = maintenance.steps.iter().any(|it| !it.awaited_by.is_empty());
         let initial_status = planned.status.unless(is_resumed && !maintenance.has_pending);
         let initial_status = initial_status.with_rejections(!planned.rejected.is_empty());
         let deploy_fails = initial_status == DeployStatus::Fails;
 
-        // With an inventory that was only half understood, no step fails for certain.
+        // If the inventory has keys that were not understood, no step fails for certain.
         let statuses = steps
             .iter()
             .map(|it| it.status().with_certainty(planned.half_read_inventory.is_none()));
@@ -360,7 +361,10 @@ fn drained_nodes(plan: &Plan, swarm: &SwarmSelection, maintenance: &Maintenance)
     drained.filter_map(|(index, _)| drained_note(plan, swarm, maintenance, index)).collect()
 }
 
-/// Says what to do about the drained node with this `index`, unless its step makes it active.
+/// Returns a note about a node that is already drained before the maintenance. `index` is its index in the plan.
+///
+/// The user may have drained it for a reboot and then run the command again, or may want it to stay drained. Returns
+/// `None` if tasks wait for the node, because its step then makes it active.
 fn drained_note(
     plan: &Plan,
     swarm: &SwarmSelection,
@@ -368,6 +372,7 @@ fn drained_note(
     index: u32,
 ) -> Option<String> {
     let name = plan.node(index);
+    // A node that is not ready gets no step.
     let Some(step) = maintenance.steps.iter().find(|it| it.node == index) else {
         return Some(format!(
             "If {name} is rebooting, wait until it is Ready, and run this command again."
@@ -377,7 +382,7 @@ fn drained_note(
         return None;
     }
 
-    // Many swarms keep their managers drained.
+    // Many swarms keep their managers drained on purpose, so offer no command to paste for one.
     let how = if plan.quorum.managers.contains(&index) {
         "make it active".to_owned()
     } else {

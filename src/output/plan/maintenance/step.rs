@@ -83,7 +83,9 @@ pub(super) struct Effect<'a> {
 }
 
 impl<'a> ShownMaintenanceStep<'a> {
-    /// Describes the drain and the reboot of one node. `start` has the placement of each service before the first step.
+    /// Describes the drain and the reboot of one node: the effect on each service and on the quorum, and what to do.
+    ///
+    /// `start` has the placement of each service before the first step, and `dependents` says who calls each service.
     pub(super) fn new(
         plan: &'a Plan,
         swarm: &SwarmSelection,
@@ -92,6 +94,7 @@ impl<'a> ShownMaintenanceStep<'a> {
         managers: ManagerFacts,
         dependents: &Dependents,
     ) -> Self {
+        // Pair each service on the node with its number of tasks once the node is active again.
         let hits = step.drain.hits.iter().zip(&step.restored);
         let effect = |(hit, restored): (&Hit, &usize)| {
             let moves = step.drain.moves_of(hit.service);
@@ -101,6 +104,7 @@ impl<'a> ShownMaintenanceStep<'a> {
         };
         let services: Vec<Effect> = hits.map(effect).collect();
 
+        // The only possible cost of the reboot itself is the loss of the quorum.
         let quorum_loss = advice::SuggestedAction::Reboot(step.node, &plan.quorum).losses().pop();
         let has_quorum = quorum_loss.is_none();
         let quorum = quorum_sentence(plan, step.node, quorum_loss.as_ref());
@@ -113,7 +117,8 @@ impl<'a> ShownMaintenanceStep<'a> {
             "worker"
         };
 
-        let blocked = without_callee(&services, dependents);
+        // These services call one that is down until the node is back, so their new tasks may not start before that.
+        let blocked = callers_of_down_services(&services, dependents);
         let actions = actions(plan, swarm, step, managers, &services, &blocked);
 
         let is_only_node = plan.cluster.nodes.len() == 1;
@@ -147,7 +152,10 @@ pub(super) fn set_availability(
 }
 
 /// Returns the services that call one which is down until the node is back. Their new tasks may not start before that.
-fn without_callee<'a>(services: &[Effect], dependents: &Dependents<'a>) -> BTreeSet<&'a str> {
+fn callers_of_down_services<'a>(
+    services: &[Effect],
+    dependents: &Dependents<'a>,
+) -> BTreeSet<&'a str> {
     let mut down: Vec<&str> =
         services.iter().filter(|it| it.drained == 0).map(|it| it.service).collect();
 
@@ -174,7 +182,7 @@ fn has_ended(plan: &Plan, service: &str) -> bool {
 }
 
 /// Says that services have these numbers of tasks. Returns `None` if there are no services.
-fn shows(
+fn task_counts_clause(
     swarm: &SwarmSelection,
     counts: impl Iterator<Item = (impl Display, usize)>,
 ) -> Option<String> {
@@ -226,7 +234,11 @@ fn quorum_sentence(plan: &Plan, node: u32, loss: Option<&ActionCost>) -> Option<
     }
 }
 
-/// Returns what to do for one node. The `blocked` services are awaited only once it is back.
+/// Returns the checklist for one node: drain it, wait for its tasks to move, reboot it, and make it available again.
+///
+/// `services` are those with tasks on the node. Each has `at_once` tasks right after the drain, `drained` once the
+/// replacements run, and `restored` once the node is back. The `blocked` ones call a service that is down meanwhile, so
+/// the user only waits for them at the end.
 fn actions(
     plan: &Plan,
     swarm: &SwarmSelection,
@@ -236,7 +248,7 @@ fn actions(
     blocked: &BTreeSet<&str>,
 ) -> Vec<MaintenanceAction> {
     let availability = plan.cluster.nodes[step.node as usize].availability.value;
-    let set = |to: Availability| {
+    let set_node_to = |to: Availability| {
         MaintenanceAction::Run(set_availability(plan, swarm, step.node, to).into())
     };
     // The number of tasks of a service that can be expected to run while the node is drained.
@@ -251,12 +263,12 @@ fn actions(
 
     // Drain the node, and wait until its tasks have moved.
     if !is_drained {
-        actions.push(set(Availability::Drain));
+        actions.push(set_node_to(Availability::Drain));
     }
     if !services.is_empty() {
         let tasks = SuggestedCommand::docker(swarm, "node ps").argument(known_as(plan, step.node));
         let moving = awaited().filter(|it| while_drained(it) > it.at_once);
-        let moved = shows(swarm, moving.map(|it| (it.service, it.drained)));
+        let moved = task_counts_clause(swarm, moving.map(|it| (it.service, it.drained)));
         let moved = moved.map(|it| format!(", and {it}")).unwrap_or_default();
         actions.push(MaintenanceAction::Wait(format!(
             "Wait until `{tasks}` shows no running task{moved}."
@@ -266,16 +278,16 @@ fn actions(
     // Reboot it, and restore its availability. A node that was drained before becomes active only if tasks wait for it.
     actions.push(reboot(plan, swarm, step.node, managers, is_drained));
     if !is_drained {
-        actions.push(set(availability));
+        actions.push(set_node_to(availability));
     } else if !step.awaited_by.is_empty() {
-        actions.push(set(Availability::Active));
+        actions.push(set_node_to(Availability::Active));
     }
 
     // Wait for the tasks that could not run without it.
     let returning = awaited().filter(|it| it.restored > while_drained(it));
     let returning = returning.map(|it| (it.service, it.restored));
     let awaiting = step.awaited_by.iter().map(|(at, tasks)| (plan.services[*at].name, *tasks));
-    if let Some(restored) = shows(swarm, returning.chain(awaiting)) {
+    if let Some(restored) = task_counts_clause(swarm, returning.chain(awaiting)) {
         actions.push(MaintenanceAction::Wait(format!("Wait until {restored}.")));
     }
     actions
@@ -286,6 +298,7 @@ impl<'a> Effect<'a> {
     fn new(plan: &'a Plan, drain: Drain, swarm: &SwarmSelection, was_spread: bool) -> Self {
         let Drain { hit, moves, restored, .. } = drain;
         let service = &plan.services[hit.service];
+        // The costs of the drain, such as data that stays on the node, or a port that moves to another address.
         let losses = advice::SuggestedAction::Drain(drain).losses();
         let mut effect = Self {
             service: service.name,
@@ -294,6 +307,7 @@ impl<'a> Effect<'a> {
             drained: hit.after,
             restored,
             back_after_ms: hit.back_after,
+            // A cost that lasts is a failure. Any other cost, or a moment without tasks, is a risk.
             status: DeployStatus::of_drain(
                 losses.iter().any(ActionCost::outlasts_drain),
                 hit.at_once == 0 || !losses.is_empty(),
@@ -309,7 +323,8 @@ impl<'a> Effect<'a> {
 
         let node = moves.first().map_or("", |it| plan.node(it.from));
         let restart = SuggestedCommand::restart_service(swarm, service.name);
-        let mut sentences = vec![effect.course(node, moves)];
+        // The text says how many tasks run for how long, and then has a sentence for each cost.
+        let mut sentences = vec![effect.describe_task_counts(node, moves)];
         for loss in losses {
             sentences.extend(match loss {
                 ActionCost::TasksForGood(_) => Some(format!("{loss}; `{restart}` tries again.")),
@@ -320,7 +335,7 @@ impl<'a> Effect<'a> {
         }
         sentences.dedup();
 
-        // Earlier steps have moved all its tasks to this node.
+        // Earlier steps have moved all its tasks to this node. Spreading them again first would keep it up.
         let is_down_needlessly = was_spread && hit.at_once == 0 && hit.after > 1;
         if is_down_needlessly {
             sentences.extend(
@@ -346,7 +361,7 @@ impl<'a> Effect<'a> {
     ///
     /// There are up to two parts: the dip while tasks move to other nodes, and the shortfall that remains if some
     /// cannot move, as in "2 of 3 running until w1 returns".
-    fn course(&self, node: &str, moves: &[DisplacedTask]) -> String {
+    fn describe_task_counts(&self, node: &str, moves: &[DisplacedTask]) -> String {
         let running = |tasks: usize| match tasks {
             0 => "down".to_owned(),
             _ => format!("{tasks} of {} running", self.before),

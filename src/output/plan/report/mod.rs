@@ -82,9 +82,12 @@ impl<'a> PlanReport<'a> {
         }
     }
 
+    /// Builds what the terminal, Markdown and HTML formats print: the tables of each swarm, and one conclusion for all
+    /// of them, with the findings, the advice, what was not checked, and the verdict.
     fn summary(&self) -> PlanSummary<'a> {
         let mut swarms = self.swarms.map(SwarmSummary::new);
         relate_to_earlier_swarms(&mut swarms);
+        // Several swarms can have the same advice, which is printed once.
         let advice: IndexSet<_> = swarms.contents().filter_map(SwarmSummary::advice).collect();
         let assumed = self.swarms.contents().find_map(|it| it.assumed_nodes);
 
@@ -100,6 +103,7 @@ impl<'a> PlanReport<'a> {
                 .chain(first_step)
                 .chain(swarms.check_advice())
                 .collect(),
+            // Not knowing the real nodes limits a plan more than anything else, so it is mentioned first.
             main_limit: assumed.map(wording::unknown_nodes),
             gaps: self.swarms.contents().map(gaps).collect::<Vec<_>>().iter().collect(),
             status: self.status,

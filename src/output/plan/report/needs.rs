@@ -8,6 +8,8 @@ use crate::models::constraints::with_spaces;
 use crate::output::text::join_abbreviated;
 
 /// Lists what a node must offer a task: its constraints, its reservations, and its ports in host mode.
+///
+/// Without known nodes, `plan` shows this in place of the placement.
 pub(super) fn node_needs(spec: &ServiceSpec) -> Vec<String> {
     let task = &spec.task_template;
     let constraints = task.placement.iter().flat_map(|it| &it.constraints);
@@ -32,12 +34,14 @@ pub(super) fn node_needs(spec: &ServiceSpec) -> Vec<String> {
         several => needs.push(format!("free ports {}", join_abbreviated(several))),
     }
 
-    let most = task.placement.as_ref().map_or(0, |it| it.max_replicas);
+    // `max_replicas_per_node` also demands a number of nodes: 5 replicas with at most 2 on each need 3. A limit of 0
+    // means none.
+    let max_per_node = task.placement.as_ref().map_or(0, |it| it.max_replicas);
     if let Mode::Replicated(mode) = &spec.mode
-        && most > 0
-        && let Some(replicas) = mode.replicas.filter(|it| *it > most)
+        && max_per_node > 0
+        && let Some(replicas) = mode.replicas.filter(|it| *it > max_per_node)
     {
-        needs.push(format!("at least {}", format_count(replicas.div_ceil(most), "node")));
+        needs.push(format!("at least {}", format_count(replicas.div_ceil(max_per_node), "node")));
     }
     needs
 }

@@ -89,7 +89,10 @@ impl<'a> ServiceTable<'a> {
             .collect()
     }
 
-    /// Returns the table, and a sentence if some stacks have only one row. If it `is_whole`, every service has its own.
+    /// Lays out the table of services, grouped by stack. The stacks that Docker rejects get one row each, at the end.
+    ///
+    /// In a long table, a stack without problems shrinks to one row, unless the report `is_whole`. The second value is
+    /// then a sentence that says how to see its services.
     pub(in crate::output::plan) fn layout(&self, is_whole: bool) -> (ColumnTable, Option<String>) {
         let has_several_stacks = self.stacks.len() + self.planned.rejected.len() > 1;
         let is_long = !is_whole && self.stacks.len() > 1 && self.rows().count() > MANY_SERVICES;
@@ -98,6 +101,7 @@ impl<'a> ServiceTable<'a> {
         let mut first_shrunk = None;
         for (stack, rows) in &self.stacks {
             table.start_group("");
+            // A stack with one service needs no heading. Its row has the full name, or `grafana` for `grafana_grafana`.
             if let ([only], true) = (&rows[..], has_several_stacks) {
                 table.rows.push(self.cells(
                     if only.service.short_name() == *stack { stack } else { only.service.name },
@@ -133,9 +137,11 @@ impl<'a> ServiceTable<'a> {
         )
     }
 
-    /// Returns one row for all services of a stack.
+    /// Returns one row that sums up all services of a stack, for a table that would otherwise be too long. It has the
+    /// total of their tasks, their nodes, and which of them an update interrupts.
     fn stack_row(&self, stack: &str, rows: &[ServiceRow]) -> Vec<TableCell> {
         let services = || rows.iter().map(|it| it.service);
+        // If the real nodes are unknown, the column for them has what the services need from a node.
         let (tasks, nodes) = if self.planned.hides_nodes() {
             let needs: BTreeSet<_> = rows.iter().map(|it| it.nodes.text.as_str()).collect();
             (String::new(), Vec::from_iter(needs).join("; "))

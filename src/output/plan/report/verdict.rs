@@ -16,8 +16,10 @@ use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{FailureScope, Group};
 
-/// Returns the result of the swarm with the worst problem, or else that of all swarms together. Returns `None` if the
-/// rejected stacks are all that the verdict has to mention.
+/// Returns the main part of the last line of `plan`: the result of the swarm with the worst problem, or else that of
+/// all swarms together.
+///
+/// The caller adds the stacks that Docker rejects. Returns `None` if they are all that the line has to mention.
 pub(super) fn result(
     swarms: &Swarms<SwarmSummary>,
     sections: ShownSections,
@@ -38,6 +40,7 @@ pub(super) fn result(
     } else {
         worst_result(swarms)?
     };
+    // Even a working plan can have a risk worth naming, such as updates that interrupt a service.
     if all_work && !asks_about_failure {
         add_accepted_risk(&mut result, swarms, sections);
     }
@@ -85,7 +88,11 @@ fn add_accepted_risk(
 }
 
 /// Returns the result of one swarm, such as `1 warning; all 3 tasks can run`.
+///
+/// Problems come from the findings of the rules, and from the simulation. The text starts with whichever is worse: a
+/// fatal problem beats a risk, and the simulation wins a tie.
 pub(in crate::output::plan) fn swarm_result(planned: &SwarmPlan) -> String {
+    // The stacks that Docker rejects are mentioned separately.
     let planned = &SwarmPlan { rejected: &[], ..*planned };
     let findings = planned.other_findings();
     let simulated = simulated_causes(planned);
@@ -100,19 +107,20 @@ pub(in crate::output::plan) fn swarm_result(planned: &SwarmPlan) -> String {
         return verdict(planned).text;
     }
 
-    let mut clauses = vec![counted(&findings)];
+    let mut clauses = vec![findings_clause(&findings)];
     match simulated.into_iter().next() {
         Some((_, problem)) if clauses[0].len() + problem.len() <= LONGEST_VERDICT => {
             clauses.push(problem);
         }
         Some(_) => clauses.push("the table has more problems".to_owned()),
-        None => clauses.extend(despite(planned, &findings)),
+        None => clauses.extend(result_despite_findings(planned, &findings)),
     }
     with_down_nodes(planned.plan, clauses.join("; "))
 }
 
-/// Counts the findings that fail the deploy, or else all.
-fn counted(findings: &[&ReportedFinding]) -> String {
+/// Sums up the findings for the last line of `plan`. If some fail the deploy, only those count, as in "1 error will
+/// break web". Otherwise, the result is a plain count such as "1 error and 2 warnings".
+fn findings_clause(findings: &[&ReportedFinding]) -> String {
     let failing: Vec<_> = findings.iter().filter(|it| it.fails_deploy).collect();
     if failing.is_empty() {
         let errors = findings.iter().filter(|it| it.severity == Severity::Error).count();
@@ -130,6 +138,7 @@ fn counted(findings: &[&ReportedFinding]) -> String {
     } else if services.is_empty() {
         format!("{errors} will break the stack")
     } else {
+        // `in_table` is a rule's problem in a few words. It is added if all errors have the same.
         let causes: IndexSet<_> =
             failing.iter().map(|it| rules::definition(it.rule).in_table).collect();
         let cause = causes[0].filter(|_| causes.len() == 1).map(|it| format!(": {it}"));
@@ -141,19 +150,23 @@ fn counted(findings: &[&ReportedFinding]) -> String {
     }
 }
 
-/// Returns a clause such as `once the secret exists, all 9 tasks can run`, unless an error makes the result of the
-/// simulation meaningless.
-fn despite(planned: &SwarmPlan, findings: &[&ReportedFinding]) -> Option<String> {
-    let (missing, others): (Vec<&ReportedFinding>, Vec<_>) =
+/// Returns what the last line of `plan` can still promise after it has counted the `findings`, such as
+/// `once the secret exists, all 9 tasks can run`.
+///
+/// Returns `None` if there are no tasks, or if an error fails the deploy and so makes the simulation meaningless. A
+/// missing external object is an exception, because the plan shows what runs once it is created.
+fn result_despite_findings(planned: &SwarmPlan, findings: &[&ReportedFinding]) -> Option<String> {
+    let (about_missing_objects, other_findings): (Vec<&ReportedFinding>, Vec<_>) =
         findings.iter().partition(|it| rules::id::MISSING_EXTERNAL_OBJECTS.contains(&it.rule));
-    if others.iter().any(|it| it.fails_deploy) || tasks(planned.plan) == 0 {
+    if other_findings.iter().any(|it| it.fails_deploy) || tasks(planned.plan) == 0 {
         return None;
     }
 
     let result = success(&[planned]);
-    let risks: Vec<_> = others.iter().filter(|it| might_stop_tasks(it)).collect();
+    let risks: Vec<_> = other_findings.iter().filter(|it| might_stop_tasks(it)).collect();
     Some(if !risks.is_empty() {
         let services: IndexSet<_> = risks.iter().filter_map(|it| it.service.as_deref()).collect();
+        // With `--down` or `--drain`, keep the answer to that question. Otherwise, name what might not start.
         match planned.plan.what_if {
             Some(_) => format!("assuming that the tasks start, {result}"),
             None if services.is_empty()
@@ -176,11 +189,11 @@ fn despite(planned: &SwarmPlan, findings: &[&ReportedFinding]) -> Option<String>
                 risks[0].short_cause()
             ),
         }
-    } else if let Some(error) = others.iter().find(|it| it.severity == Severity::Error) {
+    } else if let Some(error) = other_findings.iter().find(|it| it.severity == Severity::Error) {
         // A closed port is certain, but keeps no task from running.
         format!("{result}, but {}", error.short_cause())
-    } else if missing.is_empty() {
-        result + &data_at_risk(&others)
+    } else if about_missing_objects.is_empty() {
+        result + &data_at_risk(&other_findings)
     } else if let [only] = planned.missing_objects {
         format!("once the {} exists, {result}", only.word())
     } else {

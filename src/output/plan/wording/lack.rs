@@ -12,12 +12,13 @@ use crate::output::text::{join_at_most, join_with_and};
 
 /// Describes one reason for a single node, such as `has only 1 CPU free (2 CPUs needed)`.
 pub(in crate::output::plan) fn lack(lack: &UnmetNodeRequirement) -> String {
-    words(lack, true, &[])
+    describe_requirement(lack, true, &[])
 }
 
-/// Describes a reason, in the singular if `is_one`. `users` are the services that hold a needed
-/// port.
-fn words(lack: &UnmetNodeRequirement, is_one: bool, users: &[String]) -> String {
+/// Says why nodes cannot run a task, in words that follow their names, such as "has only 1 CPU free (2 CPUs needed)".
+///
+/// The verb is singular if `is_one`. `users` are the services that already hold a needed host port.
+fn describe_requirement(lack: &UnmetNodeRequirement, is_one: bool, users: &[String]) -> String {
     let verb = |one: &'static str, many: &'static str| if is_one { one } else { many };
     let is = verb("is", "are");
     let has = verb("has", "have");
@@ -29,16 +30,20 @@ fn words(lack: &UnmetNodeRequirement, is_one: bool, users: &[String]) -> String 
         UnmetNodeRequirement::Cpus { wanted, free } => {
             format!(
                 "{has} {} free ({} needed)",
-                few(*free, format_cpus_with_unit),
+                free_amount(*free, format_cpus_with_unit),
                 format_cpus_with_unit(*wanted)
             )
         }
         UnmetNodeRequirement::Memory { wanted, free } => {
-            let left = few(*free, |it| format!("{} of memory", memory_next_to(it, *wanted)));
+            let left =
+                free_amount(*free, |it| format!("{} of memory", memory_next_to(it, *wanted)));
             format!("{has} {left} free ({} needed)", memory_next_to(*wanted, *free))
         }
         UnmetNodeRequirement::Generic { kind, wanted: Some(wanted), free } => {
-            format!("{has} {} free ({wanted} needed)", few(*free, |it| format!("{it} {kind}")))
+            format!(
+                "{has} {} free ({wanted} needed)",
+                free_amount(*free, |it| format!("{it} {kind}"))
+            )
         }
         UnmetNodeRequirement::Generic { kind, wanted: None, .. } => {
             format!("{} not have a {kind} of that name", verb("does", "do"))
@@ -69,7 +74,7 @@ fn words(lack: &UnmetNodeRequirement, is_one: bool, users: &[String]) -> String 
 }
 
 /// Formats a free amount, such as `only 0.5 CPUs` or `0 CPUs`.
-fn few(free: i64, words: impl Fn(i64) -> String) -> String {
+fn free_amount(free: i64, words: impl Fn(i64) -> String) -> String {
     if free > 0 { format!("only {}", words(free)) } else { words(0) }
 }
 
@@ -90,8 +95,10 @@ fn joined(reason: &Reason, users: &dyn Fn(&HostPort) -> Vec<String>) -> String {
             UnmetNodeRequirement::Constraint { text } => {
                 constraints.push(format!("`{}`", with_spaces(text)))
             }
-            UnmetNodeRequirement::HostPort(port) => parts.push(words(lack, is_one, &users(port))),
-            other => parts.push(words(other, is_one, &[])),
+            UnmetNodeRequirement::HostPort(port) => {
+                parts.push(describe_requirement(lack, is_one, &users(port)))
+            }
+            other => parts.push(describe_requirement(other, is_one, &[])),
         }
     }
 

@@ -107,7 +107,8 @@ fn others(plan: &Plan, task: &DisplacedTask, is_full: bool) -> String {
 /// With more failures than this, those that are survived are not described service by service.
 const MANY: usize = 24;
 
-/// Summarizes the effect of a failure on the tasks and the quorum.
+/// Sums up a simulated failure of nodes in one line: whether the quorum is lost, what happens to the tasks, which ports
+/// in host mode stop answering, and how many managers remain.
 pub(in crate::output::plan) fn summary(plan: &Plan, failure: &Failure) -> String {
     let mut parts = Vec::new();
     if !failure.has_quorum {

@@ -10,8 +10,9 @@ use crate::output::plan::wording::{lacks, nodes};
 
 /// Says briefly why no node takes a pending task, such as `no node has disk=ssd`.
 ///
-/// Each of `pending.reasons` is a group of nodes with what they lack. The text names a lack that all groups share, or
-/// else one that all nodes which match the constraints share.
+/// Each of `pending.reasons` is a group of nodes with the requirements that they don't meet, their "lacks". The text
+/// names a lack that all groups share, or else one that all nodes which match the constraints share. Among several,
+/// `blame_order` picks the one that the rules report.
 pub(in crate::output) fn nowhere(plan: &Plan, pending: &Pending) -> String {
     let spec = plan.services.get(pending.service).map(|it| it.spec);
     let Some(first) = pending.reasons.first() else { return "no node is suitable".to_owned() };
@@ -21,18 +22,20 @@ pub(in crate::output) fn nowhere(plan: &Plan, pending: &Pending) -> String {
         return format!("{} {}", nodes(plan, &first.nodes), lacks(plan, first));
     }
     let has_lack =
-        |it: &Reason, lack: &UnmetNodeRequirement| all(it).any(|other| is_alike(other, lack));
-    let shared_lack = all(first).filter(|lack| pending.reasons.iter().all(|it| has_lack(it, lack)));
+        |it: &Reason, lack: &UnmetNodeRequirement| lacks_of(it).any(|other| is_alike(other, lack));
+    let shared_lack =
+        lacks_of(first).filter(|lack| pending.reasons.iter().all(|it| has_lack(it, lack)));
     if let Some(shared_lack) = shared_lack.min_by_key(|it| blame_order(it)) {
         return none_has(shared_lack);
     }
 
     // The nodes that the constraints exclude were never meant to run the task.
-    let is_excluded =
-        |it: &Reason| all(it).any(|lack| matches!(lack, UnmetNodeRequirement::Constraint { .. }));
+    let is_excluded = |it: &Reason| {
+        lacks_of(it).any(|lack| matches!(lack, UnmetNodeRequirement::Constraint { .. }))
+    };
     let eligible: Vec<_> = pending.reasons.iter().filter(|it| !is_excluded(it)).collect();
     let Some(first) = eligible.first() else { return "no node matches all constraints".to_owned() };
-    let shared_lack = all(first).filter(|lack| eligible.iter().all(|it| has_lack(it, lack)));
+    let shared_lack = lacks_of(first).filter(|lack| eligible.iter().all(|it| has_lack(it, lack)));
     let Some(shared_lack) = shared_lack.min_by_key(|it| blame_order(it)) else {
         return "no matching node has room".to_owned();
     };
@@ -64,7 +67,7 @@ fn blame_order(lack: &UnmetNodeRequirement) -> u8 {
     }
 }
 
-fn all(reason: &Reason) -> impl Iterator<Item = &UnmetNodeRequirement> {
+fn lacks_of(reason: &Reason) -> impl Iterator<Item = &UnmetNodeRequirement> {
     reason.refusals.iter().flat_map(|it| &it.lacks)
 }
 

@@ -49,13 +49,15 @@ pub(in crate::output::plan) fn with_down_nodes(plan: &Plan, text: String) -> Str
     }
 }
 
-/// Returns a clause for each problem, the fatal ones first. Those that the simulation does not see borrow a [`Cause`]
-/// that is as serious.
+/// Returns a clause for each problem of a plan, the fatal ones first. The headline quotes the first.
+///
+/// A [`Cause`] is a kind of problem that the simulation finds. Findings and unknown values have no such kind, so they
+/// borrow one that is as serious: `Rejected` if they are fatal, and `NotRunning` for a mere risk.
 fn all_causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
-    let mut all = simulated_causes(planned);
+    let mut clauses = simulated_causes(planned);
     for reported in planned.other_findings() {
         let cause = if reported.fails_deploy { Cause::Rejected } else { Cause::NotRunning };
-        all.push((cause, reported.message.clone()));
+        clauses.push((cause, reported.message.clone()));
     }
 
     let unknown = planned.unknown_names();
@@ -67,25 +69,30 @@ fn all_causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
             }
             _ => format!("this depends on an assumption about {}", join_abbreviated(&unknown)),
         };
-        all.push((Cause::NotRunning, text));
+        clauses.push((Cause::NotRunning, text));
     }
 
-    all.extend(dead_address_clause(planned.plan).map(|it| (Cause::NotRunning, it)));
+    clauses.extend(dead_address_clause(planned.plan).map(|it| (Cause::NotRunning, it)));
+    // These are global services whose constraints match no node.
     let nowhere: Vec<&str> = planned.plan.without_node().map(|it| it.name).collect();
     if !nowhere.is_empty() {
         let verb = if planned.hides_nodes() { "might match" } else { "matches" };
-        all.push((Cause::NotRunning, format!("no node {verb} {}", join_abbreviated(&nowhere))));
+        clauses.push((Cause::NotRunning, format!("no node {verb} {}", join_abbreviated(&nowhere))));
     }
 
-    all.sort_by_key(|(cause, _)| !cause.is_fatal());
-    all
+    clauses.sort_by_key(|(cause, _)| !cause.is_fatal());
+    clauses
 }
 
-/// Returns the clauses for the problems that are not findings of the rules.
+/// Returns the kind and the wording of each problem that the simulation finds, as opposed to the rules. It also
+/// mentions the stacks that were left out because Docker rejects them.
+///
+/// `Cause::OrderMatters` is not fatal, and stands here for any result that is uncertain.
 pub(in crate::output::plan) fn simulated_causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
     let plan = planned.plan;
-    let mut all = Vec::new();
+    let mut clauses = Vec::new();
 
+    // The tasks survive `--down` or `--drain` in the simulated order, but not in every order that Swarm might choose.
     // If the simulated order loses tasks too, the plan has that problem already.
     if planned.recovery_varies
         && let Some(failure) = &plan.what_if
@@ -93,12 +100,12 @@ pub(in crate::output::plan) fn simulated_causes(planned: &SwarmPlan) -> Vec<(Cau
     {
         let event = lost(plan, &failure.lost);
         let text = format!("whether all tasks will recover if {event} depends on chance");
-        all.push((Cause::OrderMatters, text));
+        clauses.push((Cause::OrderMatters, text));
     }
 
     if !planned.rejected.is_empty() {
         let stacks = join_abbreviated(planned.rejected);
-        all.push((
+        clauses.push((
             Cause::Refused,
             format!("the plan leaves out {stacks}, which Docker will reject"),
         ));
@@ -106,10 +113,10 @@ pub(in crate::output::plan) fn simulated_causes(planned: &SwarmPlan) -> Vec<(Cau
     for (cause, text) in causes(planned) {
         // What fails only because of a guess is a risk like any other.
         let is_guess = cause.is_fatal() && !planned.is_certain;
-        all.push((if is_guess { Cause::OrderMatters } else { cause }, text));
+        clauses.push((if is_guess { Cause::OrderMatters } else { cause }, text));
     }
 
-    all
+    clauses
 }
 
 /// Returns the start of the headline: the first of the `causes`, or what works despite it.
@@ -125,6 +132,7 @@ fn headline(planned: &SwarmPlan, causes: &[(Cause, String)]) -> String {
     let deploy_stops_text =
         || format!("the deploy will stop; `{}` shows where", diff_command(selection));
 
+    // Without a cause to quote, the status can still be bad for a reason that only `diff` shows.
     let Some((cause, text)) = causes.first() else {
         return match status {
             DeployStatus::Fails => deploy_stops_text(),
@@ -132,6 +140,7 @@ fn headline(planned: &SwarmPlan, causes: &[(Cause, String)]) -> String {
             DeployStatus::Unknown if planned.has_gap(GapKind::NodeSizes) => {
                 format!("{what_works}, provided that the nodes are large enough")
             }
+            // The caller names the nodes that are down, which explains the risk.
             _ if plan.cluster.down_nodes().next().is_some() => what_works,
             _ => format!("{what_works}, but `{}` shows a risk", diff_command(selection)),
         };
@@ -144,6 +153,7 @@ fn headline(planned: &SwarmPlan, causes: &[(Cause, String)]) -> String {
     } else if cause.is_fatal() {
         text.clone()
     } else if *cause == Cause::OrderMatters {
+        // The result is uncertain, so don't claim that anything works.
         match planned.half_read_inventory {
             Some(path) => format!("{text}, unless the unknown keys of {path} change that"),
             None => text.clone(),
@@ -154,6 +164,7 @@ fn headline(planned: &SwarmPlan, causes: &[(Cause, String)]) -> String {
     } else if runs_nowhere
         || (plan.what_if.is_none() && planned.other_findings().into_iter().any(might_stop_tasks))
     {
+        // No task is sure to run, so `what_works` would mislead.
         text.clone()
     } else {
         format!("{what_works}, but {text}")

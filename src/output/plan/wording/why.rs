@@ -32,6 +32,8 @@ pub(in crate::output::plan) fn why(plan: &Plan, service: &Service) -> Option<Str
         return Some("its tasks already run there".to_owned());
     }
 
+    // First say which nodes are eligible, then how `spread` preferences divide the tasks, and then which nodes are
+    // full.
     let mut parts = vec![if is_global { everywhere(plan, why) } else { choice(plan, why) }];
     parts.extend(why.spread.iter().map(spread));
     if why.full.len() > REASONS {
@@ -70,14 +72,15 @@ fn choice(plan: &Plan, why: &Why) -> String {
     }
 }
 
-/// Describes what sets the suitable nodes apart, such as "accept new tasks and match
-/// `node.role == worker`".
+/// Describes what sets the suitable nodes apart from the excluded ones, such as "accept new tasks and match
+/// `node.role == worker`". `nodes` is their number, which decides the form of the verbs.
 fn conditions(why: &Why, nodes: usize) -> String {
-    let mut all = Vec::new();
+    let mut phrases = Vec::new();
     let mut push = |many: &str, one: &str, rest: &str| {
-        all.push(format!("{} {rest}", if nodes == 1 { one } else { many }));
+        phrases.push(format!("{} {rest}", if nodes == 1 { one } else { many }));
     };
 
+    // Some nodes are excluded because they are drained, paused or not ready.
     if why.closed > 0 {
         push("accept", "accepts", "new tasks");
     }
@@ -85,6 +88,7 @@ fn conditions(why: &Why, nodes: usize) -> String {
         let texts = why.constraints.iter().map(|(text, _)| format!("`{}`", with_spaces(text)));
         push("match", "matches", &join_with_and(&texts.collect::<Vec<_>>()));
     }
+    // Apart from constraints, only a missing plugin or the wrong platform excludes a node for good.
     for (lack, _) in &why.lacks {
         match lack {
             UnmetNodeRequirement::Plugin { kind, name } => {
@@ -94,8 +98,8 @@ fn conditions(why: &Why, nodes: usize) -> String {
         }
     }
 
-    all.dedup();
-    join_with_and(&all)
+    phrases.dedup();
+    join_with_and(&phrases)
 }
 
 fn spread(spread: &Spread) -> String {

@@ -207,11 +207,16 @@ impl WatchEvidence {
         }
     }
 
+    /// Returns the `docker service update --image` command that goes back to the `target` version, and says which tasks
+    /// it restarts. It can reach a version that is older than the one that `docker service rollback` restores.
+    ///
     /// The command has no `--with-registry-auth`, so that the service keeps its stored credentials.
     fn set_image(&self, target: &UndoTarget) -> Undo {
         let service = target.service;
         let image = &target.spec.task_template.container_spec.image;
-        // Without the label, a later deploy could take the failed image for the one that runs.
+        // `docker stack deploy` records the image of the stack file in a label. Reset that too, or a later deploy could
+        // take the failed image for the one that runs. Use the label of the previous spec if it fits the image, and
+        // otherwise the image without its digest.
         let label = target.spec.labels.get(IMAGE_LABEL).filter(|it| image.starts_with(*it));
         let label =
             label.filter(|_| target.is_previous).map_or(without_digest(image), String::as_str);
