@@ -188,6 +188,9 @@ impl ScannedFile {
 impl MaskingClues {
     /// Copies from a stack what [`Self::hidden`] needs to find the secrets to mask. [`Stack::exposures`] must
     /// already be filled in.
+    ///
+    /// The result doesn't borrow the stack. Besides the secrets that were found, it has what is needed to find
+    /// their copies, and the names that must stay readable. `environment` has the deploy's variables.
     pub fn of(stack: &Stack, environment: &Environment) -> Self {
         let mut spans: Vec<Span> = stack.exposures.iter().map(|it| it.span).collect();
         spans.extend_from_slice(&stack.tool.hidden);

@@ -90,8 +90,13 @@ impl Property {
 }
 
 /// Compares the inventory `file`, which was read from `source`, with the running swarm.
+///
+/// It returns a problem for each difference, such as a node that has left the swarm or a label that was changed, so
+/// that users can see that `nodes.yml` is out of date. A list that either side doesn't know, such as `secrets`, is
+/// not compared.
 pub fn drift(file: &Cluster, source: SourceId, live: &Cluster) -> Vec<Problem> {
     let mut found = Vec::new();
+    // Something new has no entry to point at. If its list is empty, it is reported at the start of the file.
     let top = Span::new(source, 0, 0);
     let mut report =
         |drift: Drift, span: Span| found.push(Problem::new(Kind::Drift(Box::new(drift)), span));
@@ -245,25 +250,27 @@ fn generic(them: &[Generic]) -> String {
 /// Reports each node label and engine label that differs between an inventory's entry and the live node.
 fn compare_labels(entry: &Named<Node>, live: &Node, report: &mut impl FnMut(Drift, Span)) {
     let file = &entry.value;
-    for (engine, ours, theirs) in
+    // `engine` is set for the labels from the daemon's configuration, unlike those from `docker node update`.
+    for (engine, file_labels, live_labels) in
         [(false, &file.labels, &live.labels), (true, &file.engine_labels, &live.engine_labels)]
     {
-        let names: BTreeSet<&String> = ours.keys().chain(theirs.keys()).collect();
+        let names: BTreeSet<&String> = file_labels.keys().chain(live_labels.keys()).collect();
         for label in names {
-            let file_has = ours.get(label);
-            let live_has = theirs.get(label);
-            if file_has == live_has {
+            let file_value = file_labels.get(label);
+            let live_value = live_labels.get(label);
+            if file_value == live_value {
                 continue;
             }
 
-            let span = if file_has.is_some() { label_span(file, label, engine) } else { None };
+            // A label that only the swarm has is reported at the name of the node.
+            let span = if file_value.is_some() { label_span(file, label, engine) } else { None };
 
             let drift = Drift::Label {
                 node: entry.name.value.clone(),
                 label: label.clone(),
                 engine,
-                file: file_has.cloned(),
-                live: live_has.cloned(),
+                file: file_value.cloned(),
+                live: live_value.cloned(),
             };
             report(drift, span.unwrap_or(entry.name.place.span));
         }
@@ -282,6 +289,7 @@ fn label_span(node: &Node, label: &str, is_engine_label: bool) -> Option<Span> {
 }
 
 impl std::fmt::Display for Drift {
+    /// Writes the message for a difference between the inventory, which it calls "this file", and the live swarm.
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
             Self::NodeGone { node } => write!(f, "node `{node}` is not in the swarm"),
@@ -289,6 +297,8 @@ impl std::fmt::Display for Drift {
                 write!(f, "node `{node}` is in the swarm, but not in this file")
             }
             Self::Node { node, what, file, live } => {
+                // `shown` formats its first value, and uses the other one to choose the precision of an amount of
+                // memory.
                 let actual = shown(*what, live, file);
                 let listed = shown(*what, file, live);
                 write!(f, "`{}` of `{node}` is `{actual}` in the swarm, not `{listed}`", what.key())

@@ -134,7 +134,11 @@ fn secrets_of(value: &Value) -> Vec<String> {
     found
 }
 
-/// Adds the secrets in the value of `key`, which is a field of `parent`, to `found`. Descends at most
+/// Adds the secrets in a part of an Engine response to `found`, so that they can also be masked where something
+/// else repeats them, such as the error of a task.
+///
+/// `value` is under `key` in the object `parent`. Those names decide how it is read: `Env` has `NAME=VALUE` items,
+/// and the words of a command are examined together, because a secret can follow `--password`. Descends at most
 /// `depth` levels.
 fn collect_secrets(value: &Value, key: &str, parent: &str, depth: usize, found: &mut Vec<String>) {
     let Some(depth) = depth.checked_sub(1) else { return };
@@ -171,6 +175,9 @@ fn collect_secrets(value: &Value, key: &str, parent: &str, depth: usize, found: 
 ///
 /// `value` is part of an Engine response. The key decides how a text is read: `Env` has `NAME=VALUE` items, and
 /// the words of a command are examined together, because a secret can follow `--password`.
+///
+/// Each secret is replaced by its hash, so that a snapshot can be shared and still be compared. In `Env`, that
+/// applies to every value. A label or an argument may repeat one of them, which is what `known` is for.
 fn hide_in_value(value: &mut Value, key: &str, parent: &str, depth: usize, known: &[String]) {
     let Some(depth) = depth.checked_sub(1) else {
         // Drop a value beyond the depth limit, because it could contain a secret.
@@ -195,6 +202,7 @@ fn hide_in_value(value: &mut Value, key: &str, parent: &str, depth: usize, known
             }
         }
         Value::Object(entries) => {
+            // The spec of a config has its whole content in `Data`.
             if is_spec {
                 content(entries);
             }
@@ -289,7 +297,10 @@ fn replace(text: &mut String, ranges: Vec<Range<usize>>) {
     replace_with(text, ranges, hashed);
 }
 
-/// Replaces the parts of `text` in these byte ranges, except those that are already hashes.
+/// Replaces the secrets at these byte ranges of `text` by what `replacement` returns for each, such as its hash.
+///
+/// Several detectors can report the same secret, so the ranges may overlap and be in any order. A part that is
+/// already a hash stays, so that hiding a snapshot again doesn't change it.
 fn replace_with(
     text: &mut String,
     mut ranges: Vec<Range<usize>>,

@@ -116,7 +116,10 @@ fn is_pretty_output(first_line: &str, text: &str) -> bool {
     first_line.starts_with("ID: ") && text.contains("\nJoined at:")
 }
 
-/// Reads one node. As in Swarm, a node without a description has no resources.
+/// Reads one item of the output of `docker node inspect`. The dotted paths are those of its JSON.
+///
+/// Nothing is reported here: a missing or invalid field gets its default. As in Swarm, a node without a description
+/// has 0 CPUs and no memory, not an unknown amount.
 fn node(item: &yaml::Node) -> Node {
     let amount = |path| {
         let node = at(item, path);

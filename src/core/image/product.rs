@@ -103,6 +103,9 @@ const MAX_ANSWERS: usize = 1024;
 /// Finds an image in the table of programs, either by its public name or as a copy in a private registry,
 /// such as `registry.example.org/postgres:17`. Unlike [`recognize_image`], it leaves `tag` empty, so the result doesn't
 /// borrow from `image`.
+///
+/// The table has facts such as an image's ports and data directories. A private image is only presumed to be a
+/// copy, because of its name. Returns `None` if the image is unknown, or if that presumption is too weak.
 fn look_up(image: &str) -> Option<RecognizedImage<'static>> {
     let written = upstream(image);
     let tag = tag(image);

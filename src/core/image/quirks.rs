@@ -22,6 +22,9 @@ pub fn keeps_newline(image: &str, variable: &str) -> bool {
 
 /// Returns the file or directory of the image's SQLite database. `None` if it has none, or if one of the
 /// `variables`, which are names and values, selects another database.
+///
+/// For example, Grafana keeps one in `/var/lib/grafana`, unless a variable that starts with `GF_DATABASE_` chooses
+/// another database. The table of programs has that prefix in `unless`.
 pub fn sqlite_path<'a>(
     image: &str,
     variables: impl Iterator<Item = (&'a str, &'a str)>,
@@ -30,21 +33,23 @@ pub fn sqlite_path<'a>(
         .or_else(|| program_for_image(namesake(image)?))?
         .sqlite
         .as_ref()?;
-    let selects = |name: &str| sqlite.unless.as_ref().is_some_and(|it| name.starts_with(it));
-    let settings: Vec<_> = variables.filter(|(name, _)| selects(name)).collect();
+    let is_database_variable =
+        |name: &str| sqlite.unless.as_ref().is_some_and(|it| name.starts_with(it));
+    let settings: Vec<_> = variables.filter(|(name, _)| is_database_variable(name)).collect();
 
-    let file = settings.iter().find_map(|(name, value)| {
+    // A variable such as `DATABASE_URL=sqlite:///data/db.sqlite3` can move the file. A further `:` means another
+    // kind of URL, and a `$` an unknown value.
+    let configured_file = settings.iter().find_map(|(name, value)| {
         let path = value.strip_prefix("sqlite://").unwrap_or(value);
         (name.ends_with("_URL") && !path.is_empty() && !path.contains([':', '$'])).then_some(path)
     });
 
-    match file {
+    let is_other_database =
+        !settings.is_empty() && !settings.iter().any(|(_, value)| value.starts_with("sqlite"));
+    match configured_file {
         Some(path) if path.starts_with('/') => Some(path),
-        None if !settings.is_empty()
-            && !settings.iter().any(|(_, value)| value.starts_with("sqlite")) =>
-        {
-            None
-        }
+        None if is_other_database => None,
+        // The database is SQLite, but no variable gives an absolute path, so use the image's default.
         _ => Some(&sqlite.path),
     }
 }

@@ -81,12 +81,16 @@ impl AddressUsage {
     }
 
     /// Counts the tasks, virtual IPs and nodes that `services` put on each network.
+    ///
+    /// Each of those takes an address from the network's subnet, a node for its load balancer. Three replicas on
+    /// two nodes therefore need six addresses, or five with `endpoint_mode: dnsrr`, which has no virtual IP.
     fn of_services(services: &[Service]) -> Self {
         let mut by_network: FxHashMap<&str, (Addresses, FxHashSet<u32>)> = FxHashMap::default();
         let mut deployed = FxHashMap::default();
 
         for (index, service) in services.iter().enumerate() {
             let tasks = (service.running() + service.waiting()) as u64;
+            // Only the services of the deploy have a key in a stack file. `around` needs their task counts.
             if service.key.is_some() {
                 deployed.insert(service.spec.name.clone(), tasks);
             }
@@ -166,7 +170,12 @@ fn networks(spec: &ServiceSpec) -> BTreeSet<&str> {
 /// The prefix length of the subnet that Swarm gives a network by default.
 const DEFAULT_PREFIX: u32 = 24;
 
-/// Returns the first subnet of an overlay network and its number of addresses, or `None` for another driver.
+/// Returns the first configured subnet of the overlay network `name`, and the number of addresses in all of its
+/// subnets.
+///
+/// The result is `None` for another driver, such as `bridge`. The subnet is `None` if Swarm chooses it, and the
+/// number is `None` if a subnet is invalid. A network that neither the cluster nor the specs describe counts as an
+/// overlay network of the default size.
 fn subnet_of(
     name: &str,
     specs: &Specs,

@@ -17,32 +17,36 @@ use crate::swarm::unknown::{ServiceUnknowns, UnknownSpecPart, fill, is_within, m
 ///
 /// For example, the file has `image: app:${TAG}`, the value of `TAG` is unknown, and `app:1.4` runs. Comparing
 /// the two texts would predict a restart that may never happen, so the spec gets `app:1.4`.
+///
+/// `placeholders` has the variables with unknown values, and `namespace` is the name of the stack.
 pub fn assume(
     specs: &mut Specs,
     facts: &mut SpecFacts,
-    names: &Placeholders,
+    placeholders: &Placeholders,
     running: &DeployedState,
     earlier: &SpecFacts,
     namespace: &str,
 ) {
-    if names.is_empty() {
+    if placeholders.is_empty() {
         return;
     }
 
     let secrets = specs.secrets.iter_mut().map(|it| (&mut it.name, &it.data));
-    let secrets = name_versions(secrets.collect(), &running.secrets, names, namespace);
+    let renamed_secrets =
+        name_versions(secrets.collect(), &running.secrets, placeholders, namespace);
     let configs = specs.configs.iter_mut().map(|it| (&mut it.name, &it.data));
-    let configs = name_versions(configs.collect(), &running.configs, names, namespace);
-    assume_networks(specs, names, running, namespace);
+    let renamed_configs =
+        name_versions(configs.collect(), &running.configs, placeholders, namespace);
+    assume_networks(specs, placeholders, running, namespace);
 
     for spec in specs.services.values_mut() {
         // References must follow the secrets and configs that were named as new versions.
         let container = &mut spec.task_template.container_spec;
         for secret in &mut container.secrets {
-            rename(&mut secret.name, &secrets);
+            rename(&mut secret.name, &renamed_secrets);
         }
         for config in &mut container.configs {
-            rename(&mut config.name, &configs);
+            rename(&mut config.name, &renamed_configs);
         }
 
         let Some(old) = running.services.get(&spec.name) else { continue };
@@ -112,9 +116,13 @@ fn may_be_same(old: &Content, new: &Content) -> bool {
     }
 }
 
+/// Fills in the unknown values of each network from the existing network that it may be.
+///
+/// For example, with `name: backend_${STAGE}`, the stack's existing `backend_prod` is taken to be that network.
+/// Otherwise, a diff would show a new network in every deploy. `namespace` is the name of the stack.
 fn assume_networks(
     specs: &mut Specs,
-    names: &Placeholders,
+    placeholders: &Placeholders,
     running: &DeployedState,
     namespace: &str,
 ) {
@@ -122,23 +130,31 @@ fn assume_networks(
     for (name, mut spec) in written.clone() {
         let mut existing = running.networks.values().map(|it| &it.spec);
         let old = existing.find(|old| {
-            let is_free = !written.contains_key(&old.name) && !running.networks.contains_key(&name);
+            // An existing network is no candidate if the file declares it separately, or if another one has exactly
+            // the written name.
+            let is_candidate =
+                !written.contains_key(&old.name) && !running.networks.contains_key(&name);
             old.name == name
-                || is_free
+                || is_candidate
                     && belongs_to_stack(&old.labels, namespace)
-                    && names.may_equal(&name, &old.name)
+                    && placeholders.may_equal(&name, &old.name)
         });
 
         if let Some(old) = old {
+            // `fill` works on JSON, so that it reaches every field, including the name.
             let mut json = to_json(&spec);
-            fill(&mut json, &to_json(old), names);
+            fill(&mut json, &to_json(old), placeholders);
             spec = serde_json::from_value(json).unwrap_or(spec);
         }
         specs.networks.insert(spec.name.clone(), spec);
     }
 }
 
-/// Returns the spec with the values of `old`, and what is still unknown. `None` if nothing is assumed.
+/// Fills in the unknown values of `spec` from the running spec `old`, so that they don't count as changes.
+///
+/// For example, `replicas: ${COUNT}` becomes 3 if the service has three replicas now. `written` and `old_unknown`
+/// describe the unknown values of the two specs. Returns the filled spec and what is still unknown, or `None` if
+/// nothing could be filled in.
 fn assume_service(
     spec: &ServiceSpec,
     written: &ServiceUnknowns,

@@ -72,7 +72,11 @@ fn capacity(
     Some(capacity)
 }
 
-/// Sums the room for more tasks on the eligible nodes, and counts the limit that each reaches first.
+/// Computes how many more replicas of a service fit on its eligible nodes, and what stops each node from taking
+/// more.
+///
+/// For example, if two nodes have memory for one more task each, `more` is 2 and `limits` is `[(Memory, 2)]`.
+/// `index` is the position of the service in the plan, and is only copied to the result.
 fn capacity_of_nodes(index: usize, scheduled: &Scheduled, schedule: &Schedule) -> Capacity {
     // `None` as soon as one node has no limit.
     let mut more: Option<u64> = Some(0);
@@ -92,6 +96,8 @@ fn capacity_of_nodes(index: usize, scheduled: &Scheduled, schedule: &Schedule) -
         }
     }
 
+    // With one unlimited node, the limits of the others don't matter. Without any limit counted, no node is
+    // eligible.
     if more.is_none() {
         limits.clear();
     } else if limits.is_empty() {

@@ -189,8 +189,12 @@ impl DeployInput<'_> {
         timelines
     }
 
-    /// Simulates the deploy in the order that `choice` selects. If `substitute` is given, it is
-    /// deployed instead of the wanted spec with the same name.
+    /// Simulates the whole deploy, with all rolling updates running concurrently, and returns what happens to each
+    /// task.
+    ///
+    /// `containers` has the assumed start times and crashes, and `choice` breaks the ties that Swarm breaks
+    /// randomly. `substitute` is deployed instead of the wanted spec of the same name, which lets the caller try
+    /// out a version that crashes.
     pub(super) fn simulate(
         &self,
         substitute: Option<&ServiceSpec>,
@@ -201,6 +205,7 @@ impl DeployInput<'_> {
             .map(|spec| substitute.filter(|other| other.name == spec.name).unwrap_or(spec))
             .map(|spec| (spec.name.as_str(), spec))
             .collect();
+        // A service whose tasks all stay needs no step in the scenario.
         let created_or_updated: Vec<&ServiceSpec> = (targets.values().copied())
             .filter(|spec| self.existing.get(&spec.name).is_none_or(|it| needs_update(it, spec)))
             .collect();
@@ -329,6 +334,10 @@ fn constraints_of(spec: &ServiceSpec) -> Vec<constraint::Constraint> {
 ///
 /// Only the two ends of the timeline matter: a task that was both created and stopped during the
 /// deploy is omitted.
+///
+/// `summary` is the service's part of the timeline, whose `left` has the tasks that remain at the end. `initial`
+/// has its tasks from before the deploy. The states of a task are ordered by its life, so one after `Running` means
+/// that it has ended.
 fn final_tasks(
     summary: &RolloutSummary,
     timeline: &Timeline,
@@ -345,16 +354,16 @@ fn final_tasks(
 
     // First the tasks that exist after the deploy.
     let mut tasks = Vec::new();
-    let mut occupied = FxHashSet::default();
-    let mut kept = FxHashSet::default();
+    let mut occupied_places = FxHashSet::default();
+    let mut kept_tasks = FxHashSet::default();
     for task in summary.left.iter().filter(|task| task.state <= TaskState::Running) {
-        occupied.insert(task.place);
+        occupied_places.insert(task.place);
         let fate = if is_unassigned(task) {
             // Tasks that are not bound to a node share the message of their service.
             TaskDisposition::Pending(task.node.map(|_| String::from(task.sentence()).into()))
         } else if (task.task as usize) < timeline.starts.len() {
             // The timeline lists the initial tasks first, so this is one of them.
-            kept.insert(task.task);
+            kept_tasks.insert(task.task);
             TaskDisposition::Kept
         } else {
             TaskDisposition::Placed
@@ -363,13 +372,13 @@ fn final_tasks(
     }
 
     // Then those that existed before it, and no longer do.
-    for task in initial.iter().filter(|task| !kept.contains(&task.index)) {
+    for task in initial.iter().filter(|task| !kept_tasks.contains(&task.index)) {
         let place = timeline.tasks[task.index as usize].place;
         let fate = if task.state > TaskState::Running {
             TaskDisposition::Ended
         } else if cluster.nodes[task.node as usize].is_lost() {
             TaskDisposition::Leaving
-        } else if occupied.contains(&place) {
+        } else if occupied_places.contains(&place) {
             TaskDisposition::Replaced
         } else {
             TaskDisposition::Removed

@@ -28,6 +28,9 @@ pub(super) struct ExistingService {
 
 impl ExistingService {
     /// Compares a running service with the `new` spec that a deploy sends for it.
+    ///
+    /// The result says whether Swarm replaces the tasks, which keys of the stack file have changed, and whether the
+    /// manager refuses the update. `facts` has what the new spec can't express, such as an unresolved digest.
     pub(super) fn new(running: &Running, new: &ServiceSpec, facts: &ServiceFacts) -> Self {
         // Neither the fields that an inventory's short form omits nor the values that a snapshot has hashed
         // should count as changes.
@@ -39,6 +42,7 @@ impl ExistingService {
         let is_other_mode = old.mode.kind() != new.mode.kind();
         let refused = is_other_mode.then_some("service mode change is not allowed");
 
+        // Normalize both specs, so that defaults and values that the Engine resolves don't count as changes.
         let before = as_replaced(&old, new, facts);
         let after = as_stored(new, new);
         let effect = effect(&before, &after);
@@ -47,6 +51,7 @@ impl ExistingService {
         // The spec that a simulation starts from. Changes that replace no task are already in it.
         let spec = match effect {
             Effect::Replace => old,
+            // Keep the old placement, so that the simulation replaces the tasks whose nodes no longer match.
             Effect::KeepWhereAllowed => {
                 let mut spec = ServiceSpec { mode: old.mode, ..new.clone() };
                 spec.task_template.placement = old.task_template.placement;
@@ -102,14 +107,18 @@ fn complete_partial_spec(partial: &ServiceSpec, new: &ServiceSpec) -> ServiceSpe
 }
 
 /// Returns the stack file keys whose values differ between two specs.
+///
+/// A plan shows these to say why a service is updated. They are only labels, and don't decide whether tasks are
+/// replaced. The Engine API names some fields differently: its `Command` is `entrypoint`, and its `Args` is
+/// `command`.
 fn changed_keys(old: &ServiceSpec, new: &ServiceSpec) -> Vec<&'static str> {
-    let a = &old.task_template;
-    let b = &new.task_template;
-    let old_container = &a.container_spec;
-    let new_container = &b.container_spec;
+    let old_task = &old.task_template;
+    let new_task = &new.task_template;
+    let old_container = &old_task.container_spec;
+    let new_container = &new_task.container_spec;
     let is_scaled = match (&old.mode, &new.mode) {
-        (Mode::Replicated(a), Mode::Replicated(b)) => {
-            a.replicas.unwrap_or(1) != b.replicas.unwrap_or(1)
+        (Mode::Replicated(old_mode), Mode::Replicated(new_mode)) => {
+            old_mode.replicas.unwrap_or(1) != new_mode.replicas.unwrap_or(1)
         }
         _ => false,
     };
@@ -132,11 +141,11 @@ fn changed_keys(old: &ServiceSpec, new: &ServiceSpec) -> Vec<&'static str> {
         ("configs", old_container.configs != new_container.configs),
         ("healthcheck", old_container.healthcheck != new_container.healthcheck),
         ("stop_grace_period", old_container.stop_grace_period != new_container.stop_grace_period),
-        ("networks", a.networks != b.networks),
-        ("logging", a.log_driver != b.log_driver),
-        ("resources", a.resources != b.resources),
-        ("restart_policy", a.restart_policy != b.restart_policy),
-        ("placement", a.placement != b.placement),
+        ("networks", old_task.networks != new_task.networks),
+        ("logging", old_task.log_driver != new_task.log_driver),
+        ("resources", old_task.resources != new_task.resources),
+        ("restart_policy", old_task.restart_policy != new_task.restart_policy),
+        ("placement", old_task.placement != new_task.placement),
         ("ports", old.endpoint_spec != new.endpoint_spec),
         ("replicas", is_scaled),
     ];
@@ -144,7 +153,7 @@ fn changed_keys(old: &ServiceSpec, new: &ServiceSpec) -> Vec<&'static str> {
     let mut keys: Vec<_> =
         differs.iter().filter(|(_, differs)| *differs).map(|(key, _)| *key).collect();
     // Cover the fields that the table lacks, such as `sysctls`.
-    if keys.is_empty() && a != b {
+    if keys.is_empty() && old_task != new_task {
         keys.push("container settings");
     }
     keys

@@ -79,19 +79,25 @@ fn why(service: &Service, schedule: &Schedule, scheduled: &Scheduled) -> Why {
     why
 }
 
-/// Counts the nodes that are not eligible, by reason. Sets no other field.
+/// Counts the nodes that can never take a task of the service, by reason, such as two nodes that fail
+/// `node.role == manager`.
+///
+/// It sets `closed` (drained, paused or not ready), `constraints` and `lacks` (other reasons, such as a missing
+/// plugin). The caller fills in the other fields. A node with several reasons counts for each.
 fn exclusions(schedule: &Schedule, scheduled: &Scheduled) -> Why {
     let mut why = Why::default();
     let mut constraints: BTreeMap<String, usize> = BTreeMap::new();
+    // Each `node` stands for `count` nodes that are excluded for the same reasons.
     for (node, count) in schedule.state.excluded(&scheduled.demand) {
         let verdict = schedule.verdict(scheduled, node);
-        let lasting = verdict.refusals.iter().filter(|it| !FILTERS[it.filter].changes);
+        // A filter that `changes`, such as free memory, depends on the node's tasks, and excludes it only for now.
+        let static_refusals = verdict.refusals.iter().filter(|it| !FILTERS[it.filter].changes);
         // If a drained node also fails another filter, report that filter instead.
-        if lasting.clone().all(|it| it.name() == "ready") {
+        if static_refusals.clone().all(|it| it.name() == "ready") {
             why.closed += count;
         }
 
-        for lack in lasting.flat_map(|it| &it.lacks) {
+        for lack in static_refusals.flat_map(|it| &it.lacks) {
             match lack {
                 UnmetNodeRequirement::Ready { .. } | UnmetNodeRequirement::Active { .. } => {}
                 UnmetNodeRequirement::Constraint { text } => {

@@ -253,6 +253,9 @@ fn running_tasks_by_node(services: &[Service], nodes: usize) -> Vec<Vec<(usize, 
 
 impl<'t, 'a> FailureSimulator<'t, 'a> {
     /// Prepares to simulate losses in `settled`, the cluster as it is after the deploy.
+    ///
+    /// It computes what all losses share: the running tasks on each node, and the local volumes and directories
+    /// that each service leaves behind if its task moves. `standing` is the scheduler that places the replacements.
     pub(super) fn new(
         settled: &'t Cluster,
         services: &'t [Service<'a>],
@@ -287,6 +290,9 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
     }
 
     /// Simulates that some nodes go down or are drained, and returns what becomes of their tasks.
+    ///
+    /// In the result, `moves` has the fate of each task on those nodes, and `hits` has each affected service's
+    /// number of running tasks before and after. Every call starts from the same cluster, so losses don't add up.
     pub(super) fn lose(&mut self, lost: Lost) -> Failure {
         let (down, drain) = self.nodes(&lost);
         let nodes: Vec<u32> = down.iter().chain(&drain).copied().collect();
@@ -320,6 +326,9 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
     ///
     /// `tasks` has pairs of service index and task index. `down` has the lost nodes that failed instead of
     /// being drained, and `successors` the scheduler's replacement for each service index and slot.
+    ///
+    /// Each task gets an entry in `failure.moves`, and the service one in `failure.hits`, with its numbers of
+    /// running tasks.
     fn record_moves(
         &self,
         tasks: &[(usize, usize)],
@@ -347,6 +356,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
             if *is_pinned && matches!(outcome, Outcome::To(_)) {
                 outcome = Outcome::Pending("no suitable node".to_owned(), false);
             }
+            // The task is pending because of `max_replicas_per_node`.
             let is_limited = matches!(
                 (&outcome, successor),
                 (Outcome::Pending(..), Some(Next::Waits { is_limited: true, .. }))
@@ -355,6 +365,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
             lost_count += 1;
             moved_count += usize::from(matches!(outcome, Outcome::To(_)));
 
+            // The task of a global service has no replacement that could miss its data.
             let left_behind =
                 if outcome == Outcome::Gone { Vec::new() } else { left_behind.clone() };
             let slot = task.slot;

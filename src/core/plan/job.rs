@@ -36,6 +36,10 @@ pub(super) fn jobs(
 }
 
 /// Simulates a job to find how many of its tasks complete, and when. Returns `None` if it is too large.
+///
+/// For example, a job with more replicas than fit at once runs them in several rounds. `index` is its position
+/// in the plan, and `settled` is the swarm after the deploy. `done_at` stays `None` if the job never finishes, as
+/// when its tasks find no node.
 fn simulate_job(
     index: usize,
     service: &Service,
@@ -56,8 +60,9 @@ fn simulate_job(
     }
 
     // Each container exits successfully after the assumed working time.
-    let work = Fault { kind: FaultKind::Complete, after: conditions.assumptions.work, first: None };
-    let times = Behaviour { fault: Some(work), ..conditions.usual(service.spec) };
+    let successful_exit =
+        Fault { kind: FaultKind::Complete, after: conditions.assumptions.work, first: None };
+    let times = Behaviour { fault: Some(successful_exit), ..conditions.usual(service.spec) };
     let containers =
         Containers { services: [(service.name.to_owned(), times)].into(), ..Containers::default() };
     let timeline = settled.create(service.spec, containers);

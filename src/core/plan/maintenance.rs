@@ -52,8 +52,11 @@ pub struct MaintenanceStep {
 }
 
 impl Plan<'_> {
-    /// Simulates the maintenance of the swarm as it is after the deploy. `leader` is the index of the
-    /// leading manager, if that is known. Returns `None` if the swarm is too large.
+    /// Simulates draining and restoring each node in turn, as for a reboot, in the swarm as it is after the deploy.
+    ///
+    /// Each step starts from the result of the one before. `leader` is the index of the leading manager, if that is
+    /// known. It comes last, so that the managers elect a new leader only once. Returns `None` if the swarm is too
+    /// large.
     #[doc(hidden)]
     pub fn maintenance(&self, facts: &SpecFacts, leader: Option<u32>) -> Option<Maintenance> {
         let size = budget::size(self.cluster, &self.services);
@@ -75,6 +78,8 @@ impl Plan<'_> {
         nodes.sort_by_cached_key(|node| swarm.activated(*node).is_none());
 
         let mut steps = Vec::new();
+        // The services whose moves use up `max_attempts`, and the slots that have already left their data on
+        // another node.
         let mut limited = BTreeSet::new();
         let mut without_data = BTreeSet::new();
         for node in nodes {

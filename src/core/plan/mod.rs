@@ -182,8 +182,12 @@ pub fn watched<'a>(request: &Request<'a>, watch: &dyn Fn(Progress)) -> Plan<'a> 
     full(request, SpecFacts::NONE, &stacks, &search, &|_| true, watch)
 }
 
-/// Like [`watched`], with the facts about the specs, for the services of `stacks`. The specs of the request
-/// supply the networks. `is_shown` takes the full name of a service, and says whether its update is simulated.
+/// Computes a whole plan: places the tasks, simulates updates and the loss of nodes, and checks the policy. Unlike
+/// [`watched`], it can plan several `stacks` that share a swarm. The specs of the request supply the networks.
+///
+/// `facts` has what the specs can't express, such as unknown values. `search` has the best order in which to deploy
+/// the services. `is_shown` takes the full name of a service, and says whether its update is simulated. `watch`
+/// receives the progress. For a very large swarm the plan is *abridged*: it skips the slower simulations.
 #[doc(hidden)]
 pub fn full<'a>(
     request: &Request<'a>,
@@ -203,6 +207,7 @@ pub fn full<'a>(
     }
     planner.explain_order(&placed, &mut plan, is_shown);
     planner.analyze_placement(&mut placed, &mut plan, is_shown, watch);
+    // This drops the simulated updates of services whose tasks the nodes reject, so it must follow them.
     planner.record_rejections(&mut placed, &mut plan);
     planner.simulate_losses(&placed, &mut plan, watch);
 
@@ -250,8 +255,11 @@ pub fn deployed(specs: &Specs, cluster: Cluster) -> Cluster {
     after_deploys(&DeployedStacks::one(specs), specs, cluster, &[], None)
 }
 
-/// Like [`deployed`] for several stacks. `specs` has their networks. If possible, the tasks are
-/// placed so that the `upcoming` services of a later deploy fit too. `known_search` is the result of
+/// Returns `cluster` with the services and tasks that it has after `stacks` are deployed. `specs` has their
+/// networks.
+///
+/// If possible, the tasks are placed so that the `upcoming` services of a later deploy fit too. A *trial* is one
+/// order of the services, with one way to break ties between nodes. `known_search` is the result of
 /// [`DeployedStacks::search`], if the caller has it.
 #[doc(hidden)]
 pub fn after_deploys(

@@ -76,6 +76,9 @@ struct Reservable {
 /// For example, if small tasks are spread over all nodes first, no node has room for a large one. Deploying the
 /// large one first helps, and so can a smaller reservation. `matters` is the result of the search that found
 /// such an order.
+///
+/// `wanted` has the specs of the deploy, and `positions` says where each belongs in the sequence of deployed
+/// stacks.
 pub(super) fn remedies(
     wanted: &[&ServiceSpec],
     positions: &[DeployPosition],
@@ -98,6 +101,7 @@ pub(super) fn remedies(
     let mut add_remedy = |fix: Option<Fix>| {
         remedies.extend(fix.map(|fix| Remedy { fix, leaves: 0 }));
     };
+    // First, try to keep another service off a node that the affected one needs.
     add_remedy(fixes.keep_off(affected, &schedule));
 
     let cpus =
@@ -107,6 +111,7 @@ pub(super) fn remedies(
         get: |it| it.memory_bytes,
         set: |it, to| it.memory_bytes = to,
     };
+    // Then try smaller reservations. `reserve` returns the current amount, and the largest one that always fits.
     let service = affected;
     add_remedy(fixes.reserve(affected, &cpus).map(|(now, most)| Fix::CpusOf {
         service,

@@ -148,8 +148,12 @@ pub(super) fn accepted_specs<'a>(
     (wanted.iter().map(kept).collect(), existing)
 }
 
-/// Computes the final tasks of each service, starting from the `first` schedule. Also returns the
-/// rollout if the deploy replaces any task.
+/// Computes the tasks that each service has once the deploy has ended. Also returns the rollout, if one was
+/// simulated.
+///
+/// The `first` schedule only adds and removes tasks. If the deploy also replaces some, as for a new image, their
+/// nodes depend on the timing of the rolling updates, so a simulation overrides that schedule. `specs` has all
+/// services by name, including those of other stacks.
 fn final_tasks<'a>(
     specs: &BTreeMap<&str, &'a ServiceSpec>,
     deploy: &DeployInput,
@@ -170,6 +174,7 @@ fn final_tasks<'a>(
     });
 
     for service in &mut services {
+        // This needs the number of replaced tasks, so it follows the simulation.
         service.down = current_shortfall(service, cluster);
     }
 
@@ -309,6 +314,9 @@ pub(super) fn settled_cluster(
 }
 
 /// Returns the tasks that the cluster lists once `services` run as planned.
+///
+/// Later simulations, such as the loss of a node, start from these. Pending tasks are left out, because scheduling
+/// the services again recreates them.
 fn settled_tasks(services: &[Service], cluster: &Cluster) -> Vec<Task> {
     let names: FxHashSet<&str> = services.iter().map(|it| it.name).collect();
     let mut tasks: Vec<Task> = Vec::new();

@@ -107,6 +107,10 @@ impl<'p, 'a> Planner<'p, 'a> {
 
     /// Adds the loads, pending tasks and capacities of the swarm after the deploy. A full plan also gets
     /// its updates, its jobs, and the reasons for each placement.
+    ///
+    /// The plan of a very large swarm is abridged, and gets neither those nor remedies for pending tasks.
+    /// `is_shown` takes the full name of a service, and says whether to simulate its update. `watch` receives the
+    /// progress.
     pub(super) fn analyze_placement(
         &self,
         placed: &mut PlacedServices,
@@ -119,11 +123,15 @@ impl<'p, 'a> Planner<'p, 'a> {
         plan.loads = load::loads(cluster, &placed.services, options);
         plan.addresses = address::addresses(&placed.services, self.request.specs, cluster);
 
+        // Schedule the finished cluster once more. That gives the scheduler's view of each node: its free room, and
+        // why it refuses a task.
         let specs = placed.specs();
         let schedule =
             EmptyCluster::for_services(&placed.settled, &specs, options).schedule(&specs, options);
-        let has_fixes = !plan.is_abridged && placed.services.iter().any(|it| it.waiting() > 0);
-        let fixes = has_fixes.then(|| PendingFixes::new(wanted, cluster, options, self.conditions));
+        let should_search_fixes =
+            !plan.is_abridged && placed.services.iter().any(|it| it.waiting() > 0);
+        let fixes = should_search_fixes
+            .then(|| PendingFixes::new(wanted, cluster, options, self.conditions));
         plan.pending = pending::pending(placed, &schedule, fixes.as_ref());
         plan.capacities = capacity::capacities(&placed.services, &schedule, &plan.addresses);
         if plan.is_abridged {
@@ -131,7 +139,7 @@ impl<'p, 'a> Planner<'p, 'a> {
         }
 
         let services = placed.services.iter().enumerate();
-        let whys: Vec<_> =
+        let explanations: Vec<_> =
             services.map(|(at, service)| explain_placement::of(at, service, &schedule)).collect();
 
         let deploy = self.deploy(&placed.existing);
@@ -143,7 +151,7 @@ impl<'p, 'a> Planner<'p, 'a> {
         // Both borrow the services.
         drop(settled);
         drop(schedule);
-        for (service, why) in placed.services.iter_mut().zip(whys) {
+        for (service, why) in placed.services.iter_mut().zip(explanations) {
             service.why = why;
         }
     }

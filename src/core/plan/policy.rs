@@ -118,6 +118,10 @@ impl Survive {
 }
 
 /// Returns all violations of the policy: after the deploy, during updates, and when nodes fail.
+///
+/// A policy can set a minimum number of running tasks for a service, and name losses that the stack must survive,
+/// such as that of any one node. In a breach, `least` is the lowest number of running tasks, `wanted` is the
+/// minimum, and `lasts` is the duration in milliseconds, or `None` if it doesn't end.
 pub(super) fn breaches(
     policy: &Policy,
     cluster: &Cluster,
@@ -126,6 +130,7 @@ pub(super) fn breaches(
     updates: &[Update],
 ) -> Vec<Breach> {
     let mut found = Vec::new();
+    // Returns the minimum of the service with this index if `least` is below it.
     let missed_minimum =
         |service: usize, least| policy.missed_minimum(services.get(service)?, least);
 
@@ -145,6 +150,7 @@ pub(super) fn breaches(
     }
 
     for (number, failure) in failures.iter().enumerate() {
+        // Only the losses that the policy names count.
         let Some(covering) = policy.covering(&failure.lost, cluster) else { continue };
         if !failure.is_survived() {
             let policy = covering.word().to_owned();

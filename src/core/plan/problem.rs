@@ -57,6 +57,9 @@ pub struct Problem {
 
 impl Plan<'_> {
     /// Returns all problems, starting with the most severe.
+    ///
+    /// The exit codes of `plan` and `diff` follow from this list. It also has risks that don't fail the deploy,
+    /// such as an unlucky order of the services. [`Cause::is_fatal`] tells them apart.
     pub fn problems(&self) -> Vec<Problem> {
         let mut found = Vec::new();
         // The index is that of the service, update or network, and 0 for the plan as a whole.
@@ -98,6 +101,7 @@ impl Plan<'_> {
             add(Cause::OrderMatters, 0);
         }
 
+        // The variants of `Cause` are declared in order of severity.
         found.sort();
         found
     }

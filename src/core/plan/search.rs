@@ -56,8 +56,12 @@ impl<'a> DeployedStacks<'a> {
     }
 }
 
-/// Searches the placements of the `wanted` services. Trials simulate the rolling updates only if the
-/// deploy replaces or removes tasks, because that is much slower.
+/// Searches for the order of the `wanted` services that leaves the fewest tasks pending, and for a worse one.
+///
+/// Docker deploys services in random order, so on a nearly full swarm the result depends on luck. Each *trial* is
+/// one order, with one way to break ties between nodes. Trials simulate the rolling updates only if the deploy
+/// replaces or removes tasks, because that is much slower. `positions` says where each service belongs in the
+/// sequence of deployed stacks.
 pub(super) fn search(
     wanted: &[&ServiceSpec],
     positions: &[DeployPosition],
@@ -76,6 +80,7 @@ pub(super) fn search(
     }
 
     let conditions = TaskConditions::new(Assumptions::default(), facts);
+    // A service whose update the manager refuses keeps its old spec.
     let (wanted, existing) = place::accepted_specs(wanted, cluster, conditions);
     let deploy = DeployInput { wanted: &wanted, existing: &existing, cluster, options, conditions };
     let updated = deploy.simulated_updates();

@@ -49,12 +49,14 @@ impl<'a> DeployedStacks<'a> {
 }
 
 impl Plan<'_> {
-    /// Keeps the results of the deployed services that have these full names. The others still take their
-    /// room. A failure that leaves no room for one of them concerns every service that reserves some.
+    /// Narrows the plan to the deployed services that have these full names, such as `shop_web`.
     ///
-    /// Stacks that share a swarm are planned together, but a report may be about only one of them.
+    /// Stacks that share a swarm are planned together, but a report may be about only one of them. The other
+    /// deployed services are hidden, but still take their room. If a failure leaves no room for a hidden service,
+    /// that still concerns the shown ones, provided that they reserve resources too.
     #[doc(hidden)]
     pub fn keep(&mut self, names: &FxHashSet<&str>) {
+        // Only the services of the deploy have a key in a stack file.
         let is_hidden = |it: &Service| it.key.is_some() && !names.contains(it.name);
         let hidden: Vec<bool> = self.services.iter().map(is_hidden).collect();
         if !hidden.contains(&true) {

@@ -15,6 +15,10 @@ use crate::value::keyword::{MountType, UpdateOrder};
 
 /// Returns `spec` as the manager stores it. Values that the Engine resolves, such as IDs and
 /// digests, are aligned with `new` so that they do not count as changes.
+///
+/// Both sides of a comparison go through this. Otherwise, a running service whose `restart_policy` has
+/// `condition: any` would differ from a file that leaves the condition out. `new` is the spec that the deploy
+/// sends, and may be `spec` itself.
 pub(super) fn as_stored(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
     let mut spec = spec.clone();
     remove_inspect_defaults(&mut spec, new);

@@ -47,8 +47,11 @@ impl<'t> TimelineIndex<'t> {
         Some(self.services.get(service)?.course)
     }
 
-    /// Returns the events of a service that reports show. `running` is its initial number of
-    /// running tasks.
+    /// Converts the simulator's events for a service into the steps that reports show: a task is created, runs, is
+    /// asked to stop, has stopped or fails. Other events, such as the assignment to a node, are left out.
+    ///
+    /// `running` is the initial number of running tasks, and each step records the number after it. `State` and
+    /// `Wanted` events have a task's actual or desired state before and after the change.
     pub(super) fn steps(&self, service: &str, running: u64) -> Vec<Step> {
         let Some(history) = self.services.get(service) else { return Vec::new() };
         let mut steps = Vec::new();
@@ -88,6 +91,10 @@ impl<'t> TimelineIndex<'t> {
     }
 
     /// Returns the intervals in which each slot or node of a service had a running task.
+    ///
+    /// A gap between two intervals is downtime, as with `stop-first`, and an overlap means that two tasks ran at
+    /// once, as with `start-first`. Each interval has its start and end in milliseconds, and whether the task is a
+    /// new one.
     pub(super) fn tracks(&self, service: &str) -> Vec<Track> {
         let Some(history) = self.services.get(service) else { return Vec::new() };
         let timeline = self.timeline;
@@ -104,6 +111,7 @@ impl<'t> TimelineIndex<'t> {
 
         for event in &history.events {
             let Some(task) = event.task else { continue };
+            // A `State` event has the old state first, and then the new one.
             let starts = matches!(event.what, RolloutEventKind::State(_, TaskState::Running, ..));
             let stops = matches!(
                 event.what,
@@ -116,6 +124,7 @@ impl<'t> TimelineIndex<'t> {
             }
         }
 
+        // The tasks that still run get an interval up to the last event.
         let end = timeline.events.last().map_or(0, |event| event.at);
         for (task, from) in running_since {
             add_run(task, from, end);

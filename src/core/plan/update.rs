@@ -43,6 +43,9 @@ pub struct Update {
 
 impl Update {
     /// Extracts a service's update from a timeline, or returns `None` if no update started.
+    ///
+    /// `service` is its index in the plan, and `crash` is the separately simulated result of a version that
+    /// crashes. The caller sets `is_deploy`, and the reasons and remedies if the update is stuck.
     pub(super) fn of(
         service: usize,
         spec: &ServiceSpec,
@@ -55,6 +58,8 @@ impl Update {
         let config = spec.update_config.as_ref();
         let tasks = course.initial_running;
         let parallelism = config.map_or(1, |it| it.parallelism);
+        // These are the reasons why the update waits forever, plus `Overlap`: it finishes, but a new task can
+        // start while the old one is still stopping. `shared` then has the data that both can write to.
         let dead_ends = rollout::dead_ends(spec, &course);
         let overlaps = dead_ends.iter().any(|it| it.kind == DeadEndKind::Overlap);
 

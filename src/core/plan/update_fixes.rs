@@ -172,6 +172,9 @@ impl UpdateFixes<'_, '_> {
 
     /// Simulates the update with changed specs or a changed cluster. Returns the lowest number of
     /// running tasks, or `None` if the update still does not finish.
+    ///
+    /// This tests a remedy for a stuck update, such as a smaller reservation or another node. `changed_specs`
+    /// replace the deploy's specs of the same name, and `cluster`, if given, replaces its nodes.
     fn min_running_if_finished(
         &self,
         changed_specs: &[&ServiceSpec],

@@ -31,6 +31,12 @@ const NEXT_IMAGE: &str = "next-version";
 
 /// Returns an update for each service of the stack except jobs: the one that the deploy makes, or
 /// else the next one.
+///
+/// For a service that the deploy leaves alone, this simulates a new image. That reveals in advance that, for
+/// example, `start-first` has no room for the extra task. A stuck update also gets its reasons and remedies.
+///
+/// `schedule` and `settled` describe the swarm after the deploy. `is_shown` selects services by their full name,
+/// and `watch` receives the progress.
 pub(super) fn updates(
     placed: &PlacedServices,
     deploy: &DeployInput,
@@ -48,6 +54,7 @@ pub(super) fn updates(
 
     for (index, service) in placed.services.iter().enumerate() {
         watch(Progress { stage: Stage::Updates, done: index, of: placed.services.len() });
+        // Only the services of the deploy have a key in a stack file.
         let is_deployed = service.key.is_some() && !service.is_refused();
         let can_be_updated = is_deployed && !service.spec.mode.is_job();
         if !can_be_updated || !is_shown(service.name) {
@@ -140,6 +147,9 @@ impl UpdateSimulator<'_> {
     ///
     /// This shows what a bad release would do under the service's `update_config`. The result is
     /// `Crash::default()` if nothing is simulated.
+    ///
+    /// `existing` is the running service. Its `outdated` tasks are those that an unfinished update has left on
+    /// another spec. `tasks` counts the tasks in the deploy's timeline.
     fn crash_in_deploy(
         &self,
         service: &Service,
@@ -147,6 +157,7 @@ impl UpdateSimulator<'_> {
         tasks: usize,
     ) -> Crash {
         let deploy = self.deploy;
+        // Such tasks are kept if they already have the version that is being deployed.
         let (kept, replaced): (Vec<_>, Vec<_>) =
             existing.outdated.iter().partition(|it| it.effect == Effect::Keep);
         let outdated = replaced.iter().map(|it| &it.spec);

@@ -153,8 +153,13 @@ pub fn matrix<'a>(
     matrix_of(stack, specs, cluster, &[], &[schedule])
 }
 
-/// Like [`matrix`], for alternatives that each have a schedule on the same nodes. The `services` replace the
-/// scheduled ones of their names. One that no schedule has may run on any node.
+/// Lists the ports that a firewall must open on each node, both between nodes and for clients, and where the
+/// inventory's firewall blocks them.
+///
+/// Unlike [`matrix`], it takes several `schedules`: alternative deploys on the same nodes. They show where a port
+/// in host mode is needed. The `services` replace the scheduled ones of their names, and one that no schedule has
+/// may run on any node. In the result, `unforeseen` has the services whose host port Docker chooses when a task
+/// starts.
 #[doc(hidden)]
 pub fn matrix_of<'a>(
     stack: Option<&'a str>,
@@ -224,6 +229,10 @@ pub fn between_nodes<'a>(specs: &'a Specs, cluster: &'a Cluster) -> Vec<Row<'a>>
 const DEFAULT_DATA_PATH_PORT: u16 = 4789;
 
 /// Returns the ports that nodes need to reach each other.
+///
+/// Swarm needs 2377/tcp on the managers, 7946 for gossip between all nodes, and a UDP port for overlay traffic,
+/// which is 4789 by default. An encrypted overlay network also needs the ESP protocol. The caller fills in
+/// `closed`.
 fn node_ports<'a>(specs: &'a Specs, cluster: &'a Cluster) -> Vec<Row<'a>> {
     let all: &[u32] = &(0..cluster.nodes.len() as u32).collect::<Vec<_>>();
     let port = |transport, it: u16| Ports::Of(transport, it..=it);

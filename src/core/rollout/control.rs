@@ -12,6 +12,9 @@ use crate::swarm::validate;
 
 impl<'a> RolloutRun<'a> {
     /// Applies the scenario's step with this index, and records it and any refusal in the timeline.
+    ///
+    /// A step is what an operator does, such as `docker service update` or draining a node. It changes the
+    /// managers' state, and the other components react to that later.
     pub(super) fn apply_step(&mut self, step: usize) {
         let scenario = self.scenario;
         let action = &scenario.steps[step].action;
@@ -29,6 +32,7 @@ impl<'a> RolloutRun<'a> {
             Action::Update(name, spec) => self.update_service(name, spec),
             Action::Rollback(name) => self.roll_back_manually(name),
             Action::Remove(name) => self.remove(name),
+            // The nodes after each such step were computed in advance, so `next_cluster` only switches to them.
             Action::Node(node) => {
                 let node = self.state.node_id(&node.name.value);
                 self.state.next_cluster();
@@ -55,6 +59,9 @@ impl<'a> RolloutRun<'a> {
     }
 
     /// Gives a service a new spec, like `docker service update`. Returns the manager's error, if any.
+    ///
+    /// This only stores the spec, and keeps the old one for a rollback. The orchestrator is notified, and starts to
+    /// replace the tasks.
     fn update_service(&mut self, name: &str, spec: &'a ServiceSpec) -> Option<String> {
         let Some(service) = self.state.service(name) else { return Some(not_found(name)) };
         if let Some(refused) = self.refusal(spec, Some(service)) {
@@ -72,6 +79,7 @@ impl<'a> RolloutRun<'a> {
         }
 
         let version = self.state.add_version(spec);
+        // Index the name and the published ports, so that later specs are checked against them.
         self.state.conflicts.add(service, spec);
         let record = &mut self.state.services[service as usize];
         record.previous = Some(record.version);

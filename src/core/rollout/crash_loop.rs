@@ -19,10 +19,11 @@ impl CrashLoop {
         Self { service, moments: 0 }
     }
 
-    /// Whether the update state, the surviving old tasks and the minimum number of running tasks
-    /// can no longer change. Call this once per simulated instant.
+    /// Whether the outcome of an update to a crashing version is final: its state, the surviving old tasks and the
+    /// minimum number of running tasks can no longer change.
     ///
-    /// A version that crashes can be restarted forever, so this lets the simulation stop early.
+    /// Such a version can be restarted forever, so this lets the simulation stop early. Call it once per simulated
+    /// instant, which `moments` counts. It may return `false` for a while after the outcome is final.
     pub(super) fn has_begun(&mut self, run: &RolloutRun) -> bool {
         let service = &run.state.services[self.service as usize];
         let state = service.status.as_ref().map(|it| it.state);
@@ -32,7 +33,7 @@ impl CrashLoop {
         }
 
         self.moments += 1;
-        // Scanning all tasks at every instant would cost more than stopping early saves.
+        // Scanning all tasks at every instant would cost more than stopping early saves, so double the interval.
         if !self.moments.is_power_of_two() {
             return false;
         }

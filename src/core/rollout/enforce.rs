@@ -8,11 +8,14 @@ use crate::scheduler::Demand;
 use std::collections::BTreeMap;
 
 impl RolloutRun<'_> {
-    /// Checks the tasks of an active node against constraints and reservations. Ports, platforms
-    /// and the limit per node are not checked again. Swarm visits the tasks in random order.
+    /// Rejects the tasks that no longer belong on `node`, as Swarm's constraint enforcer does after a node changes.
+    /// For example, removing a label evicts the tasks whose constraints need it.
     ///
-    /// Tasks that have ended, such as those of a completed job, are ignored. Engines before 29.6 count
-    /// them.
+    /// Only constraints and reservations are checked again, not ports, platforms or the limit per node. Tasks use
+    /// up the node's resources one by one, and those that no longer fit are rejected. Swarm visits them in random
+    /// order, and this model in the order of their creation. A paused or drained node is skipped.
+    ///
+    /// Tasks that have ended, such as those of a completed job, are ignored. Engines before 29.6 count them.
     pub(super) fn enforce(&mut self, node: u32) {
         let Some(machine) = self.state.node(node) else { return };
         if machine.availability.value != Availability::Active {

@@ -22,6 +22,9 @@ enum Standing {
 
 impl RolloutRun<'_> {
     /// Creates, updates and shuts down tasks so that a global service matches its spec.
+    ///
+    /// Such a service should have one task on each node that meets its constraints. A node is `Lost` if it is
+    /// removed, drained or down, and `Excluded` if it fails a constraint.
     pub(super) fn reconcile_global(&mut self, service: u32) {
         let describe =
             |node: u32| (node, self.standing(service, node), self.occupants(service, node));
@@ -47,6 +50,7 @@ impl RolloutRun<'_> {
         }
 
         if !slots.is_empty() {
+            // Swarm updates the nodes in no fixed order, so the simulation's tie breaker picks one.
             self.choice.arrange(&mut slots);
             self.update(service, slots);
         }

@@ -11,6 +11,9 @@ use rustc_hash::FxHashSet;
 impl RolloutRun<'_> {
     /// Creates, restarts and removes the tasks of a job. Each update of the service starts a new
     /// run.
+    ///
+    /// A task belongs to the `current` run if it has the service's current version. A replicated job gets new tasks
+    /// in slots, and a global one on nodes. Failed tasks are restarted as the restart policy allows.
     pub(super) fn reconcile_job(&mut self, service: u32) {
         let record = &self.state.services[service as usize];
         let spec = record.spec;

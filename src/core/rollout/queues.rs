@@ -35,9 +35,11 @@ struct Queued {
 }
 
 impl<'a> PendingQueues<'a> {
-    /// Appends a service to its queue. `waiting` of its `replicas` are pending.
+    /// Queues a service whose pending tasks fit on no node. `waiting` of its `replicas` are pending, and `demand`
+    /// is what each needs from a node.
     ///
-    /// Services with the same requirements share a queue, so that `served` computes their room only once.
+    /// Such a service may take the room that another one's update frees. Services with the same requirements share
+    /// a queue, so that `contenders` computes their room only once.
     pub(super) fn add(
         &mut self,
         service: usize,
@@ -70,17 +72,17 @@ impl<'a> PendingQueues<'a> {
         }
     }
 
-    /// Returns the indexes of the services that might get the capacity of the tasks of `own`.
+    /// Returns the indexes of the services whose pending tasks might take the room that an update of the service
+    /// `updated` frees. The others can be left out of that simulation, which keeps it fast on a full swarm.
     ///
-    /// Takes services from each queue until they have more pending tasks than can fit. It starts at
-    /// the end that `choice` schedules first, or at both ends for a random order. Services for
-    /// which earlier ones leave nothing are omitted.
+    /// Each queue has services with the same requirements. This takes services from it until they have more pending
+    /// tasks than can fit. It starts at the end that `choice` schedules first, or at both ends for a random order.
     ///
-    /// When `own` is updated, a pending task of another service can take the room that an old task frees. Only
-    /// such services need to be part of the simulation.
-    pub(super) fn served(
+    /// A *turn* is a position in the scheduling order. `claims` records what the selected services take, and
+    /// `claims.exclude` says whether that certainly leaves nothing for a service with a later turn.
+    pub(super) fn contenders(
         &self,
-        own: usize,
+        updated: usize,
         settled: &Settled<'a>,
         choice: &TieBreaker,
     ) -> Vec<usize> {
@@ -89,8 +91,8 @@ impl<'a> PendingQueues<'a> {
         }
 
         let Settled { services, state, .. } = settled;
-        let released = services[own].tasks.iter().map(|(_, held)| held).collect();
-        let vacated = VacatedNodes::of(state, &services[own].demand, released);
+        let released = services[updated].tasks.iter().map(|(_, held)| held).collect();
+        let vacated = VacatedNodes::of(state, &services[updated].demand, released);
         let mut claims = CapacityClaims::new(&vacated);
         let turn_of = |service: usize| turn(choice, service, services.len());
 
@@ -101,19 +103,20 @@ impl<'a> PendingQueues<'a> {
             if claims.exclude(turn_of(first), demand) {
                 continue;
             }
+            // The number of this queue's tasks that can fit on the nodes of `updated`.
             let room = vacated.room(demand, &services[queue[0].service].live, *tasks);
             if room == 0 {
                 continue;
             }
 
-            let others = in_turn(choice, queue).copied().filter(|it| it.service != own);
+            let candidates = in_turn(choice, queue).copied().filter(|it| it.service != updated);
             if let TieBreaker::Random(_) = choice {
-                let both_ends = head(others.clone(), room).chain(head(others.rev(), room));
+                let both_ends = head(candidates.clone(), room).chain(head(candidates.rev(), room));
                 contenders.extend(both_ends.map(|it| it.service));
                 continue;
             }
 
-            for Queued { service, waiting } in head(others, room) {
+            for Queued { service, waiting } in head(candidates, room) {
                 let pending = &services[service];
                 let turn = turn_of(service);
                 if claims.exclude(turn, demand) {

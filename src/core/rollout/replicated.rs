@@ -50,16 +50,21 @@ impl RolloutRun<'_> {
     }
 
     /// Decides which slots a service keeps, gives up and adds to reach its number of replicas.
+    ///
+    /// A slot is the number in a task's name, such as the 2 of `web.2`. With tasks in slots 1 and 3, `replicas: 3`
+    /// keeps both and adds slot 2. `leftovers` are the ended tasks of slots that stay free, which the caller
+    /// deletes.
     fn scaling(&self, service: u32) -> Scaling {
         let places = &self.state.services[service as usize].places;
-        let occupy = |(&place, tasks): (&SlotOrNode, &Vec<u32>)| {
+        let as_occupied_slot = |(&place, tasks): (&SlotOrNode, &Vec<u32>)| {
             Some(UpdateSlot { place, tasks: self.snapshot(&self.updatable(service, tasks)?) })
         };
-        let mut kept: Vec<UpdateSlot> = places.iter().filter_map(occupy).collect();
+        let mut kept: Vec<UpdateSlot> = places.iter().filter_map(as_occupied_slot).collect();
         let is_free = |place: &SlotOrNode| kept.binary_search_by_key(place, |it| it.place).is_err();
 
         // Scaling up takes the lowest free slots.
         let wanted = usize::try_from(self.state.replicas(service)).unwrap_or(usize::MAX);
+        // The simulation has a limit on its total number of tasks.
         let room = MOST_TASKS.saturating_sub(self.state.tasks.len());
         let missing = wanted.saturating_sub(kept.len()).min(room);
         let added: Vec<SlotOrNode> =

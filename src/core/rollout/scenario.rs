@@ -207,10 +207,11 @@ pub fn listed(cluster: &Cluster) -> Vec<Start<'_>> {
     listed_as(cluster, |_| false)
 }
 
-/// Like [`listed`], but numbers the slots of jobs from 0.
+/// Returns the tasks that the cluster lists, as the initial tasks of a simulation. Unlike [`listed`], it takes
+/// `is_job`, because the slots of a job start at 0, and those of other services at 1.
 ///
-/// An entry with `count: 3` becomes three tasks. Those without a slot get the lowest free one, and those
-/// without a node are skipped.
+/// An entry with `count: 3` becomes three tasks. Those without a slot get the lowest free one, and those without a
+/// node are skipped. The result has at most `MOST_TASKS`.
 fn listed_as(cluster: &Cluster, is_job: impl Fn(&str) -> bool) -> Vec<Start<'_>> {
     let entries = || cluster.tasks.iter().flatten();
     // Collect the explicit slots first, so that an entry without one can't take the slot of a later entry.

@@ -124,6 +124,10 @@ impl RolloutRun<'_> {
     }
 
     /// Places the pending tasks of one version of a service, and explains those that find no node.
+    ///
+    /// Swarm schedules such tasks together, as a group. Those that stay pending get its `no suitable node` message.
+    /// `refused` counts the nodes that each filter rejected, and `reported` has the counts behind the tasks'
+    /// current message, so that it is only rewritten if they change.
     fn place_group(&mut self, service: u32, version: u32) {
         let Some(Group { tasks, reported }) = self.waiting.groups.get_mut(&(service, version))
         else {

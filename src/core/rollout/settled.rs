@@ -62,7 +62,11 @@ pub(super) struct SimulatedService {
 }
 
 impl<'a> Settled<'a> {
-    /// Creates the initial state. `cluster` must be the one for which `schedule` was computed.
+    /// Prepares to simulate many single updates in a swarm whose tasks run as `schedule` has placed them. `cluster`
+    /// must be the one for which it was computed.
+    ///
+    /// A service that has all its tasks can't change while another one is updated, so only its reservations are
+    /// kept. The others, such as one with pending tasks, are *unsettled*, and take part in every simulation.
     pub fn new(
         cluster: &'a Cluster,
         schedule: &'a Schedule<'a>,
@@ -89,7 +93,8 @@ impl<'a> Settled<'a> {
             settled.state.cache_rejections(&settled.services[index].demand);
         }
 
-        // If many services are unsettled, those that fit nowhere move to the queues.
+        // If many services are unsettled, those that fit nowhere move to the queues. They are then
+        // simulated only with the updates that may free room for them.
         if settled.unsettled.len() > MAX_UNSETTLED {
             let mut unsettled = std::mem::take(&mut settled.unsettled);
             unsettled.retain(|&it| !settled.queue(it, schedule.services[it].pending()));
@@ -99,6 +104,9 @@ impl<'a> Settled<'a> {
     }
 
     /// Appends a service and reserves the resources of its running tasks.
+    ///
+    /// It also decides whether the service is *unsettled*: whether it can change while another one is updated, as
+    /// when a pending task takes freed room. Only such services need to be simulated with that update.
     fn add_service(&mut self, scheduled: &Scheduled<'a>) {
         let index = self.services.len();
         let demand = Arc::new(Demand::of(scheduled.spec, self.networks));
@@ -116,6 +124,7 @@ impl<'a> Settled<'a> {
             tasks.push((task.slot.unwrap_or_default(), held));
         }
         let service = SettledService { spec: scheduled.spec, demand, live, tasks };
+        // This is `None` if a task is missing or surplus, and for a job.
         let slots = service.slots(self.cluster);
 
         // A job does not progress during another service's update, and an ended task that is not
@@ -191,6 +200,9 @@ impl<'a> Settled<'a> {
     /// Simulates one action on a service. Returns an empty timeline if the service does not exist.
     ///
     /// `run_loop` runs the event loop, so the caller decides when to stop.
+    ///
+    /// The action creates or updates the service that has the name of `spec`. `containers` has the assumed start
+    /// times and crashes, and `choice` breaks the ties that Swarm breaks randomly.
     fn play(
         &self,
         spec: &ServiceSpec,
@@ -230,7 +242,7 @@ impl<'a> Settled<'a> {
         own: usize,
         choice: &TieBreaker,
     ) -> (Vec<SimulatedService>, usize) {
-        let mut all = self.queues.served(own, self, choice);
+        let mut all = self.queues.contenders(own, self, choice);
         all.extend(self.unsettled.iter().chain([&own]));
         all.sort_unstable();
         all.dedup();

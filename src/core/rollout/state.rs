@@ -100,17 +100,21 @@ impl<'a> RolloutState<'a> {
         world
     }
 
-    /// Creates a world with service `own` of a settled cluster and the services that it can affect.
-    /// If the first step creates `own`, that service is left out.
+    /// Creates the state for simulating one service, the one with the index `subject`, in a swarm whose tasks
+    /// already run.
+    ///
+    /// For speed, only that service and those that it can affect get tasks here. The others remain as reservations
+    /// in `settled.state`. `skipped_draws` counts the random numbers that they would have used, so that ties are
+    /// broken as in a full simulation. If the first step creates the service, it is left out until then.
     pub(super) fn from_settled(
         scenario: &Scenario,
         settled: &'a Settled<'a>,
-        own: usize,
+        subject: usize,
         choice: &TieBreaker,
     ) -> Self {
         let clusters = std::slice::from_ref(settled.cluster);
         let mut world = Self::empty(clusters, settled.networks, &[], settled.state.clone());
-        let (simulated, skipped_draws) = settled.simulated(own, choice);
+        let (simulated, skipped_draws) = settled.simulated(subject, choice);
         world.settled = Some(settled);
         world.skipped_draws = skipped_draws;
 
@@ -119,7 +123,7 @@ impl<'a> RolloutState<'a> {
         world.services.reserve(simulated.len());
         for selected in simulated {
             let source = &settled.services[selected.service];
-            if is_new && selected.service == own {
+            if is_new && selected.service == subject {
                 // The settled state already holds its reservations, which would otherwise count twice.
                 world.release_tasks_of(source);
                 continue;
@@ -127,7 +131,7 @@ impl<'a> RolloutState<'a> {
 
             let service = world.add_settled_service(source, selected.skipped_draws);
             // The steps refer only to this service, so the others need no index entry.
-            if selected.service == own {
+            if selected.service == subject {
                 world.conflicts.add(service, source.spec);
             }
         }
@@ -160,15 +164,21 @@ impl<'a> RolloutState<'a> {
         service
     }
 
-    /// Creates a world with the nodes of the first cluster, but no services or tasks. `others` has the node of
-    /// each task whose service is not simulated.
+    /// Creates a state that has nodes, but no services or tasks yet.
+    ///
+    /// `clusters` has the nodes at the start, and after each step that changes one. `others` has the node of each
+    /// task whose service is not simulated, and `state` is the scheduler's view of the nodes.
     fn empty(
         clusters: &'a [Cluster],
         networks: &'a NetworkDrivers,
         others: &'a [u32],
         state: State<'a>,
     ) -> Self {
-        let handle = |(it, at): (&'a Named<Node>, u32)| NodeHandle { name: &it.name, at: Some(at) };
+        // A handle keeps a node's ID stable when removing another node shifts the indexes.
+        let handle = |(node, index): (&'a Named<Node>, u32)| NodeHandle {
+            name: &node.name,
+            at: Some(index),
+        };
         Self {
             clock: SimulationClock::default(),
             clusters,
@@ -400,6 +410,10 @@ impl RolloutState<'_> {
     }
 
     /// Stores a pending task of the service's current version, and returns its index.
+    ///
+    /// `place` is the slot that it fills, or its node for a global service. `node` is `None` if the scheduler has
+    /// yet to choose one. Unlike `create`, this records no event and notifies no component, so it also serves for
+    /// the tasks that exist at the start.
     pub(super) fn add_task(
         &mut self,
         service: u32,
@@ -411,6 +425,7 @@ impl RolloutState<'_> {
         let record = &mut self.services[service as usize];
         record.places.entry(place).or_default().push(task);
 
+        // Successive tasks of one place are numbered from 1. `names` and `tasks` share their indexes.
         let number = record.numbers.entry(place).or_default();
         *number += 1;
         let image = self.versions[record.version as usize].image.clone();
@@ -453,6 +468,9 @@ impl RolloutState<'_> {
     }
 
     /// Moves a task to `state`, updates the counts of its service, and announces the change.
+    ///
+    /// A task *occupies* its node, and so holds its reservations and ports, from `Assigned` through `Running`. It
+    /// releases them here when it ends. `error` is Docker's message, and is empty if there is none.
     pub(super) fn set(&mut self, task: u32, state: TaskState, error: &'static str) {
         let record = &mut self.tasks[task as usize];
         let before = record.state;
@@ -474,6 +492,7 @@ impl RolloutState<'_> {
             self.vacate(task);
         }
 
+        // The scheduler avoids a node on which a service fails repeatedly.
         if matches!(state, TaskState::Failed | TaskState::Rejected) {
             self.note_failure_on_node(task);
         }
@@ -505,6 +524,9 @@ impl RolloutState<'_> {
     }
 
     /// Deletes a task, releases what it holds on its node, and announces the change.
+    ///
+    /// The record stays in `tasks` and is only marked, because tasks are identified by their index. A task that was
+    /// running stops counting at once. An *alive* task is one that occupies a node, even if it is still starting.
     pub(super) fn delete(&mut self, task: u32) {
         let record = &self.tasks[task as usize];
         if record.is_deleted {

@@ -105,7 +105,11 @@ impl RolloutRun<'_> {
         tasks.iter().map(|&id| TaskSnapshot { id, desired: desired(id) }).collect()
     }
 
-    /// Starts an update, unless one to the same spec is already in progress.
+    /// Starts a rolling update of `slots` to the service's current spec, unless one to that spec is already in
+    /// progress.
+    ///
+    /// The orchestrators call this whenever they reconcile a service, with all the slots that it keeps. Often no
+    /// task is out of date, or *dirty*, and no update starts.
     pub(super) fn update(&mut self, service: u32, mut slots: Vec<UpdateSlot>) {
         let RolloutService { spec, version, .. } = self.state.services[service as usize];
         if self.updaters.get(&service).is_some_and(|it| it.spec == spec) {
@@ -138,6 +142,7 @@ impl RolloutRun<'_> {
         }
 
         let is_rollback = state == UpdateState::RollbackStarted;
+        // Timers carry this token, so that those of a cancelled updater are ignored.
         let turn = self.state.clock.turn();
         let updater = Updater::new(service, version, spec, is_rollback, slots, turn);
         self.updaters.insert(service, Box::new(updater));
@@ -270,6 +275,10 @@ impl RolloutRun<'_> {
 
 impl<'a> Updater<'a> {
     /// Creates an updater for `slots`, with the service's `update_config` or `rollback_config`.
+    ///
+    /// It has one *worker* for each slot that it updates concurrently, as `parallelism` allows. `service` and
+    /// `version` are indexes into the simulation's state. `turn` is a token that its timers carry, to tell them
+    /// from those of an earlier updater. All times are in milliseconds.
     fn new(
         service: u32,
         version: u32,
@@ -431,7 +440,11 @@ impl RolloutRun<'_> {
     }
 
     /// Advances a worker after the task that it is waiting for has changed.
+    ///
+    /// A worker is one of the updater's `parallelism` concurrent jobs, not a node. It waits until its task may
+    /// start, and then until it runs. `pause_worker` then frees it for the next slot, after `update_config.delay`.
     pub(super) fn work(&mut self, updater: &mut Updater, worker: usize) {
+        // The restart supervisor holds a task back, as with `stop-first` until the old one has stopped.
         let is_delayed = |task: &u32| self.restarts.delays.contains_key(task);
         match updater.worker_states[worker].take() {
             // The new task was told to start. Now wait until it runs.

@@ -50,14 +50,18 @@ pub struct HostPort {
 }
 
 impl<'a> Demand<'a> {
-    /// Extracts the requirements from `spec`. A network that is missing from `networks` is assumed
-    /// to be an overlay network, unless it is `host`, `bridge` or `none`.
+    /// Extracts from `spec` everything that decides which nodes can take its tasks, such as reservations,
+    /// constraints, plugins and ports in host mode. The scheduler's filters read these requirements instead of the
+    /// spec.
+    ///
+    /// `networks` has the driver of each network. One that is missing is assumed to be an overlay network, unless
+    /// it is `host`, `bridge` or `none`.
     pub fn of(spec: &'a ServiceSpec, networks: &'a NetworkDrivers) -> Self {
         let task = &spec.task_template;
         let reserved = task.resources.as_ref().and_then(|it| it.reservations.as_ref());
         let placement = task.placement.as_ref();
         let constraints = placement.map_or(&[][..], |it| &it.constraints);
-        // One invalid constraint disables the whole filter.
+        // As in Swarm, one invalid constraint disables all of them.
         let constraints: Result<Vec<_>, _> =
             constraints.iter().map(|it| constraint::read(it)).collect();
         let platforms = placement.map_or(&[][..], |it| &it.platforms);
@@ -71,6 +75,7 @@ impl<'a> Demand<'a> {
             generic: reserved.map(generic).unwrap_or_default(),
             volume_drivers: volume_drivers(task),
             network_drivers: network_drivers(spec, networks),
+            // The default driver and `none` need no plugin on the node.
             log_driver: task
                 .log_driver
                 .as_ref()

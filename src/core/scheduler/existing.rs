@@ -40,6 +40,9 @@ impl ExistingTask<'_> {
 
 /// Groups the tasks of the cluster by service name, up to [`MAX_TASKS`] in total. Tasks without a
 /// slot get the lowest free one, and tasks without a node are skipped.
+///
+/// An inventory's entry with `count: 3` becomes three tasks. They hold no resources yet, and are not marked as
+/// `live`: the scheduler does both when it puts them on their nodes.
 pub(super) fn tasks<'a>(
     cluster: &Cluster,
     is_job: impl Fn(&str) -> bool,

@@ -92,7 +92,11 @@ impl<'a> State<'a> {
         cached_demand.allows_the_same_nodes(demand).then(|| results.clone())
     }
 
-    /// Finds the first static filter that each node fails. Static filters do not depend on placed tasks.
+    /// Finds the nodes that could take a task with this `demand` if they were empty.
+    ///
+    /// It runs only the *static* filters, such as constraints and platforms. Unlike free memory, they don't change
+    /// with the placed tasks, so the result can be cached. For each node, it has the index of the first filter that
+    /// fails, or `ADMITTED`. Nodes of one *kind* agree in role, labels and the like.
     fn run_static_filters(&self, demand: &Demand) -> Arc<FilterResults> {
         let filters = filters::ALL.iter().enumerate();
         let filters: Vec<_> =
@@ -111,6 +115,7 @@ impl<'a> State<'a> {
             self.kinds.expand(&by_kind)
         };
 
+        // A `NodeSet` holds positions in the order by name, not node indexes.
         let mut allowed = NodeSet::default();
         for (&node, rank) in self.by_name.iter().zip(0..) {
             if first_failure[node as usize] == ADMITTED {

@@ -92,6 +92,9 @@ pub(crate) fn groups_so_far() -> u64 {
 ///
 /// `failures` maps nodes to the number of recent failures of the service. If `counts_ties` is set,
 /// the outcome also records which nodes were equally good.
+///
+/// `demand` is what each task needs from a node, and `live` counts the service's tasks on each node. Both `state`
+/// and `live` are updated. `choice` decides between equally good nodes.
 pub(crate) fn place<'a>(
     state: &mut State<'a>,
     demand: &Demand<'a>,
@@ -158,24 +161,26 @@ impl FillLeaves for AlwaysFull<'_> {
 }
 
 impl<'g, 'a> TaskGroup<'g, 'a> {
-    /// Creates a group of `count` pending tasks. `fails` lists the nodes with many recent failures
-    /// of the service, as `(node, failures)`.
+    /// Prepares to place `count` pending tasks of one service, which Swarm schedules together as a group.
+    ///
+    /// Swarm ranks nodes by the service's recent failures, then by its tasks, and then by all tasks. `live` has the
+    /// service's tasks on each node, and `failing_nodes` has the nodes with many failures, as `(node, failures)`.
     pub(super) fn new(
         state: &'g mut State<'a>,
         demand: &'g Demand<'a>,
         live: &'g mut Live,
-        fails: &[(u32, u32)],
+        failing_nodes: &[(u32, u32)],
         count: u64,
         choice: &'g mut TieBreaker,
     ) -> Self {
-        // Spread the service's tasks and failures into lists that are indexed by node.
+        // Ranking reads both counts often, so copy them into lists that are indexed by node.
         let mut own = vec![0; state.nodes.len()];
         for (node, count) in live.all() {
             own[node as usize] = count;
         }
 
-        let mut failures = if fails.is_empty() { Vec::new() } else { vec![0; own.len()] };
-        for &(node, count) in fails {
+        let mut failures = if failing_nodes.is_empty() { Vec::new() } else { vec![0; own.len()] };
+        for &(node, count) in failing_nodes {
             if let Some(slot) = failures.get_mut(node as usize) {
                 *slot = count;
             }

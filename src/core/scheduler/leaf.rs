@@ -106,6 +106,9 @@ impl PreferenceLeaf {
     /// A leaf holds the nodes that agree in all placement preferences, such as one zone for `spread:
     /// node.labels.zone`. It can be visited several times for one group, and its nodes may have filled up since
     /// the last visit.
+    ///
+    /// It sorts the nodes by `group.key`, in which fewer failures and fewer tasks are better, and fills the best
+    /// ones. A `Rank` packs that key and the node's position into one integer, so that sorting is fast and stable.
     pub(super) fn place(&mut self, wanted: u64, group: &mut TaskGroup) -> u64 {
         // On the first visit, the caller has just filtered the nodes.
         if self.visited {
@@ -128,6 +131,7 @@ impl PreferenceLeaf {
         self.nodes = best.iter().map(|&rank| self.nodes[position_of(rank)]).collect();
 
         // Remember the first ranking, and how many dropped nodes tie with the worst kept one.
+        // `record_ties` needs both to tell where Swarm could have chosen another node.
         if !self.visited {
             let worst = best.last().copied().map(key_of);
             self.outside =

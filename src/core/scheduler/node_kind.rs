@@ -47,6 +47,10 @@ impl<'a> State<'a> {
 
     /// Groups the nodes that fail a static filter, so that all nodes of a group fail for the same
     /// reasons. Returns the first node and the size of each group.
+    ///
+    /// A static filter, such as a constraint, doesn't depend on a node's tasks. With the groups, a plan can explain
+    /// each reason once instead of once for each node. Nodes of one *kind* agree in role, labels and the like, so
+    /// only a constraint such as `node.hostname == db1` can tell them apart.
     pub(crate) fn excluded(&self, demand: &Demand) -> Vec<(u32, usize)> {
         // Nodes of one kind differ only for constraints that select individual nodes.
         let facts = |node: u32| self.nodes[node as usize].node.facts();

@@ -54,6 +54,9 @@ impl<'a> NodeLossSimulator<'a> {
     }
 
     /// Prepares to simulate losses of nodes in `cluster`. `choice` decides the order of the services.
+    ///
+    /// The cluster's tasks are put on their nodes once, and every loss starts from that state. A service is
+    /// *unsettled* if it may gain or lose tasks even without a loss, so it has to be scheduled in each of them.
     pub(crate) fn in_order(
         services: &[&'a ServiceSpec],
         cluster: &'a Cluster,
@@ -70,6 +73,7 @@ impl<'a> NodeLossSimulator<'a> {
         }
 
         let unsettled = (0..run.services.len()).filter(|&it| is_unsettled(&mut run, it)).collect();
+        // A loss needs only the chosen nodes, not the equally good alternatives.
         run.counts_ties = false;
         run.state.lost = vec![false; cluster.nodes.len()];
         Self {

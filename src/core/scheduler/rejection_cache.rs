@@ -124,7 +124,12 @@ impl<'a> State<'a> {
 }
 
 impl Rejections<'_> {
-    /// Runs the filters again on `nodes`, which must include every node that has changed.
+    /// Updates the cached answer to which filter rejects each node for this demand. `nodes` must include every node
+    /// that has changed since the last refresh.
+    ///
+    /// A pending task is retried often, and this spares checking all nodes each time. Each result is the index of
+    /// the first filter that fails, or `ADMITTED`, which is larger than any index. A lost node fails the `READY`
+    /// filter. The counts in `refused` become Swarm's `no suitable node` message.
     fn refresh(&mut self, nodes: &[u32], state: &State) {
         let demand = &self.demand;
         let filters = DynamicFilters::of(demand);

@@ -43,8 +43,12 @@ impl<'s, 'a> RoundRobin<'s, 'a> {
     ///
     /// Each round gives one task to every node that still has room, starting with the least loaded. A node that
     /// takes none drops out, so `round` is also the number of these tasks on each remaining node.
+    ///
+    /// This is a fast path for the search of deploy orders, which needs only that number. `ties` orders the nodes
+    /// that are equally loaded.
     pub(super) fn place(&self, state: &mut State<'a>, ties: &mut TieBreaker) -> usize {
         let mut nodes = state.in_order(ties);
+        // Keep the nodes that pass the filters that don't depend on tasks, such as constraints.
         nodes.retain(|&node| self.first_failure[node as usize] == ADMITTED);
         // The result of a shuffle depends on the number of nodes, so the full ones must go first.
         if !matches!(ties, TieBreaker::ByName) {

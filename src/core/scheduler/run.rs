@@ -69,6 +69,9 @@ pub(crate) struct SchedulerRun<'a> {
 
 impl<'a> SchedulerRun<'a> {
     /// Prepares to deploy `services`: the cluster's existing tasks are on their nodes, but no new ones.
+    ///
+    /// The cluster's other services are included, because their tasks take room too. `empty` has the nodes without
+    /// any tasks, and `choice` breaks the ties that Swarm breaks randomly.
     pub(super) fn new(
         services: &[&'a ServiceSpec],
         empty: EmptyCluster<'a>,
@@ -79,6 +82,7 @@ impl<'a> SchedulerRun<'a> {
         let mut services = all_services(services, &empty, options);
         let unknown_tasks = assign_existing_tasks(&mut services, cluster);
 
+        // `choice` starts from the order by name. `ranks` has the position of each service in that order.
         let mut by_name: Vec<usize> = (0..services.len()).collect();
         by_name.sort_by_key(|&it| services[it].spec.name.as_str());
         let mut ranks = vec![0; services.len()];
@@ -99,6 +103,8 @@ impl<'a> SchedulerRun<'a> {
             room: MAX_TASKS,
         };
 
+        // If the options ask for it, reject the tasks that no longer fit their nodes before reserving room for
+        // them.
         run.enforce(options);
         run.add_existing_tasks();
         // Tasks of unknown services have no known reservations, but still add to the load.
@@ -253,7 +259,11 @@ impl<'a> SchedulerRun<'a> {
         }
     }
 
-    /// Runs one pass over all groups. Returns whether any task was placed.
+    /// Tries once to place the pending tasks of each service. Returns whether any was placed, in which case the
+    /// caller repeats the pass.
+    ///
+    /// Swarm normally schedules the pending tasks of a service together, as a *group*. Those of a service with
+    /// `one_by_one` are placed individually. `slots` has the slots whose tasks are still pending.
     fn place_groups(&mut self) -> bool {
         // `self.waiting` has positions in the order by name, which `by_name` turns into service indexes.
         let waiting = self.waiting.iter().copied().collect();
@@ -381,13 +391,17 @@ pub(super) struct SchedulerService<'a> {
 }
 
 impl<'a> SchedulerService<'a> {
-    /// Creates the state of a service that has no tasks yet.
+    /// Creates the scheduler's record of a service, without any tasks yet.
+    ///
+    /// `demand` is what each task needs from a node. `is_deployed` is `false` for a service that only runs on the
+    /// same swarm, and is not part of the deploy.
     pub(super) fn new(
         spec: &'a ServiceSpec,
         demand: Arc<Demand<'a>>,
         is_deployed: bool,
         options: &'a Options,
     ) -> Self {
+        // Sum the service's recent failures for each node. Swarm avoids the nodes that have many.
         let mut failures = BTreeMap::new();
         for failure in options.failures.iter().filter(|it| it.service == spec.name) {
             let count: &mut u32 = failures.entry(failure.node as u32).or_default();
@@ -475,7 +489,10 @@ impl<'a> SchedulerService<'a> {
         moved
     }
 
-    /// Builds the result, which lists the existing, new and pending tasks.
+    /// Builds the result for this service, which lists its existing, new and pending tasks, each with its fate.
+    ///
+    /// An existing task is `Removed` if the service is scaled down, and `Kept` if it is *live*: it still counts as
+    /// a replica. It is `Leaving` if it no longer counts but still holds its resources, as on a drained node.
     pub(super) fn finish(self, state: &State<'a>) -> Scheduled<'a> {
         let has_slots = matches!(self.spec.mode, Mode::Replicated(_) | Mode::ReplicatedJob(_));
         let mut tasks = Vec::with_capacity(self.old.len() + self.placed.len() + self.pending());

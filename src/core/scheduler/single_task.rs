@@ -22,6 +22,10 @@ impl<'a> State<'a> {
     ///
     /// Returns `None` if no node fits or this fast path cannot decide, for example because a node
     /// in `fails` might be chosen. The caller must then use the general algorithm.
+    ///
+    /// Rolling updates place one task at a time, so ranking all nodes for each would be slow. The best node has the
+    /// fewest tasks of the service, which `live` counts, and then the fewest tasks in total. `fails` has the nodes
+    /// on which the service has often failed. `DENSE` and `SPARSE` only choose the quickest way to find that node.
     pub(super) fn best_node(
         &mut self,
         demand: &Demand<'a>,

@@ -162,16 +162,20 @@ fn invert(order: &[u32]) -> Vec<u32> {
 
 impl<'a> State<'a> {
     /// Creates the state of `cluster` without any tasks.
+    ///
+    /// It also builds two indexes. `by_name` has the nodes in the default order for breaking ties, and `ranks` is
+    /// its inverse. `kinds` groups the nodes that agree in role, labels and the like, so that a constraint is
+    /// evaluated once for each group.
     pub fn new(cluster: &'a Cluster) -> Self {
         let mut by_name: Vec<u32> = (0..cluster.nodes.len() as u32).collect();
         let mut kinds = KindsBuilder::default();
         let mut is_sorted = true;
-        let mut last = "";
+        let mut previous_name = "";
 
         // Do everything in one pass, because a large cluster does not fit in the CPU cache.
         let visit = |node: &'a source::Named<Node>| {
-            is_sorted &= last <= node.name.value.as_str();
-            last = &node.name.value;
+            is_sorted &= previous_name <= node.name.value.as_str();
+            previous_name = &node.name.value;
             kinds.add(&node.value);
             NodeState::new(&node.value)
         };
@@ -181,6 +185,7 @@ impl<'a> State<'a> {
             by_name.sort_by_key(|&it| cluster.nodes[it as usize].name.value.as_str());
         }
         let by_name: Arc<[u32]> = by_name.into();
+        // For sorted nodes, both lists are 0, 1, 2 and so on, and can be shared.
         let ranks = if is_sorted { by_name.clone() } else { invert(&by_name).into() };
 
         Self {

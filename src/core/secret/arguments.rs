@@ -127,7 +127,11 @@ fn after_user<'a>(name: &str, value: &'a str) -> Option<&'a str> {
     (is_sure && is_password && !user.is_empty()).then_some(password)
 }
 
-/// Checks `NAME=value` assignments and arguments, and headers such as `X-Api-Key: value`.
+/// Adds a hit for each credential in a command's word that is not an option. It can be an assignment such as
+/// `PGPASSWORD=hunter2`, a list of those, or a header such as `X-Api-Key: value`.
+///
+/// `report` drops the values that are harmless for their name. The limit on a name's length keeps long data from
+/// counting as one.
 fn by_name(word: &UnquotedWord, hits: &mut Vec<LeakInItem>) {
     let text = word.text.as_str();
     let is_name = |name: &str| {

@@ -41,18 +41,24 @@ pub(super) struct LeakCollector {
 
 impl LeakCollector {
     /// Adds a leak, unless it overlaps a range that is already classified.
+    ///
+    /// The range of `found` is in the text after its variables were replaced, and is mapped back to the source
+    /// here. This is also where the results of all detectors are toned down for values that are probably only
+    /// examples.
     pub(super) fn add(&mut self, written: &InterpolatedText, found: RawLeak) {
         let range = written.range(&found.range);
         let in_default = written.in_default(&found.range);
         let confidence =
             if is_doubtful(written, &found) { Confidence::Low } else { found.confidence };
         let value = written.text.get(found.range).unwrap_or_default();
+        // The example key of a manual is harmless. Reserving its range keeps other detectors from reporting it.
         if is_example_key(value) {
             return self.take(range, None);
         }
 
-        let has_shape = matches!(found.kind, LeakKind::Token { .. } | LeakKind::PrivateKey);
-        let is_example = in_default && !has_shape && is_sample(value);
+        // A default such as `${PASSWORD:-changeme}` is a minor leak, unless it has the format of a token or key.
+        let has_secret_format = matches!(found.kind, LeakKind::Token { .. } | LeakKind::PrivateKey);
+        let is_example = in_default && !has_secret_format && is_sample(value);
         let leak = Leak {
             kind: found.kind,
             name: found.name,

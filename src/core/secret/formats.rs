@@ -10,6 +10,9 @@ use std::ops::Range;
 
 /// Finds the passwords in a line of a format that identifies them by position, such as
 /// `host:5432:db:user:password` in `.pgpass`. The format of the file is not known, so each one is tried.
+///
+/// `line` is a range of `written`. Each parser returns the name of its format and the password's range within the
+/// line, or `None` if the line doesn't fit. `judge_password` drops a value that only refers to a password.
 pub(super) fn find(line: Range<usize>, written: &InterpolatedText, found: &mut LeakCollector) {
     let text = &written.text[line.clone()];
     let candidates = [

@@ -34,6 +34,9 @@ pub(super) fn find(context: Context, written: &InterpolatedText, found: &mut Lea
 
 /// Searches a config or env file of any format for credentials, line by line. Skips comments and overlong
 /// lines.
+///
+/// `reader` checks each line, and remembers in `named` a line such as `name: DB_PASSWORD`, whose value may follow
+/// on the next. Skipping lines that were harmless before is only for speed.
 fn find_by_line(context: Context, written: &InterpolatedText, found: &mut LeakCollector) {
     const USUAL_LINE_LENGTH: usize = 32;
 

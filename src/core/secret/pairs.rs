@@ -8,11 +8,14 @@ use crate::secret::strength::looks_random;
 use crate::secret::written::InterpolatedText;
 use std::ops::Range;
 
-/// Finds passwords in a list of pairs. If `always` is set, the text is known to be such a list, so
-/// a single pair is enough.
+/// Finds the passwords in a list of `name=value` pairs at `range`, such as the connection string
+/// `Server=db;Password=hunter2`.
+///
+/// Set `is_known_list` if the text is certainly such a list, as the options of a mount are. A single pair is then
+/// enough.
 pub(super) fn find(
     range: &Range<usize>,
-    always: bool,
+    is_known_list: bool,
     written: &InterpolatedText,
     found: &mut LeakCollector,
 ) {
@@ -24,7 +27,7 @@ pub(super) fn find(
     // The separator is not known, so try `;` (`Server=db;Password=…`), `,` (mount options), `&` (the query of
     // a URL) and spaces. The first that yields credible pairs wins. With fewer than its minimum number of
     // pairs, the `=` may be other syntax, so `credible_pairs` is stricter.
-    let min_pairs = if always { 1 } else { 2 };
+    let min_pairs = if is_known_list { 1 } else { 2 };
     let query_start = text.find('?').map_or(text.len(), |it| it + 1);
     let splittings = [
         (settings(text), 2),

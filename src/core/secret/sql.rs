@@ -13,7 +13,11 @@ const MAX_LENGTH: usize = 256;
 const STATEMENTS: [&str; 6] =
     ["alter login ", "alter role ", "alter user ", "create login ", "create role ", "create user "];
 
-/// Finds the quoted values after `IDENTIFIED BY` and `PASSWORD`.
+/// Finds the passwords in SQL statements, which are the quoted values after `IDENTIFIED BY` and `PASSWORD`, as in
+/// `CREATE USER app IDENTIFIED BY 'hunter2'`.
+///
+/// The statement can be embedded in YAML or a script, so this looks at each quote instead of parsing. A `%s` or a
+/// shell variable is filled in later, and is no leak.
 pub(super) fn find(written: &InterpolatedText, found: &mut LeakCollector) {
     let text: &str = &written.text;
     for at in memchr::memchr2_iter(b'\'', b'"', text.as_bytes()) {

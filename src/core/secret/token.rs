@@ -53,7 +53,11 @@ pub(super) struct TokenFormat {
 }
 
 impl TokenFormat {
-    /// Parses a line of `tokens.tsv`. The fields below are in the order of its columns.
+    /// Parses a line of `tokens.tsv`, which describes one format of a provider's tokens. Returns `None` if a column
+    /// is missing or invalid.
+    ///
+    /// The fields are initialized in the order of the columns, so don't reorder them. A format without a `gravity`
+    /// is harmless. The `regex` is compiled from `pattern` on first use.
     fn read(line: &'static str) -> Option<Self> {
         let mut columns = line.split('\t');
         let mut next = || columns.next();

@@ -166,6 +166,8 @@ pub(super) fn is_number(value: &str) -> bool {
 }
 
 /// Whether the value is a duration or a size, such as `1h30m`, `10M`, `15 minutes` or `P1DT2H`.
+///
+/// Such a value is a setting, even under a name that suggests a credential. A plain number doesn't count.
 fn is_duration(value: &str) -> bool {
     const UNITS: &[&str] = &[
         "ns", "us", "ms", "s", "sec", "secs", "second", "seconds", "m", "min", "mins", "minute",

@@ -61,7 +61,10 @@ pub enum Redirect {
     },
 }
 
-/// Fills in the text of every here-document, which the parser reads only after the command.
+/// Fills in the text of every here-document in `command`, and in the commands nested in it.
+///
+/// In `cat <<EOF`, the text starts only on the next line, so the parser first stores an index in the redirection.
+/// `here` has the offset and the text for each index.
 pub(super) fn fill(command: &mut ShellCommand, here: &[(usize, String)]) {
     let fill_all =
         |commands: &mut Vec<ShellCommand>| commands.iter_mut().for_each(|it| fill(it, here));

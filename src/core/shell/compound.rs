@@ -15,6 +15,9 @@ impl ShellParser<'_> {
     }
 
     /// Parses a compound command or the definition of a function, if one comes next.
+    ///
+    /// A compound command is one such as `if`, `for`, `{ … }` or a subshell in parentheses. `self.at` is the
+    /// parser's byte offset. A missing closing word is recorded as an error at `start`, and parsing goes on.
     pub(super) fn compound(&mut self) -> Option<ShellCommand> {
         let start = self.at;
         let rest = self.rest();
@@ -153,6 +156,9 @@ impl ShellParser<'_> {
     }
 
     /// Parses `WORD in PATTERN) …;; esac` after the keyword `case`, which is at the offset `start`.
+    ///
+    /// Each arm has its patterns and its commands. `refuse` only records a syntax error, so a broken `case` still
+    /// yields the arms that could be read.
     fn case(&mut self, start: usize) -> ShellCommand {
         self.skip_spaces();
         let word = self.word().unwrap_or_default();
@@ -171,10 +177,12 @@ impl ShellParser<'_> {
             if patterns.is_empty() {
                 self.refuse(before);
             }
+            // Consume the `)` after the patterns.
             self.close(before);
 
             let body = self.list(&["esac"]);
             self.skip_spaces();
+            // Consume `;;`, `;&` or `;;&`. The last arm needs none.
             self.at += self.end_of_arm().map_or(0, str::len);
             arms.push((patterns, body));
 

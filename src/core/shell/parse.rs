@@ -16,7 +16,10 @@ pub struct ParsedScript {
     pub error: Option<usize>,
 }
 
-/// Parses a script, as far as that is possible.
+/// Parses a shell script into a syntax tree, without running or expanding anything.
+///
+/// It never fails. The result has the offset of the first syntax error, and parsing goes on after it, so that a
+/// later `docker stack deploy` is still found.
 pub fn parse(text: &str) -> ParsedScript {
     let mut skipped = None;
     let mut parser = ShellParser { text, ..ShellParser::default() };
@@ -38,6 +41,7 @@ pub fn parse(text: &str) -> ParsedScript {
         }
     }
 
+    // The text of a here-document follows its command, so it is added to the tree only now.
     let here = std::mem::take(&mut parser.here);
     for command in &mut commands {
         fill(command, &here);
@@ -161,6 +165,9 @@ impl ShellParser<'_> {
     }
 
     /// Parses commands up to one of the keywords `ends`, or a closing parenthesis.
+    ///
+    /// That word is not consumed. If `ends` is empty, any closing keyword such as `fi` or `done` ends the list.
+    /// `is_lost` means that valid syntax may have been misread, so no later error is recorded.
     pub(super) fn list(&mut self, ends: &[&str]) -> Vec<ShellCommand> {
         let mut commands: Vec<ShellCommand> = Vec::new();
         self.depth += 1;
@@ -278,6 +285,8 @@ impl ShellParser<'_> {
     }
 
     /// Parses one simple or compound command with its redirections. A leading `!` is ignored.
+    ///
+    /// Returns `None` if no command starts here. `refuse` records a syntax error, but doesn't stop the parser.
     pub(super) fn command(&mut self) -> Option<ShellCommand> {
         self.skip_spaces();
         if self.is_at_keyword("!") {
@@ -285,7 +294,9 @@ impl ShellParser<'_> {
             self.skip_spaces();
         }
         self.skip_time_of_block();
+        // `coproc` is valid but not modeled, so an error after it may be false. `is_lost` suppresses those.
         self.is_lost |= self.is_at_keyword("coproc");
+        // A closing keyword such as `fi` can't start a command.
         if ENDS.iter().any(|it| self.is_at_keyword(it)) {
             self.refuse(self.at);
         }
@@ -293,6 +304,7 @@ impl ShellParser<'_> {
         let command = self.compound();
         let Some(command) = command else { return self.simple().map(ShellCommand::Simple) };
 
+        // A compound command can be followed by redirections, as in `done < hosts.txt`.
         let mut redirects = Vec::new();
         loop {
             self.skip_spaces();
@@ -319,6 +331,10 @@ impl ShellParser<'_> {
     }
 
     /// Parses `[[ … ]]`, in which operators and parentheses are words.
+    ///
+    /// In `[[ -f a && -f b ]]`, the `&&` must not end the command. The result has all words, including both
+    /// brackets. An operator is read one character at a time, so `&&` gives two words. A missing `]]` is recorded
+    /// as a syntax error.
     fn test_words(&mut self) -> Vec<String> {
         let start = self.at;
         let mut words: Vec<String> = Vec::new();
@@ -374,6 +390,9 @@ impl ShellParser<'_> {
     }
 
     /// Parses a redirection. Irrelevant ones, such as `2>&1`, become [`Redirect::Other`].
+    ///
+    /// Returns `None`, and consumes nothing, if none starts here. The analysis needs to know what a command reads
+    /// and which files its output goes to, so standard error counts as irrelevant.
     fn redirect(&mut self) -> Option<Redirect> {
         let rest = self.rest();
         if !matches!(rest.as_bytes(), [b'<' | b'>' | b'&' | b'0'..=b'9', ..]) {

@@ -84,6 +84,11 @@ impl<'t> ShellPieces<'t> {
 impl<'t> Iterator for ShellPieces<'t> {
     type Item = ShellPiece<'t>;
 
+    /// Returns the next piece without its quotes and escapes: an unquoted character, literal text, or an expansion
+    /// such as `$NAME`. For example, `a'b c'$D` has one of each.
+    ///
+    /// `quote::step` gives the length of a whole construct such as `$(…)`, so that the quotes inside it don't
+    /// count.
     fn next(&mut self) -> Option<ShellPiece<'t>> {
         // A backslash at the end of a line joins it to the next.
         while self.text[self.at..].starts_with("\\\n") {

@@ -148,7 +148,12 @@ impl Interpolation<'_> {
         self.cast(value, &substitution.uses, ValueLocation { written, ..place }, path)
     }
 
-    /// Records the variables of a string. `unknown` names those whose values only the deploy knows.
+    /// Records each use of a variable in the string `text`, with its location, so that rules can report one that is
+    /// unset, for example.
+    ///
+    /// `substitution` is the result of interpolating `text`, and `path` has the keys that lead to it. `unknown`
+    /// names the variables whose values only the deploy knows. `search` maps a range of `text` to its span in the
+    /// file.
     fn record_uses(
         &mut self,
         substitution: &Substitution,
@@ -159,7 +164,7 @@ impl Interpolation<'_> {
     ) {
         let mut search = Search::default();
         for used in &substitution.uses {
-            // A `$name` that is a part of a password is not a use.
+            // A `$name` that is a part of a password, as in `Kx9$Tq27`, is not a use.
             if !used.braced && self.stray.contains(&used.written) {
                 continue;
             }

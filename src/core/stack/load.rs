@@ -139,6 +139,9 @@ fn decode_combined(
 }
 
 /// Interpolates, validates and decodes one file after the other. The first sets the version of the stack.
+///
+/// Returns the sections of each file, not yet merged. All problems go to `stack`, so an error doesn't stop the
+/// later steps. Docker refuses files whose `version` differs from that of the first.
 fn decode_files(
     files: &mut [File],
     sources: &mut Sources,
@@ -158,6 +161,7 @@ fn decode_files(
         // Docker rejects forbidden keys before it substitutes variables, so this reads the tree as written.
         support::forbidden(&file.document.root, file_index, release, &mut stack.problems);
 
+        // Substitution markers are texts such as `__TAG__`, which a script replaces before the deploy.
         let has_variables =
             !stack.unknown.substitution_markers.is_empty() || has_dollar(&file.document.root);
         if input.interpolate && has_variables {
@@ -167,6 +171,7 @@ fn decode_files(
         sections.push(decode(file, file_index, version, sources, input, stack));
     }
 
+    // Also report the keys that Docker accepts but ignores, such as `build`.
     for file in files {
         support::unsupported(&file.document.root, &mut stack.problems);
     }
@@ -215,6 +220,10 @@ fn find_supplier(stack: &mut Stack, disk: &dyn Files) {
 }
 
 /// Adds the YAML errors of a document to `problems`.
+///
+/// That includes duplicate keys, a second document, and a root that is no mapping. `refused` marks a problem as one
+/// with which Docker's client of this `release` fails, while it reads the file. A second document is not refused,
+/// because Docker only ignores it.
 fn read_problems(document: &Document, release: Release, problems: &mut Vec<Problem>) {
     for error in &document.errors {
         let fact = StackProblemDetails::Syntax {
@@ -303,10 +312,14 @@ fn interpolate(
     interpolation.tree(&file.document.root)
 }
 
-/// Validates the file with index `at`, and decodes its valid parts.
+/// Checks one file against Docker's schema, and decodes its valid parts into the typed model. `file_index` is its
+/// position among the stack's files.
+///
+/// Problems go to `stack`. `minor` is the `8` of `version: "3.8"`, and selects the schema. `reported` has the spans
+/// that already have an error, so that the decoder doesn't report them again.
 fn decode(
     file: &File,
-    at: usize,
+    file_index: usize,
     version: &version::FileFormatVersion,
     sources: &mut Sources,
     input: &Input,
@@ -314,13 +327,13 @@ fn decode(
 ) -> FileSections {
     let release = input.environment.release();
     let problems = &mut stack.problems;
-    problems.extend(version.unsupported(at, release));
+    problems.extend(version.unsupported(file_index, release));
     // With an unsupported `version`, go on with the newest schema to find the other problems.
     let minor = version.minor.unwrap_or(crate::stack::keys::NEWEST);
-    let reported = validate(file, at, minor, release, problems);
+    let reported = validate(file, file_index, minor, release, problems);
 
     let mut decoder = StackDecoder {
-        file: at,
+        file: file_index,
         minor,
         environment: input.environment,
         working_dir: input.working_dir,

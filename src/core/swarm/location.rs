@@ -68,7 +68,11 @@ fn place_of_field(
     }
 }
 
-/// Locates a field of the container. `path` is relative to its spec.
+/// Returns where a field of the container's spec is written in the stack file, so that the manager's error about it
+/// can point there.
+///
+/// `path` is relative to that spec, such as `Mounts[].Target`, and `index` is the item's position in the spec's
+/// list. The file can have another order, so the item is looked up by its target or name.
 fn container_place(
     service: &Service,
     container: &ContainerSpec,

@@ -96,6 +96,9 @@ pub fn parse(file: &[u8]) -> Result<Vec<Variable>, BadLine> {
 
 /// Reads a line without its LF, which begins at byte `start` of the file. Returns `None` for a
 /// comment or a blank line.
+///
+/// This follows the Docker client's rules for `env_file`: the value is everything after the first `=`, including
+/// quotes and trailing spaces. A line with only a name has no value. `line` is the line's number, counted from 1.
 fn read_line(
     bytes: &[u8],
     line: usize,

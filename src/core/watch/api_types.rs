@@ -90,7 +90,11 @@ impl Kind {
 }
 
 impl Service {
-    /// Reads an item of `GET /services`. Returns `None` if it has no spec.
+    /// Reads what is needed to follow a deploy from an item of `GET /services`. Returns `None` if it has no spec.
+    ///
+    /// Missing fields get Swarm's defaults, and the monitoring period is converted to milliseconds. `reacts` says
+    /// whether Swarm pauses or rolls back an update whose tasks fail. A `max_attempts` of 0 means that there is no
+    /// limit.
     pub fn read(value: &Value) -> Option<Self> {
         let number = |path: &str| value.pointer(path).and_then(Value::as_u64);
         let spec = value.get("Spec")?;

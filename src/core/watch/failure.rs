@@ -128,7 +128,11 @@ impl ServiceObservations {
         self.earlier_failures.extend(failed().filter(is_earlier).map(|it| it.id.clone()));
     }
 
-    /// Records the failures of this deploy. `tasks` are those of the service.
+    /// Updates what is known about a service's failed `tasks` after one poll of the swarm, at the time `now`.
+    ///
+    /// Swarm also lists failures from before the deploy. Those don't count against it, and only supply
+    /// `earlier_cause`. The others go to `failed` if they have the current version, and one of them becomes the
+    /// `cause` that reports show.
     pub(super) fn record_failures(
         &mut self,
         service: &Service,

@@ -48,6 +48,10 @@ const CERTAIN_CRASH_LOOP: u64 = 8;
 
 /// Adds the swarm's latest answers to the history of each watched service, and returns their
 /// reports, sorted by name.
+///
+/// This runs once for each poll of the swarm. A *view* is a service with its tasks at this moment, and its history
+/// has what one poll can't show, such as how long a task has been pending. A service without a view has been
+/// removed.
 pub(super) fn observe(
     watch: &mut Watch,
     now: u64,
@@ -180,6 +184,10 @@ fn is_crash_loop(failures: FailureCount) -> bool {
 impl<'a> ServiceView<'a> {
     /// Sorts the `tasks` of a service by what they mean for the deploy: which have the current version, and
     /// which slots need no further task.
+    ///
+    /// Active tasks are `fresh` if they have the current version, and else `old`. A slot is `filled` if its task
+    /// works or has `completed` as it should, and `claimed` if Swarm still wants a current task in it. `ended` has
+    /// the tasks that exited although the service should keep running.
     fn new(
         service: &'a Service,
         tasks: Vec<&'a Task>,
@@ -377,10 +385,12 @@ impl<'a> ServiceView<'a> {
         (progress, details)
     }
 
-    /// Returns the details that apply in every state.
+    /// Collects the facts that a report uses to explain a service's state, such as the images that run and what a
+    /// rollback would restore. The caller adds those about a failure or a stall.
     fn details(&self, history: &ServiceObservations) -> ProgressDetails {
         let Self { service, context, .. } = *self;
         let lifetime = self.expectation.lifetime;
+        // If it is unknown whether the service is meant to exit, record how long its completed tasks ran.
         let completed_after = if lifetime == Lifetime::Unknown && !self.expectation.is_scheduled() {
             self.completed_after()
         } else {
@@ -450,9 +460,14 @@ impl<'a> ServiceView<'a> {
 
     /// Returns the state of the service. Swarm's own verdict on an update comes first, then failures,
     /// then tasks that have waited too long, and then the progress so far.
+    ///
+    /// The timers in `history` say since when a condition has held: `pending` for a task without a node, `blocked`
+    /// for one without a network, and `settled` for all tasks running in the new version. `Watched` means that they
+    /// run, but not yet for long enough.
     fn state(&self, history: &ServiceObservations, now: u64) -> State {
         let is_pending = has_lasted(history.pending, MAX_PENDING, now);
         match self.service.update.as_str() {
+            // Swarm also pauses an update if a task that is meant to exit, such as a migration, succeeds quickly.
             "paused" if self.has_succeeded(history) => return State::Converged,
             "paused" => return State::Paused,
             "rollback_completed" => return State::RolledBack,
@@ -571,7 +586,11 @@ impl<'a> ServiceView<'a> {
         has_recovered(age, &lives, min_crashes)
     }
 
-    /// Returns the task that explains a state.
+    /// Returns the task, node and error that explain why a service is in this `state`, or `None` if no task waits
+    /// or has failed.
+    ///
+    /// For a waiting service, that is the task that waits. A *stranded* one belongs to a job and is on a node that
+    /// is down. In all other states, it is the failure that `history` has recorded.
     fn cause(&self, history: &ServiceObservations, state: State) -> Option<Cause> {
         let cause_from_task = |task: &Task, error: &str| Cause {
             task: name(self.service, task),

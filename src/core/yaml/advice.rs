@@ -181,7 +181,11 @@ fn move_lines(width: usize, lines: usize) -> String {
     }
 }
 
-/// Describes an error from go-yaml's message alone.
+/// Describes a syntax error for which no repair has confirmed a cause, from the kind and position of go-yaml's
+/// error alone.
+///
+/// The messages of go-yaml, Docker's parser, say little about what to change, so this gives a clearer one, a range
+/// to underline, and often a help. Returns `None` if it has nothing better to offer.
 fn by_problem(text: &str, failure: &GoYamlError) -> Option<Advice> {
     // `at` is where go-yaml gave up. `context` is the start of what it was reading, such as an opening quote.
     let at = failure.at.at as usize;

@@ -157,43 +157,50 @@ impl<'t> NodeGraph<'t> {
     /// Maps every byte offset in the graph through `place`.
     ///
     /// A graph that was parsed from repaired text needs this to point into the user's file.
+    ///
+    /// Any new field with an offset must be added here.
     pub(super) fn relocate(&mut self, place: impl Fn(u32) -> u32) {
-        let moved = |at: &mut u32| *at = place(*at);
+        let shift = |at: &mut u32| *at = place(*at);
         for node in &mut self.nodes {
-            moved(&mut node.start);
-            moved(&mut node.end);
+            shift(&mut node.start);
+            shift(&mut node.end);
             if let GraphNodeShape::Scalar { verbatim: Some(at), .. } = &mut node.shape {
-                moved(at);
+                shift(at);
             }
         }
 
         for anchor in &mut self.anchors {
-            moved(&mut anchor.start);
-            moved(&mut anchor.end);
+            shift(&mut anchor.start);
+            shift(&mut anchor.end);
             for (start, end) in &mut anchor.uses {
-                moved(start);
-                moved(end);
+                shift(start);
+                shift(end);
             }
         }
 
         for alias in &mut self.unknown {
-            moved(&mut alias.start);
-            moved(&mut alias.end);
+            shift(&mut alias.start);
+            shift(&mut alias.end);
         }
         for comment in &mut self.comments {
-            moved(&mut comment.start);
-            moved(&mut comment.end);
+            shift(&mut comment.start);
+            shift(&mut comment.end);
         }
 
+        // These locate the first unknown alias and the first node that exceeded their limits.
         let (_, first_unlisted) = &mut self.more_unknown;
         for (start, end) in self.beyond.iter_mut().chain([first_unlisted]) {
-            moved(start);
-            moved(end);
+            shift(start);
+            shift(end);
         }
-        moved(&mut self.end);
+        shift(&mut self.end);
     }
 
-    /// Adds a node that Docker reports at `mark`. Returns `None` if the graph is full.
+    /// Adds a node, not yet linked to a parent, and returns its ID. Returns `None` if the graph already has
+    /// `MAX_NODES`.
+    ///
+    /// `start` and `end` are the byte offsets of its content. `mark` is the position that Docker's errors give for
+    /// it, whose line and column are stored counting from 1.
     #[inline]
     pub(super) fn add(
         &mut self,
@@ -203,7 +210,7 @@ impl<'t> NodeGraph<'t> {
         end: u32,
     ) -> Option<GraphNodeId> {
         let id = self.nodes.len();
-        // Growing by steps would need twice the memory at the limit.
+        // A large graph gets all its room at once. Growing by steps would need twice the memory at the limit.
         if id == MANY_NODES {
             self.nodes.reserve_exact(MAX_NODES - MANY_NODES);
         }

@@ -26,8 +26,9 @@ const MANUAL_SETTINGS_HINT: &str = "\
 #   firewall: {default: deny, allow: [{from: cluster, ports: [2377/tcp, 7946/tcp, 7946/udp, 4789/udp]}]}
 ";
 
-/// Returns the inventory for `cluster`. `source` names the swarm in the header. Services are
-/// written in the short form, which omits their environment and other container settings.
+/// Returns the text of a `nodes.yml` for `cluster`, as `swarm-plan nodes export` prints it. `source` names the
+/// swarm in the header. Services are written in the short form, which omits their environment and other container
+/// settings.
 pub fn inventory(cluster: &Cluster, source: &str) -> String {
     let mut out = SCHEMA.to_owned();
     let source = comment(source);
@@ -36,15 +37,16 @@ pub fn inventory(cluster: &Cluster, source: &str) -> String {
 
     settings(&cluster.settings, &mut out);
     out.push_str(MANUAL_SETTINGS_HINT);
-    let names = node::all(cluster, &mut out);
+    // Tasks refer to their nodes by these names, which differ from the hostnames if those are ambiguous.
+    let node_names = node::all(cluster, &mut out);
 
     out.push_str(
         "\n# What exists. A list that is absent means \"not known\", an empty one \"none\".\n",
     );
-    for (key, them) in [("secrets", &cluster.secrets), ("configs", &cluster.configs)] {
-        match them {
-            Some(them) => {
-                let names = list(them.iter().map(|it| it.value.as_str()));
+    for (key, objects) in [("secrets", &cluster.secrets), ("configs", &cluster.configs)] {
+        match objects {
+            Some(objects) => {
+                let names = list(objects.iter().map(|it| it.value.as_str()));
                 let _ = writeln!(out, "{key}: {names}");
             }
             None => _ = writeln!(out, "# {key}: not known"),
@@ -53,7 +55,7 @@ pub fn inventory(cluster: &Cluster, source: &str) -> String {
 
     object::networks(cluster, &mut out);
     object::services(cluster, &mut out);
-    object::tasks(cluster, &names, &mut out);
+    object::tasks(cluster, &node_names, &mut out);
     out
 }
 

@@ -22,7 +22,7 @@ pub(super) fn all(cluster: &Cluster, out: &mut String) -> Vec<String> {
     for (at, (node, name)) in cluster.nodes.iter().zip(&names).enumerate() {
         let address = node.value.address.value.as_str();
         let own = if owners.get(address) == Some(&at) { address } else { "" };
-        let lines = lines(&node.value, name, own);
+        let lines = node_lines(&node.value, name, own);
         let _ = writeln!(out, "  {}:\n    {}", scalar(name), lines.join("\n    "));
     }
     names
@@ -60,8 +60,12 @@ fn owners(cluster: &Cluster) -> BTreeMap<&str, usize> {
     owners
 }
 
-/// Returns the lines for one node, omitting default values.
-fn lines(node: &Node, name: &str, address: &str) -> Vec<String> {
+/// Returns the lines of one node's entry in `nodes.yml`, such as `role: manager`. It omits the values that the
+/// inventory's reader assumes anyway.
+///
+/// `name` is the entry's key, and the default for both `id` and `hostname`. `address` is empty if another entry has
+/// it, as after a machine has rejoined the swarm.
+fn node_lines(node: &Node, name: &str, address: &str) -> Vec<String> {
     let mut lines = Vec::new();
     let mut add_unless_default = |key: &str, value: &str, default_value: &str| {
         if value != default_value {
@@ -73,6 +77,7 @@ fn lines(node: &Node, name: &str, address: &str) -> Vec<String> {
     add_unless_default("id", &node.id.value, name);
     add_unless_default("hostname", &node.hostname.value, name);
     let role = if node.role.value == Role::Manager { "manager" } else { "worker" };
+    // No role is empty, so it is always written.
     add_unless_default("role", role, "");
     add_unless_default(
         "availability",

@@ -43,13 +43,18 @@ pub fn read(source: SourceId, text: &str) -> (Cluster, Vec<Problem>) {
     read_with_shared_paths(source, text, &mut SharedPaths::default())
 }
 
-/// Like [`read`], and adds the inventory's `shared-paths` to `shared`.
+/// Reads an inventory such as `nodes.yml`, like [`read`]. Never fails: returns the usable part of the cluster, and
+/// the problems in the order of the text.
+///
+/// It also adds the inventory's `shared-paths` to `shared`. Those are directories that all nodes share, as over
+/// NFS, so a task that moves doesn't leave their data behind.
 #[doc(hidden)]
 pub fn read_with_shared_paths(
     source: SourceId,
     text: &str,
     shared: &mut SharedPaths,
 ) -> (Cluster, Vec<Problem>) {
+    // Recognize output such as that of `docker node ls`, which lacks labels and resources.
     if let Some(problem) = inspect::unusable_output(source, text) {
         return (Cluster::default(), vec![problem]);
     }
@@ -61,6 +66,7 @@ pub fn read_with_shared_paths(
     for (key, first, again) in document.duplicates {
         reader.report(duplicate_key(&cluster, key, first, again), again);
     }
+    // Report the nodes that share an ID or an address.
     duplicates(&mut reader, &cluster);
 
     let mut problems = reader.problems;
@@ -72,7 +78,11 @@ pub fn read_with_shared_paths(
     (cluster, problems)
 }
 
-/// Recognizes the format of a file and reads it: bare nodes, inspected nodes, a snapshot or an inventory.
+/// Recognizes the format of a file that describes a swarm, and reads it.
+///
+/// It can be the content of `nodes` without that key, the output of `docker node inspect`, a snapshot of the
+/// Engine's responses, or a whole inventory. Only the last can add to the `shared` paths. The first two can both be
+/// lists, so the order of the checks matters.
 fn any_format(
     reader: &mut InventoryReader,
     tree: &yaml::Node,

@@ -83,6 +83,9 @@ pub(super) fn has_role(node: &yaml::Node) -> bool {
 }
 
 /// Reads a list item, which is a name, a mapping with a `name` key, or a mapping from one name.
+///
+/// For example, `- web1`, `- {name: web1, role: manager}` and `- web1: manager` each describe the node `web1`.
+/// Returns `None`, and reports why, if the item has no usable name.
 fn read_list_item(
     reader: &mut InventoryReader,
     node: &yaml::Node,
@@ -101,6 +104,7 @@ fn read_list_item(
         (InventoryRecord::default(), Some(node))
     } else {
         let record = reader.record("a node", node, &NODE);
+        // The record accepts `name` as another spelling of `hostname`.
         (record, ["hostname", "id", "host"].into_iter().find_map(|it| record.get(it)))
     };
 
@@ -117,7 +121,8 @@ pub(super) fn named<T>(entry: &Entry, value: T) -> Named<T> {
     Named { name, value }
 }
 
-/// Reads one node. Its ID and hostname default to its name.
+/// Reads the settings of one node in an inventory. Its ID and hostname default to its `name`, and `defaults`
+/// supplies the platform and the MTU. Invalid values are reported to `reader`, and treated as absent.
 fn read_node(
     reader: &mut InventoryReader,
     name: Spanned<String>,
@@ -141,6 +146,7 @@ fn read_node(
         host: reader.scalar(record, "host"),
         mtu: super::mtu(reader, record).or_else(|| defaults.mtu.clone()),
         generic_resources: generic(reader, record.get("generic_resources")),
+        // `whole` drops a firewall that has lost a rule to an error, because its other rules alone would mislead.
         firewall: record
             .get("firewall")
             .and_then(|it| reader.whole(|reader| firewall::read(reader, it))),
@@ -238,6 +244,9 @@ pub(super) fn memory(
 }
 
 /// Reads `generic_resources`, which maps each kind to a count or a list of names.
+///
+/// For example, `{gpu: 2}` and `{gpu: [a, b]}` both offer two GPUs for services to reserve. An invalid entry, such
+/// as a negative count, is reported and skipped.
 pub(super) fn generic(reader: &mut InventoryReader, node: Option<&yaml::Node>) -> Vec<Generic> {
     let mut found = Vec::new();
     for entry in reader.entries("generic_resources", node) {

@@ -61,7 +61,11 @@ pub(super) fn volumes(reader: &mut InventoryReader, node: Option<&Node>) -> Vec<
     entries.iter().map(|it| named(it, volume(reader, &it.key.text, &it.node))).collect()
 }
 
-/// Reads the settings of a cluster volume.
+/// Reads an entry of the inventory's `volumes`. It describes a cluster volume, which Swarm manages through a CSI
+/// driver, and which limits where the tasks that mount it can run.
+///
+/// The keys follow the options of `docker volume create`: `scope` says whether several nodes can use it at once,
+/// `sharing` how many tasks can read or write, and `topology` from where it is accessible.
 fn volume(reader: &mut InventoryReader, name: &str, node: &Node) -> Volume {
     let record = reader.record(name, node, &VOLUME);
     let text = |it: Option<Spanned<String>>| it.map(|it| it.value).unwrap_or_default();

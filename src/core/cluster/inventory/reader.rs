@@ -69,7 +69,11 @@ impl InventoryReader<'_> {
         }
     }
 
-    /// Reads a mapping with fixed keys, and reports unknown and duplicate keys.
+    /// Checks the keys of a mapping against the allowed `keys`, and returns a record from which to read its values.
+    /// `key` names the mapping in the error if `node` has another type.
+    ///
+    /// Keys ignore case and have aliases, such as `ram` for `memory`, so two different spellings can be duplicates.
+    /// Unknown keys are reported, unless they start with `x-`.
     pub(super) fn record<'n>(
         &mut self,
         key: &str,

@@ -25,7 +25,8 @@ fn node_indexes(cluster: &Cluster) -> FxHashMap<&str, usize> {
     nodes
 }
 
-/// Reads the tasks, and reports those whose node or service is not in `cluster`.
+/// Reads the inventory's `tasks`, such as `- {service: shop_web, node: web1}`, and reports those whose node or
+/// service is not in `cluster`. They stay in the result, but one with an unknown node has no `node_index`.
 pub(super) fn all(
     reader: &mut InventoryReader,
     node: Option<&Node>,
@@ -35,7 +36,7 @@ pub(super) fn all(
     let services: Option<BTreeSet<&str>> = cluster
         .services
         .as_ref()
-        .map(|them| them.iter().map(|it| it.name.value.as_str()).collect());
+        .map(|listed| listed.iter().map(|it| it.name.value.as_str()).collect());
 
     let items = reader.items("tasks", node);
     let mut tasks: Vec<Task> = items.iter().filter_map(|it| one(reader, it)).collect();
@@ -46,6 +47,7 @@ pub(super) fn all(
             reader.report(Kind::UnknownNode { name }, task.node.place.span);
         }
 
+        // If the inventory doesn't list services, any name may be right.
         let Some(services) = &services else { continue };
         if !services.contains(task.service.value.as_str()) {
             let name = task.service.value.clone();

@@ -183,6 +183,10 @@ impl Content {
 impl DeployedState {
     /// Returns the state after deploying `specs` to an empty swarm. Content for which `is_known`
     /// returns false is recorded as unknown.
+    ///
+    /// This is the old side of a diff between two versions of a stack file, where no swarm is read. It has no
+    /// tasks, and `is_whole` is `false` because a real swarm may have more. The content of a secret or config is
+    /// stored as a hash. A secret from a driver has none.
     pub fn of_specs(name: &str, specs: &Specs, is_known: &dyn Fn(&Data) -> bool) -> Self {
         let service = |spec: &ServiceSpec| {
             (spec.name.clone(), RunningService { spec: spec.clone(), ..RunningService::default() })
@@ -229,7 +233,11 @@ impl DeployedState {
         }
     }
 
-    /// Reads the state from a snapshot, skipping invalid objects.
+    /// Reads the services, networks, secrets and configs of a real swarm from a snapshot of the Engine's responses,
+    /// skipping invalid objects.
+    ///
+    /// A list that the snapshot lacks, as when access was denied, is marked in `unseen`, so that a diff doesn't
+    /// take its objects as absent. `is_whole` says that this is the whole swarm, not just one stack.
     pub fn of_snapshot(snapshot: &Snapshot) -> Self {
         let networks: Vec<_> = snapshot.networks.iter().flatten().filter_map(network).collect();
         let configs: BTreeMap<_, _> =
@@ -377,15 +385,20 @@ fn template(value: &Value, names: &Names) -> Option<TaskSpec> {
 /// Groups the tasks by the id of their service, the oldest first. Skips the ended tasks of earlier runs of a job.
 ///
 /// Returns `None` if the snapshot has no list of tasks.
+///
+/// Swarm keeps ended tasks, and their order shows which version failed or worked last. `names` resolves the IDs of
+/// networks and configs in a task's spec.
 fn tasks_by_service(
     snapshot: &Snapshot,
     names: &Names,
 ) -> Option<BTreeMap<String, Vec<RunningTask>>> {
     let down_nodes = activity::down_nodes(snapshot.nodes.as_deref().unwrap_or_default());
+    // Each deploy runs a job again, under a higher iteration number.
     let iteration = |value: &Value, path: &str| value.pointer(path).and_then(Value::as_u64);
     let current_job_runs: FxHashMap<String, u64> = (snapshot.services.iter().flatten())
         .filter_map(|it| Some((text(it, "ID"), iteration(it, "/JobStatus/JobIteration/Index")?)))
         .collect();
+    // Only a service that has been updated has a previous spec.
     let redeployed_at: FxHashMap<String, &str> = (snapshot.services.iter().flatten())
         .filter(|it| !it["PreviousSpec"].is_null())
         .filter_map(|it| Some((text(it, "ID"), times::deployed_at(it)?)))

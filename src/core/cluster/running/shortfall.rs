@@ -47,6 +47,9 @@ impl RunningService {
     ///
     /// Unlike [`Self::shortfall`], it takes the other services of the `swarm`. They show whether this one has
     /// callers, and so whether a task that exited with 0 should have kept running.
+    ///
+    /// A global service has no `replicas`, so its desired number is counted from its tasks. `cluster` has the
+    /// nodes, if they are known, and shows where such a task still belongs.
     #[doc(hidden)]
     pub fn shortfall_among(
         &self,
@@ -80,7 +83,11 @@ impl RunningService {
         self.shortfall_of_slots(tasks_by_slot.into_values().collect(), desired, swarm)
     }
 
-    /// Returns why fewer than `desired` of the `slots` are filled, if so. Each lists its tasks.
+    /// Returns why fewer than `desired` of the `slots` have a working task, or `None` if enough do. For a service
+    /// at 1/3 replicas, that might be a failed pull, or the lack of a suitable node.
+    ///
+    /// Each slot lists its tasks, including the ended ones. A *server* is a service that should keep running,
+    /// unlike a migration. The other services of the `swarm` help to tell which this one is.
     fn shortfall_of_slots(
         &self,
         slots: Vec<Vec<&RunningTask>>,
@@ -91,10 +98,10 @@ impl RunningService {
         let has_state = |tasks: &[&RunningTask], state| versions.state_of_tasks(tasks) == state;
 
         // A completed task fills its slot, unless the service is a server, which should keep running.
-        let others = swarm.iter().flat_map(|it| it.services.values()).map(|it| &it.spec);
+        let swarm_specs = swarm.iter().flat_map(|it| it.services.values()).map(|it| &it.spec);
         let has_ended = self.may_complete()
             && slots.iter().any(|tasks| has_state(tasks, VersionState::Completed))
-            && Lifetime::of_spec(&self.spec, others) == Lifetime::Server;
+            && Lifetime::of_spec(&self.spec, swarm_specs) == Lifetime::Server;
         let is_filled = |tasks: &Vec<&RunningTask>| match versions.state_of_tasks(tasks) {
             VersionState::Serves => true,
             VersionState::Completed => !has_ended,
@@ -103,16 +110,7 @@ impl RunningService {
 
         let (filled, missing): (Vec<_>, Vec<_>) = slots.into_iter().partition(is_filled);
         let running = filled.len() as u64;
-        // Errors from before a slot last served don't explain why it is empty now.
-        let recent_tasks: Vec<_> =
-            missing.iter().map(|tasks| self.since_last_served(tasks)).collect();
-        let error = most_common_error(recent_tasks.iter().flat_map(|tasks| explaining(tasks)));
-        // A server that keeps exiting with 0 leaves no error message.
-        let error = error.or_else(|| {
-            let keeps_exiting = recent_tasks.iter().any(|it| has_state(it, VersionState::Failed))
-                && Lifetime::of_spec(&self.spec, []) == Lifetime::Server;
-            keeps_exiting.then_some(EXITED)
-        });
+        let error = self.error_of_empty_slots(&missing);
         // A job without errors may just not have finished yet.
         let is_healthy_job = self.spec.mode.is_job() && error.is_none();
         if running >= desired || is_healthy_job {
@@ -128,6 +126,23 @@ impl RunningService {
             self.limits_attempts() && failed.any(|tasks| tasks.iter().all(|it| !it.is_desired()));
 
         Some(Shortfall { running, desired, error, is_pending, has_ended, is_given_up })
+    }
+
+    /// Returns the most common reason why these slots have no working task, or `None` if nothing has gone wrong.
+    fn error_of_empty_slots<'a>(&'a self, slots: &[Vec<&'a RunningTask>]) -> Option<&'a str> {
+        // Errors from before a slot last served don't explain why it is empty now.
+        let recent_tasks: Vec<_> =
+            slots.iter().map(|tasks| self.since_last_served(tasks)).collect();
+        let error = most_common_error(recent_tasks.iter().flat_map(|tasks| explaining(tasks)));
+
+        // A server that keeps exiting with 0 leaves no error message.
+        error.or_else(|| {
+            let versions = self.versions();
+            let keeps_exiting =
+                recent_tasks.iter().any(|it| versions.state_of_tasks(it) == VersionState::Failed)
+                    && Lifetime::of_spec(&self.spec, []) == Lifetime::Server;
+            keeps_exiting.then_some(EXITED)
+        })
     }
 
     /// Returns the tasks of an empty slot that can tell why it is empty. Neither the failures of another version can,

@@ -150,7 +150,11 @@ pub(super) fn most_common_error<'a>(
     counts.into_iter().max_by_key(|(_, count)| *count).map(|(error, _)| error)
 }
 
-/// Reads a task of the Engine API. `template` reads its `Spec`.
+/// Reads a task of the Engine API, and corrects a state that would mislead. `down_nodes` has the IDs of the nodes
+/// that are down, and `template` reads the task's `Spec`.
+///
+/// A task is *interrupted* if it worked until something like a reboot ended it, which says nothing against its
+/// version. One that is *between crashes* runs now, but has not yet outlived the tasks that crashed before it.
 pub(super) fn read(
     value: &Value,
     down_nodes: &BTreeSet<String>,

@@ -46,7 +46,7 @@ pub(super) fn compare(
     keyed: &dyn Fn(&str) -> Option<Keyed>,
 ) -> Vec<Difference> {
     let mut comparison = Comparison { keyed, found: Vec::new() };
-    comparison.values(&FieldPath::default(), Some(old), Some(new));
+    comparison.compare_values(&FieldPath::default(), Some(old), Some(new));
     comparison.found
 }
 
@@ -84,10 +84,15 @@ struct Comparison<'a> {
 }
 
 impl Comparison<'_> {
-    /// Records the differences between two values at a path. Descends into objects and keyed lists.
-    fn values(&mut self, at: &FieldPath, old: Option<&Value>, new: Option<&Value>) {
-        let keyed = (self.keyed)(&at.field);
+    /// Records the smallest parts in which two JSON values differ. `None` is an absent value.
+    ///
+    /// It descends into objects, and into lists whose items have keys. A changed variable is therefore reported as
+    /// `Env[LOG_LEVEL]`, not as a change of all of `Env`. `self.keyed` says how the items of a field are
+    /// identified. `Keyed::Map` is an object whose keys the user chooses, such as labels.
+    fn compare_values(&mut self, path: &FieldPath, old: Option<&Value>, new: Option<&Value>) {
+        let keyed = (self.keyed)(&path.field);
         let is_map = matches!(keyed, Some(Keyed::Map));
+        // Docker treats null, an empty list and an empty map as absent.
         let old = non_empty(old, is_map);
         let new = non_empty(new, is_map);
         if old == new {
@@ -102,16 +107,17 @@ impl Comparison<'_> {
         let loses_empty_section = is_empty(before) && after.is_null();
         let gains_empty_section = before.is_null() && is_empty(after);
         if loses_empty_section || gains_empty_section {
-            return self.record(at, old, new);
+            return self.record(path, old, new);
         }
 
+        // Null counts as both, so the contents of an added or removed section are listed one by one.
         let are_objects = is_object(before) && is_object(after);
         let are_lists = is_list(before) && is_list(after);
         match keyed {
-            Some(Keyed::Map) if are_objects => self.objects(before, after, |name| at.item(name)),
-            Some(keyed) if !is_map && are_lists => self.lists(at, keyed, before, after),
-            _ if are_objects => self.objects(before, after, |name| at.field(name)),
-            _ => self.record(at, old, new),
+            Some(Keyed::Map) if are_objects => self.objects(before, after, |name| path.item(name)),
+            Some(keyed) if !is_map && are_lists => self.lists(path, keyed, before, after),
+            _ if are_objects => self.objects(before, after, |name| path.field(name)),
+            _ => self.record(path, old, new),
         }
     }
 
@@ -120,10 +126,10 @@ impl Comparison<'_> {
         let a = old.as_object().unwrap_or(&empty);
         let b = new.as_object().unwrap_or(&empty);
         for (name, value) in a {
-            self.values(&at(name), Some(value), b.get(name));
+            self.compare_values(&at(name), Some(value), b.get(name));
         }
         for (name, value) in b.iter().filter(|(name, _)| !a.contains_key(*name)) {
-            self.values(&at(name), None, Some(value));
+            self.compare_values(&at(name), None, Some(value));
         }
     }
 
@@ -155,7 +161,7 @@ impl Comparison<'_> {
     /// Compares two list items. An added or removed item is a single difference.
     fn items(&mut self, at: &FieldPath, old: Option<&Value>, new: Option<&Value>) {
         match (old, new) {
-            (Some(_), Some(_)) => self.values(at, old, new),
+            (Some(_), Some(_)) => self.compare_values(at, old, new),
             _ => self.record(at, old, new),
         }
     }

@@ -97,17 +97,21 @@ fn network_fields(
     all.map(|it| Field { note: Some(FieldNote::NetworkKept), ..it }).collect()
 }
 
-/// Returns the changes of the stack's secrets or configs.
+/// Returns what the deploy does with each of the stack's secrets, or each of its configs, sorted by name.
+///
+/// Most changes come from the specs. An object whose `file` can't be read has no spec, so its failure comes from
+/// the problems that were found while loading the stack.
 pub(super) fn changes(request: &Request, kind: DataKind) -> Vec<Change> {
     let (stage, written) = of_stack(request, kind);
-    let name = |it: &Named<FileObject>| real_name(request, it, it.value.name.as_ref());
+    let full_name = |it: &Named<FileObject>| real_name(request, it, it.value.name.as_ref());
+    // Reversed, so that the first of several objects with the same name wins.
     let by_name: FxHashMap<String, &Named<FileObject>> =
-        written.iter().rev().map(|it| (name(it), it)).collect();
+        written.iter().rev().map(|it| (full_name(it), it)).collect();
 
-    let sent = sent(request, kind);
+    let sent = sent_objects(request, kind);
     let mut changes: Vec<Change> = sent
         .iter()
-        .map(|object| change(request, kind, object, by_name.get(object.name).copied()))
+        .map(|object| object_change(request, kind, object, by_name.get(object.name).copied()))
         .collect();
 
     // Each object whose file cannot be read fails.
@@ -116,7 +120,7 @@ pub(super) fn changes(request: &Request, kind: DataKind) -> Vec<Change> {
             continue;
         };
         for object in written.iter().filter(|it| text(it.file.as_ref()) == path) {
-            let refused = Change::of(kind.object(), &name(object), Outcome::Fails);
+            let refused = Change::of(kind.object(), &full_name(object), Outcome::Fails);
             let refused = refused.with_message(problem.answer());
             let key = Some(object.name.value.clone());
             let span = Some(problem.span);
@@ -124,13 +128,17 @@ pub(super) fn changes(request: &Request, kind: DataKind) -> Vec<Change> {
         }
     }
 
+    // Objects that share a file each have a problem, so the loop above can add one several times.
     changes.sort_by(|a, b| a.name.cmp(&b.name));
     changes.dedup_by(|a, b| a.name == b.name);
     changes
 }
 
 /// Returns what the deploy does with one secret or config. `written` is its entry in the stack file.
-fn change(
+///
+/// A new object is created. Of an existing one, Swarm updates only the labels, so editing the file of a config
+/// without giving it a new `name` makes the deploy fail.
+fn object_change(
     request: &Request,
     kind: DataKind,
     sent: &SentObject,
@@ -151,10 +159,12 @@ fn change(
     };
 
     let Some(old) = kind.running(request).get(sent.name) else {
+        // Access to the list of these objects was denied, so this one may exist after all.
         if kind.is_unseen(request) {
             return Change { outcome: Outcome::Unknown, remarks: vec![Remark::Unseen], ..base };
         }
         let Some(refusal) = &sent.refusal else {
+            // Some tools append a hash of the content to the name, so the object may exist under that name.
             let twin = same_content_remark(request, kind, sent, written);
             return Change { remarks: twin.into_iter().collect(), ..base };
         };
@@ -292,12 +302,16 @@ pub(super) fn unreadable(request: &Request) -> BTreeSet<(Object, String)> {
 }
 
 /// Returns the secrets or configs that the deploy sends, in a form that is common to both.
-fn sent<'a>(request: &Request<'a>, kind: DataKind) -> Vec<SentObject<'a>> {
+///
+/// The Engine API has a type for each, but a deploy treats them alike. `refusal` is the manager's first objection
+/// to the object, such as an invalid name, unless that depends on a value that is unknown here.
+fn sent_objects<'a>(request: &Request<'a>, kind: DataKind) -> Vec<SentObject<'a>> {
     match kind {
         DataKind::Secret => (request.specs.secrets.iter())
             .map(|it| SentObject {
                 name: &it.name,
                 labels: &it.labels,
+                // The driver supplies the value, so there is no content to compare.
                 content: match it.driver {
                     Some(_) => Content::None,
                     None => Content::of(&it.data),

@@ -6,15 +6,23 @@ use crate::stack::model::{FileReference, Service, text};
 
 /// Returns the span of a changed field, or of its closest parent if the field is not in the file.
 pub(super) fn of(service: &Named<Service>, it: &Difference, name: &str) -> Option<Span> {
-    locate(service, it, name).map(|it| it.span)
+    locate_field(service, it, name).map(|it| it.span)
 }
 
 /// Returns where a changed field is written, or else its section. `name` is the field's name in a
 /// stack file, such as `environment LOG_LEVEL`.
-fn locate(service: &Named<Service>, difference: &Difference, name: &str) -> Option<ValueLocation> {
+///
+/// The specs have no source locations, so this looks the field up in the stack's model. `key` identifies the item
+/// within a list, such as the name of a variable or the target of a mount. A removed item is no longer written
+/// anywhere, so it gets the location of its section, or `None` if that is gone too.
+fn locate_field(
+    service: &Named<Service>,
+    difference: &Difference,
+    name: &str,
+) -> Option<ValueLocation> {
     let key = difference.keys.first().map(String::as_str);
-    let top = name.split([' ', '.']).next().unwrap_or_default();
-    let exact = match (top, key) {
+    let section = name.split([' ', '.']).next().unwrap_or_default();
+    let exact = match (section, key) {
         ("image", _) => service.image.as_ref().map(|it| it.place),
         ("hostname", _) => service.hostname.as_ref().map(|it| it.place),
         ("environment", Some(key)) => {
@@ -30,13 +38,13 @@ fn locate(service: &Named<Service>, difference: &Difference, name: &str) -> Opti
         ("secrets", Some(key)) => reference(&service.secrets, key),
         ("configs", Some(key)) => reference(&service.configs, key),
         ("ports", Some(key)) => port(service, key),
-        ("deploy", _) => deploy(service, name, key),
+        ("deploy", _) => locate_in_deploy(service, name, key),
         _ => None,
     };
 
     // A restart policy can also come from the short `restart` key.
-    let short = name.starts_with("deploy.restart_policy").then_some("restart");
-    exact.or_else(|| service.key(top)).or_else(|| service.key(short?))
+    let short_key = name.starts_with("deploy.restart_policy").then_some("restart");
+    exact.or_else(|| service.key(section)).or_else(|| service.key(short_key?))
 }
 
 fn reference(all: &[FileReference], target: &str) -> Option<ValueLocation> {
@@ -54,8 +62,12 @@ fn port(service: &Service, key: &str) -> Option<ValueLocation> {
 }
 
 /// Returns where a field such as `deploy.replicas` is written, or else the `deploy` section.
-fn deploy(service: &Service, name: &str, key: Option<&str>) -> Option<ValueLocation> {
+///
+/// `name` is the field's name in a stack file, with its levels separated by dots or spaces. `key` is the name of
+/// the changed label, or the text of the changed constraint. Returns `None` if the service has no `deploy`.
+fn locate_in_deploy(service: &Service, name: &str, key: Option<&str>) -> Option<ValueLocation> {
     let deploy = service.deploy.as_ref()?;
+    // Skip the leading `deploy`.
     let mut words = name.split([' ', '.']).skip(1);
     match words.next()? {
         "labels" => {

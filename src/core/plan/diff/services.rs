@@ -105,6 +105,10 @@ impl ServicePair<'_> {
 
     /// Returns the changed fields, each with its effect on the tasks, and the names of the unknown
     /// values that decide whether a field changes.
+    ///
+    /// A difference is `open` if it depends on such a value, as from `app:1.4` to `app:${TAG}`. Its outcome is
+    /// `Unknown`. The effect of a field also depends on the `overall` effect of the update: changed ports, for
+    /// example, replace no task if the placement changes too.
     pub(super) fn fields(&self) -> (Vec<Field>, BTreeSet<String>) {
         let before = self.before();
         let after = normal::service(self.new, self.new);
@@ -303,6 +307,9 @@ fn key_of_level(parent: &str, level: &str) -> String {
 
 /// Converts a field name of the Engine API to its key in a stack file. Returns an empty string for
 /// a nesting level that stack files do not have.
+///
+/// Most names only change to snake case, as `Source` does to `source`. The table has the exceptions. Reports use
+/// the result to name a changed field as the user wrote it.
 fn stack_file_key(name: &str) -> String {
     let irregular_keys = [
         ("VolumeOptions", ""),

@@ -43,6 +43,10 @@ pub(super) struct DiffContext<'a> {
 
 impl<'a> DiffContext<'a> {
     /// Builds the indexes that all steps of a diff share.
+    ///
+    /// `keys` maps each service's name in the swarm, such as `shop_web`, to its key in the file, `web`. A running
+    /// service of the stack without such an entry has been removed from the file. `facts` and `earlier` have what
+    /// the new and the old specs can't express, such as unknown values.
     pub(super) fn new(request: &Request<'a>, circumstances: super::ExtraDiffInputs<'a>) -> Self {
         let super::ExtraDiffInputs { facts, earlier, .. } = circumstances;
         let request = *request;
@@ -148,28 +152,33 @@ fn services_by_port(running: &DeployedState) -> FxHashMap<(u32, &'static str), V
     ports
 }
 
-/// Returns a diff in which no object changes.
+/// Returns the diff of the stack `name` if `running` is already what `specs` deploy. Nothing is compared: each
+/// object is listed with `Outcome::None`, which means that it doesn't change.
+///
+/// The result has all stages and objects, like any other diff, so reports need no special case for it.
 pub(super) fn unchanged<'a>(
     name: &'a str,
     specs: &'a Specs,
     running: &'a DeployedState,
 ) -> Diff<'a> {
-    let same = |object, name: &String| Change::of(object, name, Outcome::None);
+    let unchanged_object = |object, name: &String| Change::of(object, name, Outcome::None);
     let service = |(key, spec): (&String, &ServiceSpec)| Change {
         key: Some(key.clone()),
         tasks: tasks::wanted(spec),
-        ..same(Object::Service, &spec.name)
+        ..unchanged_object(Object::Service, &spec.name)
     };
 
     let step = |stage| {
         let changes = match stage {
             Stage::Prune => Vec::new(),
-            Stage::Networks => specs.networks.keys().map(|it| same(Object::Network, it)).collect(),
+            Stage::Networks => {
+                specs.networks.keys().map(|it| unchanged_object(Object::Network, it)).collect()
+            }
             Stage::Secrets => {
-                specs.secrets.iter().map(|it| same(Object::Secret, &it.name)).collect()
+                specs.secrets.iter().map(|it| unchanged_object(Object::Secret, &it.name)).collect()
             }
             Stage::Configs => {
-                specs.configs.iter().map(|it| same(Object::Config, &it.name)).collect()
+                specs.configs.iter().map(|it| unchanged_object(Object::Config, &it.name)).collect()
             }
             Stage::Services => specs.services.iter().map(service).collect(),
         };

@@ -129,6 +129,8 @@ pub(super) fn started_and_stopped(pair: &ServicePair) -> Option<(u64, u64)> {
 ///
 /// Each task is compared separately, because an unfinished update leaves tasks of several versions, and a new
 /// constraint replaces only the tasks whose nodes don't meet it.
+///
+/// `tasks` has groups of tasks that share a node and a template. A template of `None` is the service's current one.
 pub(super) fn replaced(pair: &ServicePair) -> Option<u64> {
     let after = normal::service(pair.new, pair.new);
     let effect_on_service = effect(pair, None, &after);

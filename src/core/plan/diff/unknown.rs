@@ -27,6 +27,9 @@ pub(super) struct SpecDifferences {
 /// such as that of a variable, and otherwise certain.
 ///
 /// For example, the change from `app:1.4` to `app:${TAG}` is open, because `TAG` may be `1.4`.
+///
+/// `before` is the running spec, and `after` the new one. `pair.earlier` and `pair.facts` have the unknown values
+/// of each. The result also names the variables that the open differences depend on.
 pub(super) fn differences(
     pair: &ServicePair,
     before: &ServiceSpec,

@@ -47,6 +47,8 @@ fn service_change(
     let new = &new;
 
     let written = context.written.get(key).copied();
+    // Docker updates only a service with the stack's label. Without one, `pair` is `None`, and the service is
+    // created.
     let running = own_service(request, new);
     let pair = running.as_deref().map(|old| ServicePair {
         old,
@@ -77,6 +79,7 @@ fn service_change(
         change.remarks.push(Remark::RenamedFrom { old: old.to_owned(), runs_on: !request.prune });
     }
 
+    // A refusal overrides the outcome, but the change keeps its fields and remarks.
     match first_error(context, key, new, pair.as_ref(), clashes.get(key), &mut change) {
         Some(error) => Change { outcome: Outcome::Fails, ..change }.with_message(Some(error)),
         None => change,
@@ -119,6 +122,10 @@ fn note_no_node(
 
 /// Returns the error with which Docker refuses a service, and records conflicts over ports in `change`.
 /// `clash` is its conflict with another service of the stack.
+///
+/// The checks go from the client's conversion of the service to the manager's validation, and then to conflicts
+/// with other services. `key` is the service's key in the stack file. `pair` has its running and new versions, and
+/// is `None` if the service is being created. Returns `None` if Docker accepts it.
 fn first_error(
     context: &DiffContext,
     key: &str,
@@ -242,6 +249,9 @@ fn drop_notes_of_replaced_volumes(fields: &mut [Field]) {
 /// restart none.
 ///
 /// For example, adding `node.role == worker` stops the tasks on the managers, and leaves the others running.
+///
+/// The fields arrive with the outcomes for a replicated service, and with a note such as `Moves` or `NewTasksOnly`.
+/// Those become `Scale`, and one note on the service says how many tasks start and stop.
 fn apply_global_constraints(pair: &ServicePair, change: &mut Change) {
     let counts = tasks::started_and_stopped(pair);
     // Unknown counts (`None`) don't rule out that tasks start or stop.
@@ -313,9 +323,14 @@ fn keys_of_last_update(pair: &ServicePair, previous: &ServiceSpec) -> Vec<String
         .collect()
 }
 
-/// Corrects the outcome by the existing tasks. After an unfinished update, even an unchanged file
-/// replaces the tasks of the old version. If no task stays, none is replaced.
+/// Corrects the outcome that the changed fields suggest by looking at the tasks that exist.
+///
+/// The two can disagree in both directions. After a paused update, even an unchanged file replaces the tasks of the
+/// old version. With `replicas: 0`, a new image replaces none.
+///
+/// Outcomes are ordered by significance. One below `Unknown` means that no changed field restarts a task.
 fn corrected_by_tasks(pair: &ServicePair, mut change: Change) -> Change {
+    // The manager refuses such an update, so no task is affected.
     if pair.changes_mode() {
         return change;
     }

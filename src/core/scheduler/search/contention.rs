@@ -64,6 +64,10 @@ struct Competitor<'s, 'a> {
 /// every deploy order leaves the same number of tasks pending.
 ///
 /// The test is conservative: `false` only means that no proof was found.
+///
+/// This spares the slow search of orders on a swarm with plenty of room. `scope` says whether only the missing
+/// tasks count, or all of them, as for an update. A *competitor* is a service that needs something that can run
+/// out, such as memory or a port in host mode.
 pub(super) fn has_room<'s, 'a: 's>(
     state: &State<'a>,
     services: impl Iterator<Item = &'s SchedulerService<'a>>,

@@ -87,6 +87,9 @@ impl<'a> ExhaustiveSearch<'_, 'a> {
     ///
     /// This is a depth-first search. Each level chooses the next service and one way to break its ties, and
     /// each complete trial is added to `outcomes`.
+    ///
+    /// A *trial* is one order of the services, with the choices between equally good nodes. `so_far` has its first
+    /// steps, which have led to `state`. `visit` returns `None` for a placement that need not be explored again.
     fn continue_from(
         &mut self,
         state: &State<'a>,

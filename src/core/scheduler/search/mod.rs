@@ -110,6 +110,9 @@ impl<'a> SearchSpace<'a> {
     ///
     /// The aim is to find both a best placement and a worse one, which shows that the deploy depends on luck.
     /// Proofs come first, then different orders of the services, and only then different ties between nodes.
+    ///
+    /// A *trial* is one order of the services, with one way to break ties. The result's `coverage` says how many
+    /// possibilities were tried, in case a better one was missed.
     pub(crate) fn search(&self) -> PlacementSearch {
         if contention::has_room(&self.state, self.active_services(), TaskScope::Missing) {
             return PlacementSearch::default();
@@ -152,6 +155,11 @@ impl<'a> SearchSpace<'a> {
 
     /// Searches the placements of a deploy that also replaces or removes tasks. `updated` has the
     /// indexes of the services with replaced tasks, and `simulate` runs the whole deploy.
+    ///
+    /// A *trial* is one order of the services, with one way to break ties between nodes. `simulate` returns the
+    /// tasks that stay pending in it. The aim is to find a good and a bad trial, which shows that the deploy
+    /// depends on luck. Two cheap proofs come first: that no order can fit, and that every order does.
+    /// `self.active` has the services whose order is varied.
     pub(crate) fn search_with_updates(
         mut self,
         updated: &[usize],

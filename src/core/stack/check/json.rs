@@ -85,6 +85,10 @@ fn sorted(entries: &[Entry]) -> Vec<&Entry> {
 
 /// Serializes a tree so that trees that are equal as JSON give equal strings. Numbers are compared
 /// by value.
+///
+/// The schema requires the items of some lists to be unique, and this is the key by which duplicates are found.
+/// Mappings are sorted, so the order of their keys doesn't matter, and `1` equals `1.0`. The result is never shown,
+/// and is not valid JSON.
 pub(super) fn canonical(node: &Node) -> String {
     enum Step<'a> {
         Node(&'a Node),

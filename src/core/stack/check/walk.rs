@@ -41,6 +41,8 @@ impl<'a> Walk<'a> {
     ///
     /// The score imitates Docker's validator: values of the right type earn points, and each violation adds
     /// the negative `MISTAKE`. `one_of` needs it to predict which alternative Docker complains about.
+    ///
+    /// A `Shape` is a part of Docker's schema for stack files, such as a list of strings.
     fn shape(&mut self, node: &'a Node, shape: &'static Shape) -> i64 {
         match shape {
             // What the key accepts depends on the file's `version`, which is `3.minor`.
@@ -58,6 +60,7 @@ impl<'a> Walk<'a> {
             return MISTAKE;
         }
 
+        // A `Record` has fixed keys, as `deploy` does. In a `Map`, such as `services`, the user chooses them.
         let content_points = match (shape, &node.value) {
             (Shape::Record(record), Value::Map(map)) => self.record(node, map, record),
             (Shape::Map(shape), Value::Map(map)) => self.map(map, shape),
@@ -94,6 +97,7 @@ impl<'a> Walk<'a> {
 
         // Docker reports the first alternative with the highest score. Each of the other
         // alternatives scores exactly one type error.
+        // A tie therefore goes to the first alternative, which is why the two comparisons differ.
         let is_first = matching == 0;
         if is_first
             && score < MISTAKE
@@ -212,6 +216,9 @@ impl<'a> Walk<'a> {
     }
 
     /// Validates the format or range of a scalar of the right type. Returns its score, which is 0 if it is valid.
+    ///
+    /// For example, `interval: soon` is a string, but no duration. `note` records the violation with Docker's exact
+    /// message, and returns a negative score. Scores decide which alternative of the schema Docker complains about.
     fn scalar(&mut self, node: &'a Node, shape: &'static Shape) -> i64 {
         let text = match &node.value {
             Value::Text(text) => Some(text.as_str()),

@@ -123,20 +123,23 @@ impl StackDecoder<'_> {
     }
 
     /// Decodes `placement` from the fields of `deploy`.
-    fn placement(&mut self, of: &FieldsToDecode) -> Placement {
-        let Some(node) = of.get("placement") else { return Placement::default() };
-        let Some(of) = &FieldsToDecode::of(node, of.path("Placement")) else {
+    ///
+    /// A value of the wrong type is skipped, because the schema check has reported it. Where a call has two names,
+    /// the first is the key in the file, and the second is the field in Docker's errors.
+    fn placement(&mut self, fields: &FieldsToDecode) -> Placement {
+        let Some(node) = fields.get("placement") else { return Placement::default() };
+        let Some(fields) = &FieldsToDecode::of(node, fields.path("Placement")) else {
             return Placement::default();
         };
 
-        let preferences = of.get("preferences").and_then(Node::as_list).unwrap_or_default();
+        let preferences = fields.get("preferences").and_then(Node::as_list).unwrap_or_default();
         let spread = |it: &Node| match it.get("spread") {
             Some(Node { value: Value::Text(text), place }) => {
                 Some(Spanned::new(text.clone(), *place))
             }
             _ => None,
         };
-        let constraints = self.texts(of, "constraints", "Constraints");
+        let constraints = self.texts(fields, "constraints", "Constraints");
 
         Placement {
             place: node.place,
@@ -146,7 +149,7 @@ impl StackDecoder<'_> {
             constraints,
             preferences: preferences.iter().map(spread).collect(),
             max_replicas_per_node: self.unsigned(
-                of,
+                fields,
                 "max_replicas_per_node",
                 "max_replicas_per_node",
             ),

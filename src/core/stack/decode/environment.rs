@@ -23,16 +23,19 @@ pub(super) enum VariableUsage {
 }
 
 impl StackDecoder<'_> {
-    /// Decodes the variables under `key`. The last duplicate wins. A service's variable without a
-    /// value takes it from the shell.
+    /// Decodes a service's `environment` or its build arguments, which are under `key`. They can be a mapping, or a
+    /// list of `NAME=value`. The last duplicate wins.
+    ///
+    /// A service's variable without a value, such as `- TOKEN`, takes it from the shell that runs the deploy.
+    /// `scope` turns that off for build arguments.
     pub(super) fn variables(
         &mut self,
-        of: &FieldsToDecode,
+        fields: &FieldsToDecode,
         key: &str,
         scope: VariableUsage,
     ) -> Vec<Variable> {
         let mut found = Vec::new();
-        match of.get(key).map(|it| &it.value) {
+        match fields.get(key).map(|it| &it.value) {
             Some(Value::Map(map)) => {
                 for entry in &map.entries {
                     let value =

@@ -84,8 +84,11 @@ impl StackDecoder<'_> {
     }
 
     /// Decodes `extra_hosts` into `host:address` strings. Entries of a mapping are sorted.
-    pub(super) fn extra_hosts(&mut self, of: &FieldsToDecode) -> Texts {
-        match of.get("extra_hosts").map(|it| &it.value) {
+    ///
+    /// Both `["db:10.0.0.5"]` and `{db: 10.0.0.5}` become `db:10.0.0.5`, so later code handles only one form. A
+    /// list keeps its order, and an item that is not such a pair is dropped.
+    pub(super) fn extra_hosts(&mut self, fields: &FieldsToDecode) -> Texts {
+        match fields.get("extra_hosts").map(|it| &it.value) {
             Some(Value::List(items)) => {
                 let mut found = Texts::new();
                 for item in items {

@@ -68,7 +68,11 @@ pub(super) struct StackDecoder<'a> {
 }
 
 impl StackDecoder<'_> {
-    /// Decodes the top-level sections. `self.step` and `self.service` tell each problem where it arose.
+    /// Decodes the services, networks, volumes, secrets and configs of one file into the typed model, and keeps its
+    /// `x-` keys as `extras`.
+    ///
+    /// Each problem records the current `self.step` and `self.service`. Docker stops at its first error, so the
+    /// step is needed to predict which of several it prints.
     pub(super) fn sections(&mut self, tree: &Node) -> FileSections {
         let mut sections = FileSections::default();
         let services = entries(tree, "services");

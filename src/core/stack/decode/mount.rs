@@ -27,13 +27,16 @@ impl StackDecoder<'_> {
         found
     }
 
-    /// Decodes `spec`, such as `data:/data:ro`, which is the item with the index `at` in `volumes`.
-    fn short_mount(&mut self, item: &Node, spec: &str, at: usize) -> Option<Mount> {
+    /// Decodes `spec`, such as `data:/data:ro`, which is the item with the index `index` in `volumes`.
+    ///
+    /// Returns `None`, and reports Docker's error, if it is invalid. A *place* is a value's source location, and
+    /// also says whether the value depends on a variable that only the deploy knows.
+    fn short_mount(&mut self, item: &Node, spec: &str, index: usize) -> Option<Mount> {
         let short = match mount::read(spec) {
             Ok(short) => short,
             Err(refusal) => {
                 let refusal = refusal.map(Misread::Mount);
-                self.refuse_value(spec, refusal, item.place, format!("Volumes[{at}]"));
+                self.refuse_value(spec, refusal, item.place, format!("Volumes[{index}]"));
                 return None;
             }
         };
@@ -87,33 +90,38 @@ impl StackDecoder<'_> {
         Spanned::new(kind.to_owned(), place)
     }
 
-    /// Decodes the mapping with the index `at` in `volumes`.
-    fn long_mount(&mut self, item: &Node, at: usize) -> Option<Mount> {
-        let of = &FieldsToDecode::of(item, format!("Volumes[{at}]"))?;
+    /// Decodes a mount in long syntax, such as `{type: bind, source: ./data, target: /data}`. It is the item with
+    /// this `index` in `volumes`. Returns `None` if it is no mapping.
+    ///
+    /// Where a call has two names, the first is the key in the file, and the second is the field in Docker's
+    /// errors. A section such as `bind` is recorded even if it is empty, because Docker refuses one that doesn't
+    /// fit the mount's type.
+    fn long_mount(&mut self, item: &Node, index: usize) -> Option<Mount> {
+        let fields = &FieldsToDecode::of(item, format!("Volumes[{index}]"))?;
         let mut mount = Mount {
             place: item.place,
-            kind: self.text(of, "type", "Type"),
-            source: self.text(of, "source", "Source"),
-            target: self.text(of, "target", "Target"),
-            read_only: self.flag(of, "read_only", "read_only"),
-            consistency: self.text(of, "consistency", "Consistency"),
+            kind: self.text(fields, "type", "Type"),
+            source: self.text(fields, "source", "Source"),
+            target: self.text(fields, "target", "Target"),
+            read_only: self.flag(fields, "read_only", "read_only"),
+            consistency: self.text(fields, "consistency", "Consistency"),
             ..Mount::default()
         };
 
         let options = |key: &str, field: &str| {
-            of.get(key).and_then(|node| FieldsToDecode::open(node, of.path(field)))
+            fields.get(key).and_then(|node| FieldsToDecode::open(node, fields.path(field)))
         };
-        if let Some(of) = options("bind", "Bind") {
-            mount.bind = Some(self.text(&of, "propagation", "Propagation"));
+        if let Some(fields) = options("bind", "Bind") {
+            mount.bind = Some(self.text(&fields, "propagation", "Propagation"));
         }
-        if let Some(of) = options("volume", "Volume") {
-            mount.volume = Some(self.volume_options(&of));
+        if let Some(fields) = options("volume", "Volume") {
+            mount.volume = Some(self.volume_options(&fields));
         }
-        if let Some(of) = options("tmpfs", "Tmpfs") {
-            mount.tmpfs = Some(of.get("size").and_then(signed).unwrap_or(0));
+        if let Some(fields) = options("tmpfs", "Tmpfs") {
+            mount.tmpfs = Some(fields.get("size").and_then(signed).unwrap_or(0));
         }
-        if let Some(of) = options("image", "Image") {
-            mount.image = Some(self.volume_options(&of));
+        if let Some(fields) = options("image", "Image") {
+            mount.image = Some(self.volume_options(&fields));
         }
         mount.cluster = options("cluster", "Cluster").is_some();
 

@@ -11,11 +11,15 @@ use crate::yaml::{Entry, Key, Map, Node, Value};
 
 impl StackDecoder<'_> {
     /// Decodes an entry of the top-level `networks`.
+    ///
+    /// Where a call has two names, the first is the key in the file, and the second is the field in Docker's
+    /// errors. Those errors also name types as Go does, so a list is a `slice`. An entry without settings, such as
+    /// `backend:`, is valid.
     pub(super) fn network(&mut self, entry: &Entry) -> Network {
         let node = &entry.node;
         let mut network = Network { place: node.place, ..Network::default() };
         let path = format!("[{}]", entry.key.text);
-        let Some(of) = &FieldsToDecode::of(node, &path) else {
+        let Some(fields) = &FieldsToDecode::of(node, &path) else {
             let found = match &node.value {
                 Value::Null => return network,
                 Value::List(_) => "slice",
@@ -29,19 +33,20 @@ impl StackDecoder<'_> {
             return network;
         };
 
-        network.name = self.text(of, "name", "Name");
-        network.driver = self.text(of, "driver", "Driver");
-        network.driver_opts = self.labels(of, "driver_opts").unwrap_or_default();
+        network.name = self.text(fields, "name", "Name");
+        network.driver = self.text(fields, "driver", "Driver");
+        network.driver_opts = self.labels(fields, "driver_opts").unwrap_or_default();
         if let Some(ipam) =
-            of.get("ipam").and_then(|node| FieldsToDecode::of(node, of.path("Ipam")))
+            fields.get("ipam").and_then(|node| FieldsToDecode::of(node, fields.path("Ipam")))
         {
             network.ipam_driver = self.text(&ipam, "driver", "Driver");
             network.subnets = self.subnets(&ipam);
         }
-        network.internal = self.flag(of, "internal", "Internal");
-        network.attachable = self.flag(of, "attachable", "Attachable");
-        network.labels = self.labels(of, "labels").unwrap_or_default();
-        (network.external, network.name) = self.external(of, entry, network.name, Object::Network);
+        network.internal = self.flag(fields, "internal", "Internal");
+        network.attachable = self.flag(fields, "attachable", "Attachable");
+        network.labels = self.labels(fields, "labels").unwrap_or_default();
+        (network.external, network.name) =
+            self.external(fields, entry, network.name, Object::Network);
         network.extras = extras(node);
         network
     }
@@ -57,32 +62,36 @@ impl StackDecoder<'_> {
     }
 
     /// Decodes an entry of the top-level `volumes`, and reports settings that an external volume cannot have.
+    ///
+    /// Docker doesn't create an external volume, so it refuses one that also has a `driver`, for example. `extras`
+    /// has the `x-` keys, except for `x-cluster-spec`, which Docker interprets. Where a call has two names, the
+    /// first is the key in the file, and the second is the field in Docker's errors.
     pub(super) fn volume(&mut self, entry: &Entry) -> Volume {
         let node = &entry.node;
         let mut volume = Volume { place: node.place, ..Volume::default() };
-        let Some(of) = &FieldsToDecode::of(node, format!("[{}]", entry.key.text)) else {
+        let Some(fields) = &FieldsToDecode::of(node, format!("[{}]", entry.key.text)) else {
             return volume;
         };
 
-        volume.name = self.text(of, "name", "Name");
-        volume.driver = self.text(of, "driver", "Driver");
-        volume.driver_opts = self.labels(of, "driver_opts");
-        volume.labels = self.labels(of, "labels").unwrap_or_default();
+        volume.name = self.text(fields, "name", "Name");
+        volume.driver = self.text(fields, "driver", "Driver");
+        volume.driver_opts = self.labels(fields, "driver_opts");
+        volume.labels = self.labels(fields, "labels").unwrap_or_default();
         volume.cluster_spec =
-            of.get("x-cluster-spec").map(|spec| self.cluster_spec(spec, &entry.key.text));
+            fields.get("x-cluster-spec").map(|spec| self.cluster_spec(spec, &entry.key.text));
         volume.extras = extras(node);
         volume.extras.retain(|it| it.name.value != "x-cluster-spec");
 
         // With an unknown `external: ${SHARED}`, the flag is only a stand-in, and proves no conflict.
         let is_external =
-            external_flag(of).is_some_and(|flag| flag.value && !flag.place.is_unset());
+            external_flag(fields).is_some_and(|flag| flag.value && !flag.place.is_unset());
         if is_external && let Some(key) = key_in_conflict_with_external(&volume) {
-            let place = of.map.entry(key).map_or(node.place, |it| key_text(it).place);
+            let place = fields.map.entry(key).map_or(node.place, |it| key_text(it).place);
             let fact = StackProblemDetails::ExternalConflict { object: Object::Volume, key };
             self.refuse(fact, place, &entry.key.text);
         }
 
-        (volume.external, volume.name) = self.external(of, entry, volume.name, Object::Volume);
+        (volume.external, volume.name) = self.external(fields, entry, volume.name, Object::Volume);
         volume
     }
 
@@ -95,22 +104,26 @@ impl StackDecoder<'_> {
     }
 
     /// Decodes a secret or config. Makes its `file` absolute, unless it is external or has a driver.
+    ///
+    /// The content comes from exactly one of these three sources, so `driver` together with `file` is reported as
+    /// Docker's error. `object` says whether this is a secret or a config. Where a call has two names, the first is
+    /// the key in the file, and the second is the field in Docker's errors.
     fn file_object(&mut self, entry: &Entry, object: Object) -> FileObject {
         let node = &entry.node;
         let mut decoded = FileObject { place: node.place, ..FileObject::default() };
-        let Some(of) = &FieldsToDecode::of(node, format!("[{}]", entry.key.text)) else {
+        let Some(fields) = &FieldsToDecode::of(node, format!("[{}]", entry.key.text)) else {
             return decoded;
         };
 
-        decoded.name = self.text(of, "name", "Name");
-        decoded.file = self.text(of, "file", "File");
-        decoded.labels = self.labels(of, "labels").unwrap_or_default();
-        decoded.driver = self.text(of, "driver", "Driver");
-        decoded.driver_opts = self.labels(of, "driver_opts").unwrap_or_default();
-        decoded.template_driver = self.text(of, "template_driver", "template_driver");
+        decoded.name = self.text(fields, "name", "Name");
+        decoded.file = self.text(fields, "file", "File");
+        decoded.labels = self.labels(fields, "labels").unwrap_or_default();
+        decoded.driver = self.text(fields, "driver", "Driver");
+        decoded.driver_opts = self.labels(fields, "driver_opts").unwrap_or_default();
+        decoded.template_driver = self.text(fields, "template_driver", "template_driver");
         decoded.extras = extras(node);
         let name = decoded.name.take();
-        (decoded.external, decoded.name) = self.external(of, entry, name, object);
+        (decoded.external, decoded.name) = self.external(fields, entry, name, object);
 
         let is_set = |text: &Option<Text>| text.as_ref().is_some_and(|it| !it.value.is_empty());
         if is_true(&decoded.external) {

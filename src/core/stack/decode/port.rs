@@ -101,8 +101,12 @@ impl StackDecoder<'_> {
     }
 
     /// Decodes an item such as `8080:80/tcp`, and adds one port to `found` for each number of its range.
+    ///
+    /// The short syntax always publishes through the routing mesh, so the mode is `ingress`. Swarm ignores an
+    /// address, as in `127.0.0.1:80:80`, and publishes on all interfaces, which is reported.
     fn short_port(&mut self, item: &Node, found: &mut Vec<Port>) {
         let Some(text) = scalar_text(item) else { return };
+        // The item has a variable that only the deploy knows, as in `${PORT}:80`.
         if self.is_unknown(item.place) {
             self.note_known_address(&text, item.place);
             found.push(self.unknown_port(&text, item.place));

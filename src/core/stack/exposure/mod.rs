@@ -306,6 +306,8 @@ impl<'a> Walk<'a> {
     ///
     /// The items of a list are searched together, because one can give the next its meaning, as in
     /// `[redis-server, --requirepass, hunter2]`.
+    ///
+    /// `section` says which of them it is. Each leak is added to the results at its location in the file.
     fn search_command(&mut self, node: &Node, section: Section) {
         if let (Section::Command, Value::Text(command)) = (section, &node.value) {
             return self.command_line(command, Origin::whole(node.place));
@@ -330,15 +332,15 @@ impl<'a> Walk<'a> {
             self.entrypoint.into_iter().chain(arguments.map(Option::unwrap_or_default)).collect();
         let first_item = words.len() - items.len();
         let mut search = Search::default();
-        let mut item = 0;
-        for (at, leak) in find_in_words(&words) {
+        let mut searched_index = 0;
+        for (word_index, leak) in find_in_words(&words) {
             // `search` locates the leaks of one item in the source, so it starts afresh for the next item.
-            if at != item {
-                item = at;
+            if word_index != searched_index {
+                searched_index = word_index;
                 search = Search::default();
             }
-            let origin = Origin::whole(items[at - first_item].place);
-            self.add(words[at], origin, section, leak, &mut search);
+            let origin = Origin::whole(items[word_index - first_item].place);
+            self.add(words[word_index], origin, section, leak, &mut search);
         }
     }
 

@@ -8,6 +8,10 @@ use crate::stack::model::{
 };
 
 /// Merges each field of the override `over` into `base`, by Docker's rule for that field.
+///
+/// This is what `-c base.yml -c prod.yml` does with a service that both define. `text` and `list` replace the base
+/// unless the override is empty, and `append` adds to it. `keyed` replaces the items that have the same key, such
+/// as the target of a mount. With `flag`, `false` doesn't undo `true`. `inside` merges a nested section.
 pub(super) fn merge(base: &mut Service, over: Service) {
     for key in over.keys {
         if base.key(&key.value).is_none() {

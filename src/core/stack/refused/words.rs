@@ -10,6 +10,8 @@ use crate::value::number;
 use crate::value::quote::go_quote;
 
 impl fmt::Display for Refused {
+    /// Writes the reason in the words of the Engine or the Swarm manager. Reports quote it as Docker's error, so
+    /// the texts must match Docker's exactly, including their odd spelling.
     #[expect(clippy::too_many_lines, reason = "one table of messages")]
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -163,10 +165,11 @@ fn reference(object: Object, fault: ReferenceFault, f: &mut fmt::Formatter<'_>) 
     }
 }
 
-/// Writes the manager's error for an invalid placeholder, which names the field that has it.
-fn template(of: &Templated, fault: &TemplateFault, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+/// Writes the manager's exact error for an invalid placeholder, such as `{{.Node.Nmae}}` in a variable. `field` is
+/// where the placeholder is, and `fault` is the error of Go's template engine.
+fn template(field: &Templated, fault: &TemplateFault, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     const MOUNTS: &str = "expanding mounts failed: expanding";
-    match of {
+    match field {
         Templated::Env(entry) => {
             write!(f, "expanding env failed: expanding env {}: {fault}", go_quote(entry))
         }

@@ -139,6 +139,8 @@ fn node(it: &Node) -> Item {
 
 /// Returns a top-level network as `docker stack config` prints it, which includes `x-` keys only if it is
 /// external.
+///
+/// The fields are added in Docker's order, and empty ones are left out, as by Go's `omitempty`.
 fn network(network: &Network) -> Item {
     let mut out = ShownFields::default();
     out.word("name", network.name.as_ref());

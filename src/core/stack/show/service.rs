@@ -171,6 +171,9 @@ fn ulimit(it: &Named<Ulimit>) -> Item {
 
 /// Returns a mount as `docker stack config` prints it: in long syntax, even if it was written as
 /// `data:/data`.
+///
+/// Empty values are left out, as by Go's `omitempty`. A section that is added with `always` is printed even if it
+/// is empty, as in `bind: {}`.
 fn mount(mount: &Mount) -> Item {
     let mut out = ShownFields::default();
     out.word("type", mount.kind.as_ref());

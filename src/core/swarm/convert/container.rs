@@ -17,12 +17,16 @@ use crate::value::capability;
 use crate::value::release::Release;
 
 impl SpecConverter<'_> {
-    /// Converts the container fields for which conversion cannot fail.
+    /// Converts the fields of a service that describe its container to the Engine API's spec, as
+    /// `docker stack deploy` does. The caller adds those whose conversion can fail, such as mounts and secrets.
+    ///
+    /// The API names some fields differently: `entrypoint` is its `command`, and `command` is its `args`.
     pub(super) fn container<'a>(&self, service: &'a Named<Service>) -> ContainerSpec {
         let labels = self.namespace_label(map(&service.labels));
         let words = |texts: &'a [crate::stack::model::Text]| -> Vec<&'a str> {
             texts.iter().map(|it| it.value.as_str()).collect()
         };
+        // Docker normalizes the two lists together, because a capability can be in both.
         let (add, drop) =
             capability::effective(&words(&service.cap_add), &words(&service.cap_drop));
 
@@ -225,6 +229,9 @@ impl SpecConverter<'_> {
     }
 
     /// Converts `credential_spec`, which may have only one of `config`, `file` and `registry`.
+    ///
+    /// It selects the credentials of a Windows service account. For `config`, the spec needs the ID of that config,
+    /// which is looked up in the service's `configs`. An error is reported as Docker's, and gives empty privileges.
     pub(super) fn privileges(
         &mut self,
         service: &Named<Service>,
@@ -241,6 +248,7 @@ impl SpecConverter<'_> {
             [] => return Privileges::default(),
             // The source is a file or the registry.
             [_] if config.is_empty() => Ok(String::new()),
+            // The config's name has a variable that only the deploy knows, so it can't be looked up.
             [_] if self.stack.unknown_values.names.occur_in(config) => {
                 return Privileges::default();
             }

@@ -24,6 +24,9 @@ impl SpecConverter<'_> {
     }
 
     /// Converts a mount with the options of its type. Fails if its source or options do not fit the type.
+    ///
+    /// For example, Docker refuses a mount of the type `volume` that has a `bind` section. The source of a named
+    /// volume is only its key in the stack file, so `volume` and `cluster` replace it with the name in the swarm.
     fn mount(&self, mount: &Mount) -> Result<MountSpec, Box<StackProblemDetails>> {
         let kind = MountType::in_stack_file(text(mount.kind.as_ref()))
             .ok_or(StackProblemDetails::MountMismatch { reason: MountFault::Type })?;

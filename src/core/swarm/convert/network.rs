@@ -109,6 +109,9 @@ impl SpecConverter<'_> {
     }
 
     /// Returns the networks that a service joins, sorted by their names in the swarm.
+    ///
+    /// A service without `networks` joins the stack's `default` network, which needs no declaration. Any other
+    /// network that the top-level `networks` lacks is reported as Docker's error, and left out.
     pub(super) fn attachments(&mut self, service: &Named<Service>) -> Vec<NetworkAttachment> {
         let (defined, undefined): (Vec<_>, Vec<_>) = service.networks.iter().partition(|network| {
             network.name.value == DEFAULT

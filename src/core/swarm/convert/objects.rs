@@ -8,6 +8,9 @@ use crate::swarm::spec::{ConfigSpec, Data, Driver, SecretSpec};
 
 impl SpecConverter<'_> {
     /// Returns the secrets that the stack creates, sorted by name. Those with an unreadable file are left out.
+    ///
+    /// External secrets are not created. The value of the others comes from their `file`, or from a `driver`, in
+    /// which case the spec has no data.
     pub(super) fn secrets(&mut self) -> Vec<SecretSpec> {
         let stack = self.stack;
         let mut specs = Vec::new();
@@ -56,7 +59,11 @@ impl SpecConverter<'_> {
         self.full_name(&it.name.value, it.value.name.as_ref())
     }
 
-    /// Reads the file of a secret or config, or only reports its size. Returns `None` if it is unreadable.
+    /// Returns the content of a secret or config from its `file`. Returns `None`, and records a problem, if that is
+    /// unreadable.
+    ///
+    /// Without `self.read_data`, the content is empty, and only the file's size is recorded, for checking it
+    /// against Swarm's limits. `step` is the stage of the deploy at which Docker fails if it can't read the file.
     fn data(&mut self, declared: &Named<FileObject>, object: Object, step: Step) -> Option<Data> {
         let file = owned(declared.file.as_ref());
         let place = match &declared.file {
@@ -81,7 +88,7 @@ impl SpecConverter<'_> {
 
         match read {
             Ok(data) => Some(data),
-            // The machine that deploys has the key.
+            // The file is encrypted here, but the machine that deploys has the key.
             Err(error) if !self.stack.unknown.is_strict && Unreadable::from(&error).is_locked() => {
                 Some(if self.read_data { Data::unknown() } else { Data::default() })
             }
@@ -89,6 +96,7 @@ impl SpecConverter<'_> {
                 let reason = Unreadable::from(&error);
                 // If the obstacle is one of our own limits, Docker may still read the file.
                 let is_refused = !reason.is_ours();
+                // A file that Git ignores may exist only on the machine that deploys.
                 let is_ignored = !self.stack.unknown.is_strict && self.disk.is_ignored(path(&file));
                 let fact =
                     StackProblemDetails::FileUnreadable { object, path: file, reason, is_ignored };

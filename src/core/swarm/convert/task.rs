@@ -47,6 +47,10 @@ impl SpecConverter<'_> {
     }
 
     /// Converts `deploy.restart_policy`, or else the short `restart`.
+    ///
+    /// Returns `None` if the spec gets no policy, so that Swarm's default applies. That is also so for
+    /// `restart: "no"`, which therefore doesn't prevent restarts. An invalid `restart` is reported as Docker's
+    /// error.
     pub(super) fn restart_policy(&mut self, service: &Named<Service>) -> Option<RestartPolicy> {
         let policy = service.deploy.as_ref().and_then(|it| it.restart_policy.as_ref());
         if let Some(policy) = policy {

@@ -73,7 +73,8 @@ impl<'a> Withdrawal<'a> {
         self.parts.push(UnknownSpecPart { pointer, value, is_item: true });
     }
 
-    /// Moves the unknown numbers, flags and keywords from `spec` to the parts, by way of their JSON pointers.
+    /// Removes the numbers, flags and keywords whose values only the deploy knows from `spec`, and records each in
+    /// `self.parts` with its JSON pointer and its text.
     ///
     /// For a value such as `memory: ${MEMORY}`, the loader has put in a stand-in. If that stayed in the spec, a
     /// plan could fail because of a number that the user never wrote.
@@ -136,10 +137,12 @@ impl<'a> Withdrawal<'a> {
         self.container_lists(service, &mut task.container_spec);
     }
 
-    /// Moves the mounts, secrets, configs and ulimits with an unknown field from `container` to the parts.
+    /// Removes the mounts, secrets, configs and ulimits that have an unknown field from `container`, and records
+    /// them in `self.parts`.
     ///
-    /// Each item is removed as a whole. Mounts, secrets and configs are identified by target, and ulimits by
-    /// name.
+    /// For `nofile: ${LIMIT}`, the spec has only a stand-in, which must not be validated or compared like a real
+    /// value. Each item is removed as a whole. Mounts, secrets and configs are identified by target, and ulimits by
+    /// name. `mount` and `reference` record the item, and say whether it must go.
     fn container_lists(&mut self, service: &Service, container: &mut ContainerSpec) {
         for name in container.capability_add.iter_mut().chain(&mut container.capability_drop) {
             // A capability that is all unknown may be `ALL`, to which Docker gives no prefix.
@@ -177,7 +180,8 @@ impl<'a> Withdrawal<'a> {
         }
     }
 
-    /// Moves a port with an unknown field from `sent` to the parts.
+    /// If `port` has a field whose value only the deploy knows, removes it from `sent`, the ports of the spec, and
+    /// records it in `self.parts` as it is written.
     ///
     /// For `${PORT}:80`, the spec has a stand-in number, which could seem to conflict with another port.
     fn port(&mut self, port: &Port, sent: &mut Vec<crate::swarm::spec::PortConfig>) {
@@ -218,20 +222,24 @@ impl<'a> Withdrawal<'a> {
         self.add_item(PORTS, item);
     }
 
-    /// Adds a part for a mount whose type, volume or flags are unknown. Returns whether it did.
+    /// Records a mount in `self.parts` if its type, volume or flags have a value that only the deploy knows.
+    /// Returns whether it did, in which case the caller removes the mount from the spec.
     ///
-    /// For example, `${DATA}:/data` could be a volume or a directory. The caller then removes it from the spec.
+    /// For example, `${DATA}:/data` could be a volume or a directory. The record has only the fields that are
+    /// needed to recognize the mount in a running service.
     fn mount(&mut self, mount: &Mount) -> bool {
         let source = text(mount.source.as_ref());
         let is_volume =
             MountType::in_stack_file(text(mount.kind.as_ref())) == Some(MountType::Volume);
+        // The type of `./${DIR}:/data` is certain, although it is derived from a source with a variable.
         let is_short_bind = mount.short && !is_volume;
         let target = text(mount.target.as_ref());
-        let driver = self.drivers.get(source).copied();
+        let unknown_driver = self.drivers.get(source).copied();
 
         let has_unknown_flag = self.unknown(at(mount.read_only.as_ref())).is_some();
         let has_unknown_type = self.unknown(at(mount.kind.as_ref())).is_some() && !is_short_bind;
-        let has_unknown_volume = is_volume && (self.names.occur_in(source) || driver.is_some());
+        let has_unknown_volume =
+            is_volume && (self.names.occur_in(source) || unknown_driver.is_some());
         if !(has_unknown_flag || has_unknown_type || has_unknown_volume) {
             return false;
         }
@@ -250,7 +258,7 @@ impl<'a> Withdrawal<'a> {
             "Source": source,
             "Target": target,
             "ReadOnly": self.value(mount.read_only.as_ref()),
-            "VolumeOptions": driver.map(|it| json!({ "DriverConfig": { "Name": it } })),
+            "VolumeOptions": unknown_driver.map(|it| json!({ "DriverConfig": { "Name": it } })),
         });
         self.add_item("/TaskTemplate/ContainerSpec/Mounts", item);
         true
@@ -287,7 +295,12 @@ fn may_be_valid(constraint: &str) -> bool {
     !constraint.contains('=') || constraint::read(&placeholder::replace(constraint, "xx")).is_ok()
 }
 
-/// Returns the pointers of the values that are not free text, each with the place of its value.
+/// Lists the fields that can't keep a `${NAME}` in the spec, because they are numbers, flags or keywords, not free
+/// text.
+///
+/// Each has its JSON pointer in the spec, and the location of its value in the stack file, or `None` if it is not
+/// set. For example, `deploy.replicas` has `/Mode/Replicated/Replicas`. The caller removes the fields whose values
+/// are unknown.
 fn places(service: &Service) -> Vec<(&'static str, Option<ValueLocation>)> {
     // Pairs each field of a section of the model with its JSON pointer, `PREFIX/NAME`.
     macro_rules! places {
@@ -307,6 +320,7 @@ fn places(service: &Service) -> Vec<(&'static str, Option<ValueLocation>)> {
     let limits = deploy.and_then(|it| it.resources.limits.as_ref());
     let reservations = deploy.and_then(|it| it.resources.reservations.as_ref());
     let restart = deploy.and_then(|it| it.restart_policy.as_ref());
+    // The short `restart` only counts if there is no `restart_policy`.
     let without_policy = restart.is_none().then_some(service);
     let health = service.healthcheck.as_ref();
 

@@ -37,22 +37,28 @@ fn env(entries: &[String]) -> Vec<Refusal> {
 }
 
 /// Returns the refusals for invalid placeholders in a mount's source, target, labels and driver options.
+///
+/// Swarm expands Go templates such as `{{.Task.Slot}}` in these fields. The manager tries them on a sample task
+/// first, and refuses the service if one fails. `index` is the mount's position in the spec.
 fn check_mount_placeholders(index: usize, mount: &Mount) -> Vec<Refusal> {
     const LABELS: &str = "TaskTemplate.ContainerSpec.Mounts[].VolumeOptions.Labels";
     const OPTIONS: &str = "TaskTemplate.ContainerSpec.Mounts[].VolumeOptions.DriverConfig.Options";
 
     let mut refusals = Vec::new();
-    let mut refuse = |path, of, fault| {
-        refusals.push(Refusal::new(Field::item(path, index), Refused::Template { of, fault }));
+    let mut refuse = |path, templated, fault| {
+        refusals.push(Refusal::new(
+            Field::item(path, index),
+            Refused::Template { of: templated, fault },
+        ));
     };
 
     if let Err(fault) = expand(&mount.source) {
-        let of = Templated::MountSource(mount.source.clone());
-        refuse("TaskTemplate.ContainerSpec.Mounts[].Source", of, fault);
+        let templated = Templated::MountSource(mount.source.clone());
+        refuse("TaskTemplate.ContainerSpec.Mounts[].Source", templated, fault);
     }
     if let Err(fault) = expand(&mount.target) {
-        let of = Templated::MountTarget(mount.target.clone());
-        refuse("TaskTemplate.ContainerSpec.Mounts[].Target", of, fault);
+        let templated = Templated::MountTarget(mount.target.clone());
+        refuse("TaskTemplate.ContainerSpec.Mounts[].Target", templated, fault);
     }
 
     let Some(options) = &mount.volume_options else { return refusals };
@@ -110,7 +116,8 @@ fn mount_points(targets: &[Option<String>]) -> Vec<Refusal> {
     refusals
 }
 
-/// Returns the refusals for times that are set but too short, and for negative retries.
+/// Returns the manager's reasons to refuse a health check: a time below one millisecond, or negative retries. A
+/// time of 0 means that it is not set.
 fn check_health_config(check: &HealthConfig) -> Vec<Refusal> {
     let times = [
         ("TaskTemplate.ContainerSpec.Healthcheck.Interval", HealthTime::Interval, check.interval),

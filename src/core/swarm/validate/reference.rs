@@ -54,7 +54,11 @@ pub(crate) fn all(container: &ContainerSpec) -> Vec<Refusal> {
     refusals
 }
 
-/// Refuses each reference that is incomplete, or whose target an earlier one has taken.
+/// Returns the manager's reasons to refuse a service's references to secrets or configs: one is incomplete, or is
+/// mounted at the same target as an earlier one.
+///
+/// `kind` says which of the two they are, and has the paths of their fields in the Engine API, by which a refusal
+/// is located.
 fn check_references<'a>(
     kind: &ReferenceKind,
     references: impl Iterator<Item = Reference<'a>>,

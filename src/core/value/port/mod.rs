@@ -179,6 +179,9 @@ impl<'a> Fields<'a> {
     }
 
     /// Returns the target ports, and the published ports if there are any.
+    ///
+    /// For `8080-8081:80-81`, these are the ranges `80..=81` and `8080..=8081`. A single port is a range of one.
+    /// The client's `release` decides which spellings of a number are valid.
     fn numbers(
         &self,
         release: Release,

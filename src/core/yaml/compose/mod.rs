@@ -111,6 +111,9 @@ impl<'t> Composer<'t> {
     }
 
     /// Reads the next document into the graph. Returns `false` if there is none.
+    ///
+    /// A document can start with directives such as `%YAML 1.1` and a `---` (`Dashes`), and can end with `...`
+    /// (`Dots`). `node` only starts the root, and `fill_collections` then reads everything inside it.
     fn read_document(&mut self) -> ComposerResult<bool> {
         let is_first = self.graph.root.is_none();
         // Skip any `...` that ends the previous document.
@@ -136,6 +139,7 @@ impl<'t> Composer<'t> {
                     YamlPieceKind::Dots,
                     YamlPieceKind::End,
                 ];
+                // A document with nothing after its `---` is null.
                 if self.walk.ahead()?.is_any(&boundaries) {
                     self.empty(self.walk.piece().start)?;
                 } else {

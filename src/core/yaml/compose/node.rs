@@ -123,9 +123,12 @@ impl<'t> Composer<'t> {
         Some(tag.strip_prefix(STANDARD_TAGS).map(|it| format!("!!{it}")).unwrap_or(tag))
     }
 
-    /// Adds the scalar or collection at the next step, if there is one. Docker reports it at `mark`.
+    /// Adds the scalar or collection that comes next to the graph, and returns its ID. Returns `None` if none
+    /// starts here.
     ///
-    /// A collection is only opened here. `fill_collections` reads its entries.
+    /// A collection is only opened, and `fill_collections` reads its entries. `position` says what surrounds the
+    /// node: an indented block can't start inside brackets, for example. `mark` is the position that Docker's
+    /// errors give for it.
     #[inline]
     fn content(
         &mut self,

@@ -14,8 +14,11 @@ const MAX_REFUSALS: usize = 1000;
 const MAX_PAIRWISE_KEYS: usize = 8;
 
 impl YamlDecoder<'_, '_> {
-    /// Records the duplicates in a mapping. Returns the sorted IDs of the keys that repeat an
-    /// earlier one.
+    /// Records the duplicate keys of the mapping `id`, such as two services called `web`. Returns the sorted IDs of
+    /// the keys that repeat an earlier one, whose entries the caller skips.
+    ///
+    /// There are two records: `found.duplicates` for our findings, and the lines of Docker's error, which `refuse`
+    /// adds. `route` has the aliases through which the mapping was reached.
     pub(super) fn find_duplicates(
         &mut self,
         id: GraphNodeId,
@@ -120,7 +123,8 @@ impl YamlDecoder<'_, '_> {
     }
 }
 
-/// Formats `text` as a Go string literal.
+/// Formats `text` as a Go string literal, which is how Docker's error about a duplicate key quotes that key.
+/// Control characters and invisible Unicode characters are escaped.
 fn quote(text: &str) -> String {
     let mut quoted = String::from("\"");
     for character in text.chars() {

@@ -20,6 +20,7 @@ impl YamlDecoder<'_, '_> {
         let mut entries = Vec::with_capacity(size);
         // Docker turns inherited keys into strings if all of the mapping's own keys are strings.
         let as_text = self.graph.keys(id).all(|it| is_text(self.tag(it)));
+        // `layer` adds the entries that are written in one mapping, if the closure accepts their key.
         let route = self.layer(id, route, as_text, &mut entries, |_| true);
 
         let Some(merge) = self.merges.get(&id) else { return Map { entries } };
@@ -108,6 +109,9 @@ impl YamlDecoder<'_, '_> {
     ///
     /// `as_text` is set if the mapping that receives the key has only string keys of its own. Docker then
     /// converts inherited keys, such as `80`, to strings too.
+    ///
+    /// `route` has the aliases that lead here. In the result, `via` is the alias through which the key was copied,
+    /// and `span` is where it is written.
     fn key(&mut self, id: GraphNodeId, as_text: bool, route: AliasPath) -> Option<Key> {
         // The key may be an alias, whose anchor may be unknown.
         let resolved_id = self.graph.resolved(id);
@@ -123,6 +127,7 @@ impl YamlDecoder<'_, '_> {
             return None;
         };
 
+        // Aliases can expand exponentially, so each copy of a key counts toward the limits.
         self.charge_key(id, route);
         self.charge_text(text, route);
         let tag = self.tag(resolved_id);

@@ -170,9 +170,13 @@ impl YamlDecoder<'_, '_> {
     }
 
     /// Gives a scalar the type that its tag asks for, or that its plain text implies. Reports a tag that does not fit.
+    ///
+    /// For example, a plain `80` is a number, whereas `"80"` and `!!str 80` are strings. `!!int abc` is an error.
+    /// `route` has the aliases that lead here.
     fn scalar(&mut self, id: GraphNodeId, route: AliasPath) -> Value {
         let node = self.graph.node(id);
         let GraphNodeShape::Scalar { text, style, .. } = &node.shape else { return Value::Null };
+        // Aliases can copy a long text many times, so its size counts toward a limit.
         self.charge_text(text, route);
 
         match node.tag.as_deref() {
@@ -187,9 +191,10 @@ impl YamlDecoder<'_, '_> {
                 Value::Text(String::from_utf8_lossy(&bytes).into_owned())
             }
             Some(tag) if resolve::converts(tag) => {
-                resolve::tagged(tag, text).unwrap_or_else(|is| {
-                    let problem = format!("cannot decode {is} `{text}` as a {tag}");
+                resolve::tagged(tag, text).unwrap_or_else(|actual_tag| {
+                    let problem = format!("cannot decode {actual_tag} `{text}` as a {tag}");
                     let help = "remove the tag, or write a value that fits it";
+                    // The message quotes the value, which may be a secret.
                     if let Some(error) = self.report(id, route, problem, help) {
                         error.repeats_value = true;
                     }

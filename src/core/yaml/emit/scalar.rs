@@ -157,6 +157,10 @@ fn is_plain(value: &str) -> bool {
 }
 
 /// Writes a string in double quotes, with escapes.
+///
+/// The escapes are those that go-yaml writes, so that the output matches `docker stack config`. `\N`, `\_`, `\L`
+/// and `\P` are YAML's names for the next-line character, the no-break space, and the line and paragraph
+/// separators.
 pub(super) fn double(value: &str, out: &mut String) {
     // go-yaml escapes every character of a string that starts with a byte order mark.
     let starts_with_bom = value.starts_with('\u{feff}');

@@ -43,7 +43,10 @@ pub(super) fn handle<'t>(cursor: &mut InputCursor<'t>) -> &'t str {
     cursor.since(start)
 }
 
-/// Reads a URI that is not empty, and decodes its `%` escapes.
+/// Reads the URI in a YAML tag, such as the `tag:yaml.org,2002:str` of `!<tag:yaml.org,2002:str>`, and decodes its
+/// `%` escapes.
+///
+/// Like go-yaml, it fails if the URI is empty, or if the escapes don't form whole UTF-8 sequences.
 pub(super) fn uri(cursor: &mut InputCursor) -> Result<String, GoYamlProblem> {
     require(is_uri(cursor.byte()), GoYamlProblem::NoTagUri)?;
     let mut bytes = Vec::new();

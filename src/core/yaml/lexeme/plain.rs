@@ -28,6 +28,9 @@ const MAY_END: [bool; 256] = {
 
 /// Reads a plain scalar and the whitespace after it. Outside brackets, the scalar continues on
 /// lines that start at the column `margin` or later.
+///
+/// A plain scalar is one without quotes, such as `nginx:1.27`. The result has the offset after its last character,
+/// and `ends_line` says whether the cursor has moved on to a later line.
 #[inline]
 pub(in crate::yaml) fn read<'t>(
     cursor: &mut InputCursor<'t>,
@@ -40,6 +43,7 @@ pub(in crate::yaml) fn read<'t>(
 
     loop {
         let rest = cursor.rest();
+        // Each round reads the scalar's part of one line. If that is blank, the scalar has ended.
         let width = width_on_line(cursor, in_brackets);
         let Some(last) = rest[..width].iter().rposition(|&it| !is_blank(it)) else { break };
         end = cursor.at + last + 1;

@@ -28,6 +28,9 @@ const ESCAPES: [(u8, char); 18] = [
 
 /// Reads a quoted scalar. Returns its value, unless that is exactly the text between the quotes.
 /// With `is_json`, two `\u` escapes may form a surrogate pair.
+///
+/// In the usual case, without escapes or line breaks, the result is `None` and nothing is allocated: the caller
+/// takes the value from the source.
 pub(in crate::yaml) fn read<'t>(
     cursor: &mut InputCursor<'t>,
     is_json: bool,
@@ -92,7 +95,10 @@ fn ordinary_width(cursor: &InputCursor, quote: u8) -> usize {
     rest.iter().enumerate().position(is_special).unwrap_or(rest.len())
 }
 
-/// Reads the escape at the cursor. An invalid number leaves the cursor at its first digit.
+/// Reads the escape at the cursor in a double-quoted string, such as `\n` or `\u00e9`, and returns its character.
+///
+/// With `is_json`, two `\u` escapes may form a surrogate pair, which YAML doesn't allow. An invalid number leaves
+/// the cursor at its first digit, because the caller reports the error there.
 fn escape(cursor: &mut InputCursor, is_json: bool) -> Result<char, GoYamlProblem> {
     let letter = cursor.peek(1);
     let digits = match letter {

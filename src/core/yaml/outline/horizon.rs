@@ -52,6 +52,10 @@ impl<'t> Outliner<'t> {
     ///
     /// It reads no further than Docker does, because that decides which error Docker prints. For example, a
     /// mistake at the very start of a second document fails the deploy, but a later one doesn't.
+    ///
+    /// A *piece* is a token, such as a scalar or a colon. The grammar later checks one *step* for each piece, and
+    /// one for each *mark*, which is the start of a block or key. `stop` returns the outline up to the given
+    /// progress.
     pub(super) fn run(mut self, mut extent: OutlineExtent) -> YamlOutline<'t> {
         let mut is_in_document = false;
         loop {

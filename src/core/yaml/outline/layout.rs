@@ -32,6 +32,9 @@ impl Outliner<'_> {
     ///
     /// For example, a colon makes the pieces before it a key, and a dash may open a block. A *phrase* is a
     /// run of pieces that could together be a key, such as `&a name`.
+    ///
+    /// A piece is a token. `is_fresh` says whether a list item or a key may start at the next one. `entry` fails
+    /// with the given problem if none may start here, and returns whether it is outside brackets.
     #[inline]
     pub(super) fn place(&mut self, piece: &mut YamlPiece) -> ParseResult<()> {
         // Each arm says whether a new entry may start right after the piece.
@@ -171,6 +174,9 @@ impl Outliner<'_> {
     ///
     /// A key can have several pieces, as in `&a !!str name:`, so this walks back to the one that may start a
     /// key.
+    ///
+    /// A piece is a token. YAML shows that something is a key only at its colon, so the key is found afterwards.
+    /// Returns `None` if the pieces before the colon can't be one.
     #[inline]
     pub(super) fn key_before(&self, count: usize, colon: InputPosition) -> Option<usize> {
         let mut index = count;

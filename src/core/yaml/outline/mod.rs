@@ -76,16 +76,18 @@ struct Outliner<'t> {
 }
 
 impl<'t> Outliner<'t> {
-    /// Reads the next piece, and returns its kind.
+    /// Reads the next token, or *piece*, appends it to the outline, and returns its kind.
     #[inline]
     fn piece(&mut self) -> ParseResult<YamlPieceKind> {
         let before = self.cursor.mark();
+        // Skip whitespace and comments.
         self.skip_gap();
         // The blocks that are indented more than this piece end before it.
         self.close_blocks(self.cursor.column() + 1, before);
 
         let kind = self.classify();
         if kind == Some(YamlPieceKind::End) {
+            // As in go-yaml, the end of the input is at the start of a line.
             self.cursor.force_new_line();
         }
         let start = self.cursor.mark();
@@ -105,6 +107,7 @@ impl<'t> Outliner<'t> {
         }
 
         let mut piece = YamlPiece::new(kind, start);
+        // `place` checks that the piece may stand here, and `spell` then reads its text.
         self.place(&mut piece)?;
         self.spell(&mut piece)?;
         self.outline.pieces.push(piece);
@@ -112,7 +115,11 @@ impl<'t> Outliner<'t> {
         Ok(kind)
     }
 
-    /// Returns the kind of the piece at the cursor, or `None` if no piece can start there.
+    /// Returns the kind of the token, or *piece*, at the cursor, from its first characters. Returns `None` if none
+    /// can start there, as at `@` or a tab.
+    ///
+    /// Outside brackets, `:` and `?` are punctuation only before whitespace, and otherwise start a plain scalar.
+    /// The same always holds for `-`. `Dashes` is `---`, and `Dots` is `...`.
     #[inline]
     fn classify(&self) -> Option<YamlPieceKind> {
         let cursor = &self.cursor;
@@ -145,6 +152,9 @@ impl<'t> Outliner<'t> {
     /// Moves past the text of `piece`, and sets its end and its detail.
     ///
     /// The detail is what the range alone doesn't give, such as the value of a string with escapes.
+    ///
+    /// A piece is a token whose kind is already known. `margin` is the first column at which a scalar may continue
+    /// on a later line.
     #[inline]
     fn spell(&mut self, piece: &mut YamlPiece) -> ParseResult<()> {
         let start = piece.start;
@@ -188,6 +198,7 @@ impl<'t> Outliner<'t> {
                 }
                 (end, Some(detail))
             }
+            // Punctuation has one character, except for `---` and `...`.
             kind => {
                 cursor.advance(if matches!(kind, YamlPieceKind::Dashes | YamlPieceKind::Dots) {
                     3

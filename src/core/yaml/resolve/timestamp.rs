@@ -21,7 +21,11 @@ struct Parts {
     offset: i32,
 }
 
-/// Reads `Y-M-D`, `Y-M-D h:m:s[.f]` or `Y-M-D{T|t}h:m:s[.f]{Z|±hh:mm}`; the year has four digits.
+/// Reads a plain scalar as a timestamp, as go-yaml does, or returns `None` if it is none. That makes an unquoted
+/// `2024-01-02` a time for Docker, not a string.
+///
+/// The forms are `Y-M-D`, `Y-M-D h:m:s[.f]` and `Y-M-D{T|t}h:m:s[.f]{Z|±hh:mm}`. The year has four digits.
+/// `reader.number` reads a number within the given bounds, and `reader.sign` consumes one character.
 pub(super) fn parse(text: &str) -> Option<Timestamp> {
     let (year, rest) = text.split_at_checked("YYYY".len())?;
     let rest = rest.strip_prefix('-')?;

@@ -103,7 +103,12 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Adds the action that consists of `words`, which include its closing `}}`.
+    /// Processes one action of a Go template, which is the part between `{{` and `}}`. `words` include the closing
+    /// `}}`.
+    ///
+    /// The template is evaluated for a sample task while it is read. A keyword such as `if` or `end` opens or
+    /// closes a block, and any other action appends its value to the output. `is_reached` says whether the sample
+    /// certainly gets here, and `settle(Ok(None))` makes the output unknown. Returns an error for invalid syntax.
     fn add(&mut self, words: &[TemplateWord<'a>]) -> Result<(), TemplateStop> {
         let keyword = match words {
             [] => return Ok(()),
@@ -203,7 +208,11 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
-    /// Adds `{{else}}`, `{{else if …}}` or `{{else with …}}`.
+    /// Processes `{{else}}`, `{{else if …}}` or `{{else with …}}` in a Go template, by switching to the other
+    /// branch of the innermost open block.
+    ///
+    /// `words` start with `else`, and include the closing `}}`. The errors have Go's exact wording, because Docker
+    /// prints them.
     fn add_else(&mut self, words: &[TemplateWord<'a>]) -> Result<(), TemplateStop> {
         let next = &words[1];
         let is_chained =

@@ -71,7 +71,11 @@ pub(super) fn outcome<'w>(
     }
 }
 
-/// Returns the outcome of the function `name`, with which `command` starts. `piped` is its last argument.
+/// Evaluates a call of the Go template function `name`, such as `printf "%s" .Node.ID`. `piped` is the value from
+/// before a `|`, which becomes the last argument.
+///
+/// `command` is the location of the whole call. The result has a location too, because Go's errors quote the part
+/// of the template that it evaluated last.
 pub(super) fn call<'w>(
     name: &'w str,
     command: ActionLocation<'w>,

@@ -130,8 +130,11 @@ impl<'w, 'a> Draft<'w, 'a> {
         }
     }
 
-    /// Ends the pipeline before the words `rest`. Fails if it is empty, or passes a value to a
-    /// literal.
+    /// Ends a pipeline of a Go template, such as `.Node.ID | printf "%s"`, and evaluates its commands from left to
+    /// right. `rest` has the words after it, starting with `}}` or `)`.
+    ///
+    /// An empty pipeline, or one that pipes into a literal, is a syntax error. An error during evaluation is a part
+    /// of the result instead, because it counts only if the value is used.
     fn finish(
         mut self,
         rest: &[TemplateWord],
@@ -198,8 +201,11 @@ fn declaration_length(words: &[TemplateWord], context: &str) -> Result<usize, Te
     }
 }
 
-/// Returns the term of a word and its fields, or `None` if the word is not a value. Fails for an
-/// undefined name or an invalid literal.
+/// Evaluates one operand of a Go template, such as `.Node.ID`, `$name` or `"text"`. `words` has its first word, and
+/// the fields that are attached to it.
+///
+/// Returns `None` if the word can't start an operand, and a syntax error for an undefined name or an invalid
+/// literal. A value that is not modeled is `Unknown`, which is accepted.
 fn simple_term<'w>(
     words: &'w [TemplateWord<'w>],
     scope: &mut TemplateScope,
@@ -210,22 +216,23 @@ fn simple_term<'w>(
     let refuse = |message: String| TemplateStop::syntax(word, message);
     // Docker locates a term with fields at the first of them.
     let place = ActionLocation { at: fields.first().map_or(at, |it| it.at), words };
-    let known = |value: Option<&TemplateValue>| ExpressionResult {
+    let with_value = |value: Option<&TemplateValue>| ExpressionResult {
         value: Ok(value.cloned().unwrap_or(TemplateValue::Unknown)),
         place,
     };
 
     let outcome = match class {
-        TemplateWordKind::Nil => known(None),
-        TemplateWordKind::Bool => known(Some(&TemplateValue::Bool(text == "true"))),
-        TemplateWordKind::Dot => known(scope.branch.dot.as_ref()),
-        TemplateWordKind::Field => known(scope.branch.dot.as_ref()).select(&words[..1]),
+        TemplateWordKind::Nil => with_value(None),
+        TemplateWordKind::Bool => with_value(Some(&TemplateValue::Bool(text == "true"))),
+        TemplateWordKind::Dot => with_value(scope.branch.dot.as_ref()),
+        TemplateWordKind::Field => with_value(scope.branch.dot.as_ref()).select(&words[..1]),
         TemplateWordKind::Variable if scope.names.get(text).is_some() => {
-            known(scope.values.get(text))
+            with_value(scope.values.get(text))
         }
         TemplateWordKind::Variable => {
             return Err(refuse(format!("undefined variable {}", go_quote(text))));
         }
+        // Call it without arguments for now. If some follow, `command::outcome` calls it again.
         TemplateWordKind::Function if function::exists(text) => {
             command::call(text, ActionLocation { at, words: &words[..1] }, &[], None, scope)
         }
@@ -236,13 +243,13 @@ fn simple_term<'w>(
             literal::check_number(text).map_err(refuse)?;
             // Other spellings, such as the octal `010`, stay unknown.
             let decimal = text.parse::<i64>().ok().filter(|it| it.to_string() == text);
-            known(decimal.map(TemplateValue::Integer).as_ref())
+            with_value(decimal.map(TemplateValue::Integer).as_ref())
         }
         TemplateWordKind::Character => {
-            literal::check_character(text).map(|()| known(None)).map_err(refuse)?
+            literal::check_character(text).map(|()| with_value(None)).map_err(refuse)?
         }
         TemplateWordKind::Text => match literal::unquote(text) {
-            Some(content) => known(Some(&TemplateValue::Text(content.into()))),
+            Some(content) => with_value(Some(&TemplateValue::Text(content.into()))),
             None => return Err(refuse("invalid syntax".to_owned())),
         },
         _ => return Ok(None),

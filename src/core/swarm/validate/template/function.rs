@@ -59,7 +59,11 @@ pub(super) fn check_count(name: &str, given: usize) -> Result<(), ExpressionErro
     }
 }
 
-/// Returns the result of a function, as far as it is modeled. Fails if it refuses these values.
+/// Evaluates the Go template function `name` with these arguments, to find the calls that make the manager refuse a
+/// service, such as `eq 1 "a"`.
+///
+/// Only common cases are modeled, and the others give `Unknown`. The errors have Go's wording. The caller has
+/// checked the number of arguments.
 pub(super) fn result<'w>(
     name: &str,
     arguments: &[&TemplateValue],
@@ -97,7 +101,10 @@ pub(super) fn result<'w>(
     }
 }
 
-/// Compares `first` with each of the `others` until the comparison `name` holds.
+/// Evaluates a comparison of a Go template, such as `eq .Node.Hostname "a" "b"`, which is true if it holds for any
+/// of the `others`. `name` is `eq`, `ne`, `lt`, `le`, `gt` or `ge`.
+///
+/// Returns Go's error for types that can't be compared, and `Unknown` for values that are not modeled.
 fn compare(
     name: &str,
     first: &TemplateValue,

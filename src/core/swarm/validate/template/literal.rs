@@ -19,9 +19,13 @@ pub(super) fn unquote(written: &str) -> Option<String> {
     Some(out)
 }
 
-/// Reads what follows a backslash in a literal with the quotation mark `mark`. Returns `None` if it is invalid.
+/// Reads what follows a backslash in a Go string or character literal, such as the `n` of `\n` or the `x41` of
+/// `\x41`. Returns `None` if it is invalid.
+///
+/// `mark` is the literal's quotation mark, which is the only one that may be escaped.
 fn escape(rest: &mut std::str::Chars, mark: char) -> Option<char> {
     let letter = rest.next()?;
+    // For a numeric escape, this is the base and the number of digits that follow the letter.
     let (radix, length) = match letter {
         'a' => return Some('\x07'),
         'b' => return Some('\x08'),
