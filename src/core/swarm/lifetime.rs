@@ -298,17 +298,22 @@ pub fn calls(caller: &ServiceSpec, server: &ServiceSpec) -> bool {
             .any(|name| container.env.iter().chain(&container.args).any(|it| has_host(it, name)))
 }
 
+/// The ends of the names whose value is a host.
+const HOST_KEYS: [&str; 5] = ["addr=", "address=", "host=", "hostname=", "server="];
+
 /// Whether a setting has `host` in a URL, before a port, or as the value of a name such as `DB_HOST`.
 fn has_host(setting: &str, host: &str) -> bool {
     let is_name = |it: char| it.is_alphanumeric() || "-_.".contains(it);
     setting.match_indices(host).any(|(at, _)| {
         let before = &setting[..at];
+        // `tasks.db` is the name for the single tasks of `db`.
+        let before = before.strip_suffix("tasks.").unwrap_or(before);
         let after = &setting[at + host.len()..];
         let has_port =
             after.strip_prefix(':').is_some_and(|it| it.starts_with(|c: char| c.is_ascii_digit()));
         let is_address = before.ends_with("//")
             || before.ends_with('@')
-            || before.to_ascii_lowercase().ends_with("host=");
+            || HOST_KEYS.iter().any(|it| before.to_ascii_lowercase().ends_with(it));
         !before.ends_with(is_name) && !after.starts_with(is_name) && (has_port || is_address)
     })
 }
