@@ -16,6 +16,9 @@ use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{FailureScope, Group};
 
+/// The most characters that fit in a verdict after its count of findings, such as `2 warnings; `.
+const LONGEST_RESULT: usize = LONGEST_VERDICT - 15;
+
 /// Returns the main part of the last line of `plan`: the result of the swarm with the worst problem, or else that of
 /// all swarms together.
 ///
@@ -84,7 +87,12 @@ fn add_accepted_risk(
     let with = |services: String| format!("{}; {start} {services}{end}", result.text);
     let in_full = with(join_abbreviated(names));
     let fits = in_full.len() + result.subject.as_ref().map_or(0, String::len) <= LONGEST_VERDICT;
-    result.text = if fits { in_full } else { with(format_count(names.len(), "service")) };
+    result.text = match names {
+        [first, rest @ ..] if !fits && !rest.is_empty() => {
+            with(format!("{first} and {} more", rest.len()))
+        }
+        _ => in_full,
+    };
 }
 
 /// Returns the result of one swarm, such as `1 warning; all 3 tasks can run`.
@@ -107,20 +115,30 @@ pub(in crate::output::plan) fn swarm_result(planned: &SwarmPlan) -> String {
         return verdict(planned).text;
     }
 
-    let mut clauses = vec![findings_clause(&findings)];
-    match simulated.into_iter().next() {
-        Some((_, problem)) if clauses[0].len() + problem.len() <= LONGEST_VERDICT => {
-            clauses.push(problem);
+    let with_names = findings_clause(&findings, join_abbreviated);
+    let text = if let Some((_, problem)) = simulated.first() {
+        // If both problems don't fit, the services of the first are only counted.
+        let with_count = findings_clause(&findings, |names| format_count(names.len(), "service"));
+        let fits = |clause: &&String| clause.len() + problem.len() <= LONGEST_VERDICT;
+        match [&with_names, &with_count].into_iter().find(fits) {
+            Some(clause) => format!("{clause}; {problem}"),
+            None => format!("{with_names}; the table has more problems"),
         }
-        Some(_) => clauses.push("the table has more problems".to_owned()),
-        None => clauses.extend(result_despite_findings(planned, &findings)),
-    }
-    with_down_nodes(planned.plan, clauses.join("; "))
+    } else if let Some(result) = result_despite_findings(planned, &findings) {
+        format!("{with_names}; {result}")
+    } else {
+        with_names
+    };
+    with_down_nodes(planned.plan, text)
 }
 
 /// Sums up the findings for the last line of `plan`. If some fail the deploy, only those count, as in "1 error will
-/// break web". Otherwise, the result is a plain count such as "1 error and 2 warnings".
-fn findings_clause(findings: &[&ReportedFinding]) -> String {
+/// break web". Otherwise, the result is a plain count such as "1 error and 2 warnings". `name_services` lists or
+/// counts the services that break.
+fn findings_clause<'a>(
+    findings: &[&'a ReportedFinding],
+    name_services: impl Fn(&[&'a str]) -> String,
+) -> String {
     let failing: Vec<_> = findings.iter().filter(|it| it.fails_deploy).collect();
     if failing.is_empty() {
         let errors = findings.iter().filter(|it| it.severity == Severity::Error).count();
@@ -144,7 +162,7 @@ fn findings_clause(findings: &[&ReportedFinding]) -> String {
         let cause = causes[0].filter(|_| causes.len() == 1).map(|it| format!(": {it}"));
         format!(
             "{errors} will break {}{}",
-            join_abbreviated(&Vec::from_iter(services)),
+            name_services(&Vec::from_iter(services)),
             cause.unwrap_or_default()
         )
     }
@@ -167,7 +185,7 @@ fn result_despite_findings(planned: &SwarmPlan, findings: &[&ReportedFinding]) -
     Some(if !risks.is_empty() {
         let services: IndexSet<_> = risks.iter().filter_map(|it| it.service.as_deref()).collect();
         // With `--down` or `--drain`, keep the answer to that question. Otherwise, name what might not start.
-        match planned.plan.what_if {
+        let uncertain_start = match planned.plan.what_if {
             Some(_) => format!("assuming that the tasks start, {result}"),
             None if services.is_empty()
                 && risks.iter().all(|it| rules::definition(it.rule).loses_variable) =>
@@ -182,18 +200,26 @@ fn result_despite_findings(planned: &SwarmPlan, findings: &[&ReportedFinding]) -
                     join_abbreviated(&Vec::from_iter(stacks))
                 )
             }
-            None if services.is_empty() => "some tasks might not start".to_owned(),
+            None if services.is_empty() => {
+                format!("some tasks might not start: {}", risks[0].short_cause())
+            }
             None => format!(
                 "the tasks of {} might not start: {}",
                 join_abbreviated(&Vec::from_iter(services)),
                 risks[0].short_cause()
             ),
-        }
+        };
+        // Lost data is worse than a task that doesn't start, so it is named if there is room.
+        let with_data = data_at_risk(&other_findings).map(|it| format!("{it}; {uncertain_start}"));
+        with_data.filter(|it| it.len() <= LONGEST_RESULT).unwrap_or(uncertain_start)
     } else if let Some(error) = other_findings.iter().find(|it| it.severity == Severity::Error) {
         // A closed port is certain, but keeps no task from running.
         format!("{result}, but {}", error.short_cause())
     } else if about_missing_objects.is_empty() {
-        result + &data_at_risk(&other_findings)
+        match data_at_risk(&other_findings) {
+            Some(risk) => format!("{result}, but {risk}"),
+            None => result,
+        }
     } else if let [only] = planned.missing_objects {
         format!("once the {} exists, {result}", only.word())
     } else {
@@ -201,16 +227,14 @@ fn result_despite_findings(planned: &SwarmPlan, findings: &[&ReportedFinding]) -
     })
 }
 
-/// Returns a clause such as `, but the data of db is at risk`, or an empty string.
-fn data_at_risk(findings: &[&ReportedFinding]) -> String {
+/// Returns a clause such as `the data of db is at risk`, if a finding says so.
+fn data_at_risk(findings: &[&ReportedFinding]) -> Option<String> {
     let about_data = findings.iter().filter(|it| it.severity >= Severity::Warning).filter(|it| {
         rules::definition(it.rule).group == Group::Storage
             || it.rule == rules::id::LOCAL_VOLUME_ON_SEVERAL_NODES
     });
     let services: IndexSet<_> = about_data.filter_map(|it| it.service.as_deref()).collect();
-    if services.is_empty() {
-        String::new()
-    } else {
-        format!(", but the data of {} is at risk", join_abbreviated(&Vec::from_iter(services)))
-    }
+    let services = Vec::from_iter(services);
+    (!services.is_empty())
+        .then(|| format!("the data of {} is at risk", join_abbreviated(&services)))
 }
