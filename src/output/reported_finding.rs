@@ -118,15 +118,18 @@ impl ReportedFinding {
         self.identities.iter().any(|own| mark.facts.identities.iter().any(|it| key(it) == key(own)))
     }
 
-    /// Returns the finding in its compact form.
+    /// Converts the finding to the block that `diff` and `plan` print. It has no source excerpt, and its only notes are
+    /// the further effects of the problem, Docker's error, and the essential notes.
     pub(crate) fn block(&self) -> FindingBlock {
         let location =
             FindingLocation { path: self.path.clone(), line: self.line, column: self.column };
+        // `accepted_by` goes between the brackets of an ignore comment that marks the change as intentional.
         let ignore_comment =
             self.accepted_by.clone().map(|name| IgnoreHint { location: location.clone(), name });
         let effects = self.effects.iter().map(|it| format!("Also, {it}."));
         let errors = self.notes().filter(|it| it.role == NoteRole::DockerError);
         let error = errors.last().map(|it| it.text.to_owned());
+        // Each stack in a conflict gets the same fingerprint, so that a report can recognize it as one problem.
         let conflict = self.copies.conflict.as_ref();
 
         FindingBlock {

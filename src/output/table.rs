@@ -100,7 +100,11 @@ impl TableCell {
         self.status.or(self.mark.as_ref().map(|(status, _)| *status))
     }
 
-    /// Wraps the cell to `width`. `breaks` apply to its text and its mark. Its detail is always a list.
+    /// Wraps the cell into lines of at most `width` columns: its text, its dimmed detail, and its marked problem.
+    ///
+    /// The text has the color of the cell's status, or else the `usual` style. The detail follows it in parentheses if
+    /// it fits on the last line, and otherwise starts a new one. `breaks` are the separators at which the text and the
+    /// mark are wrapped, the best first. The detail is always wrapped as a list.
     fn lines(&self, width: usize, breaks: &[&str], usual: Style) -> Vec<CellLine> {
         let style = self.status.map_or(usual, Style::Sign);
         let styled = |text: &str, breaks, style| {
@@ -226,8 +230,8 @@ impl ColumnTable {
         if column + 1 == self.heads.len() { PROSE_BREAKS } else { LIST_BREAKS }
     }
 
-    /// Divides a width among the columns. The widest give way first. They shrink to their longest item, then to their
-    /// longest word, and names are split only as a last resort.
+    /// Returns the width of each column, so that the table fits in `width` if possible. The widest columns shrink
+    /// first, and words are split only as a last resort.
     fn fitting_widths(&self, width: usize) -> Vec<usize> {
         let columns = 0..self.heads.len();
         let room = width.saturating_sub(GAP * columns.len().saturating_sub(1));
@@ -237,7 +241,7 @@ impl ColumnTable {
             return widths;
         }
 
-        // The last column has the sentences, so it may stay half as wide again as the others.
+        // The last column has the sentences, so the weights 2 and 3 below let it stay half as wide again as the others.
         let last = columns.len() - 1;
         let whole_words: Vec<_> = columns
             .map(|it| self.longest_piece(it, " ").max(NARROWEST_PROSE.min(widths[it])))
@@ -245,9 +249,11 @@ impl ColumnTable {
         let mut whole_items: Vec<_> =
             (0..last).map(|it| self.longest_piece(it, ", ").max(whole_words[it])).collect();
         whole_items.push(whole_words[last].max(COMFORTABLE_PROSE));
-        for least in [whole_items, whole_words, vec![GAP + 1; widths.len()]] {
+        // Shrink in three passes, each with a minimum for every column. The first keeps the items of lists whole, and
+        // the second the words. The third only leaves room for an indentation and one character.
+        for minimums in [whole_items, whole_words, vec![GAP + 1; widths.len()]] {
             while widths.iter().sum::<usize>() > room {
-                let reducible = (0..=last).filter(|it| widths[*it] > least[*it]);
+                let reducible = (0..=last).filter(|it| widths[*it] > minimums[*it]);
                 let Some(widest) =
                     reducible.max_by_key(|it| widths[*it] * if *it == last { 2 } else { 3 })
                 else {

@@ -94,25 +94,31 @@ impl CommitVerdict {
             (verdict.status(), DiffReport::new(change, &verdict, options).verdict_text)
         };
         let (whole_status, text) = verdict_of(&change);
+        // Remove the problems that the parent commit had too. Those that make a deploy fail for certain are kept aside,
+        // for the remarks below the list of commits.
         let mut inherited_failures = change.take_inherited_problems();
         inherited_failures
             .retain(|it| it.weight.is_of_change() && it.weight.effect().is_certain_failure());
+        // A commit that creates a service doesn't update it, so an error about its updates is only a risk.
         change.defer_update_failures();
-        let (status, effects) = verdict_of(&change);
+        let (status, own_text) = verdict_of(&change);
 
-        let own = || change.problems().map(|(_, it)| it);
+        let own_problems = || change.problems().map(|(_, problem)| problem);
         Self {
             commit,
             subject,
             verdict: verdict_word(whole_status.into()),
             text,
             findings: StatusFindingJson::all(
-                own().filter_map(|it| it.finding.as_ref()).filter(|it| it.is_new()),
+                own_problems().filter_map(|it| it.finding.as_ref()).filter(|it| it.is_new()),
             ),
             own_verdict: verdict_word(status.into()),
-            summary: sentence(&change.worst_own_problem().map_or(effects, describe)),
+            summary: sentence(&change.worst_own_problem().map_or(own_text, describe)),
             status: Some(status),
-            own_failures: own().filter(|it| it.weight.effect().is_failure()).cloned().collect(),
+            own_failures: own_problems()
+                .filter(|it| it.weight.effect().is_failure())
+                .cloned()
+                .collect(),
             inherited_failures,
         }
     }
@@ -210,9 +216,13 @@ impl LastCommits {
         remarks
     }
 
-    /// Counts the failed and the risky deploys among the commits that could be compared.
+    /// Returns the last paragraph of `diff --last`, such as "2 of these 5 deploys would have failed, and 1 more was
+    /// risky", followed by the `diff` command for the worst commit.
+    ///
+    /// Commits that could not be compared have no `status`, and don't count. Returns `None` if no others remain.
     fn conclusion(&self) -> Option<String> {
         let compared: Vec<_> = self.commits.iter().filter(|it| it.status.is_some()).collect();
+        // The newest commit comes first, and `max_by_key` takes the last maximum, so reverse to prefer the newest.
         let worst = compared.iter().rev().max_by_key(|it| it.status)?;
         let failed = compared.iter().filter(|it| it.fails_deploy()).count();
         let is_marked = |status| matches!(status, Some(DeployStatus::Fails | DeployStatus::Risk));

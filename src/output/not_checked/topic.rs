@@ -152,8 +152,10 @@ impl UncheckedTopic<'_> {
         self.gaps.len()
     }
 
-    /// Says how to check the inputs, or why they could not be checked.
+    /// Says how the user can get these unchecked inputs checked, or why that was not possible. The text follows their
+    /// names, as in `images (use --images)`.
     pub(super) fn explanation(&self) -> String {
+        // A specific reason, such as why a file was skipped, replaces the usual remedy for the kind.
         if let Some(reason) = &self.reason {
             let might_be_deployed = self.kind == GapKind::SkippedFiles
                 && self.gaps.iter().any(|it| !it.is_minor && it.remedy.is_none());
@@ -171,6 +173,7 @@ impl UncheckedTopic<'_> {
         };
         let first = self.gaps[0];
         match (self.kind, &first.cause) {
+            // The `cause` describes the assumed nodes if the gap is minor, and otherwise the risky assumption.
             (GapKind::AssumedNodes, Some(nodes)) if first.is_minor => {
                 format!("this check assumed {nodes}; {remedy}")
             }

@@ -21,10 +21,12 @@ pub(super) fn write(
     })
 }
 
-/// Writes the two tables, and the folded sections.
+/// Writes the plan of one swarm as Markdown: the tables of services and nodes, and then the collapsed sections, such as
+/// the updates. If the report `is_whole`, a long table of services is not shortened.
 fn write_swarm(swarm: &SwarmSummary, is_whole: bool, out: &mut dyn Write) -> io::Result<()> {
     let planned = &swarm.planned;
     let plan = planned.plan;
+    // With `--down` or `--drain`, the effect of that failure comes first, and the services are collapsed.
     if let Some(failure) = &plan.what_if {
         what_if(planned, failure, out)?;
         details(out, "Services", |out| table(&table_after(&swarm.services, failure), out))?;
@@ -42,6 +44,7 @@ fn write_swarm(swarm: &SwarmSummary, is_whole: bool, out: &mut dyn Write) -> io:
         table(nodes, out)?;
     }
 
+    // If the real nodes are unknown, the report hides the made-up ones unless the user has asked about them.
     let assumption = wording::assumed_nodes(planned).filter(|_| !planned.hides_nodes());
     assumption.iter().chain(&swarm.remarks).try_for_each(|it| writeln!(out, "\n{}", rich(it)))?;
     if plan.updates.iter().any(|it| wording::updates_server(plan, it)) {

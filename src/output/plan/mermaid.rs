@@ -30,7 +30,8 @@ pub(super) fn nodes(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "```")
 }
 
-/// Writes the nodes inside their zones. Returns the ids of the full nodes.
+/// Writes a Mermaid box for each node, inside a subgraph for its zone if it has one. Returns the Mermaid ids of the
+/// nodes whose CPUs or memory are fully reserved, for the caller to highlight.
 fn zones(plan: &Plan, out: &mut dyn Write) -> io::Result<Vec<String>> {
     let mut zones: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
     for (index, node) in plan.cluster.nodes.iter().enumerate() {

@@ -71,8 +71,10 @@ pub(crate) struct AssumedNodes<'a> {
 }
 
 impl<'a> SwarmPlan<'a> {
-    /// Describes a simulation whose stack files are not known.
+    /// Wraps a bare simulation for reporting, when its stack files are not at hand. The status follows from the
+    /// simulation alone, and there are no findings, connections or unknown values.
     pub(crate) fn of_simulation(plan: &'a Plan<'a>, selection: &'a SwarmSelection) -> Self {
+        // The result borrows these fields, so their empty values must outlive this call.
         static NO_CONNECTIONS: LazyLock<Connections> = LazyLock::new(Connections::default);
         static NOTHING_UNKNOWN: BTreeMap<String, ServiceUnknowns> = BTreeMap::new();
         static NOTHING_BROKEN: BTreeMap<String, DisprovedPart> = BTreeMap::new();

@@ -88,7 +88,8 @@ fn verdict_on_all(report: &CheckReport, doubts: &Doubts) -> String {
         (true, 0) => "no problems found",
         (true, _) => "no errors or warnings",
     };
-    let mut verdict = format!("{problems} in {}{}", extent(report), threshold(report));
+    let mut verdict =
+        format!("{problems} in {}{}", describe_checked_stacks(report), threshold(report));
     if suggestions > 0 && !report.verdict.fails() {
         verdict = format!("{verdict} ({}: --show info)", format_count(suggestions, "suggestion"));
     }
@@ -182,8 +183,9 @@ fn suppressed(report: &CheckReport) -> Option<String> {
     ignored.into_iter().chain(accepted).reduce(|all, it| format!("{all} {it}"))
 }
 
-/// Names the files if there is one stack. Otherwise counts the stacks, as in `2 of 5 stacks`.
-fn extent(report: &CheckReport) -> String {
+/// Says what the verdict of `check` is about, as in `no problems found in stack.yml`. Names the files if there is one
+/// stack, and otherwise counts the stacks. `2 of 5 stacks` means that the other three have no findings to show.
+fn describe_checked_stacks(report: &CheckReport) -> String {
     let [stack] = &report.stacks[..] else {
         // An error in a shared file is listed once, but it breaks all stacks with its labels.
         let errors = report.findings().filter(|it| it.severity == Severity::Error);

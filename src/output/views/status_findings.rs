@@ -110,13 +110,17 @@ pub(super) fn weighed(
     let stack = StackDiagnostics { hidden: hidden.unwrap_or(stack.hidden), ..stack };
     let mut outlines = Outlines::of(&stack);
     let described = status_findings.iter().zip(findings).map(|(&(original, weight), finding)| {
-        describe_one(original, weight, finding, outlines.keys(original.span), &stack)
+        to_reported_finding(original, weight, finding, outlines.keys(original.span), &stack)
     });
     described.collect()
 }
 
-/// Describes a finding with the texts of its `masked` diagnostic.
-fn describe_one(
+/// Builds the printable form of one finding, which no longer needs the sources of its `stack`.
+///
+/// Its texts come from the `masked` copy of its diagnostic. The values by which it is looked up in a plan or matched
+/// with its copies in other stacks come from the `original`, because masking can change them. `keys` is its YAML path,
+/// and `weight` says how it counts in the verdict.
+fn to_reported_finding(
     original: &TrackedFinding,
     weight: ProblemAssessment,
     masked: Diagnostic,

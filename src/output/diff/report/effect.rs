@@ -128,11 +128,13 @@ impl Effect {
 }
 
 impl ReviewedComparison<'_> {
-    /// Returns what the deploy does to an object.
+    /// Returns what the deploy does to a service, network, secret or config, in the words that follow its name in the
+    /// report, such as "will restart with downtime". The first matching case wins.
     ///
     /// The texts are templates: `{will}`, `{has}` and `{it}` are filled in later, since a row can stand for several
     /// services, or for a deploy that is only hypothetical.
     pub(super) fn effect(&self, change: &Change) -> Effect {
+        // Whether the object is there before the deploy. A rejected change can be a creation or an update.
         let exists = change.outcome != Outcome::Create
             && (change.outcome != Outcome::Fails || self.exists(change));
         // The deploy may not happen, so only say that the object is new, changed or gone from the file.
@@ -147,6 +149,7 @@ impl ReviewedComparison<'_> {
                 Effect::new(EffectKind::Changed, "{has} changed, but Docker {will} ignore that")
             }
             Outcome::Delete => Effect::new(EffectKind::Removed, "{will} be removed"),
+            // `with_failure` adds a clause if the new tasks are known not to run.
             Outcome::Create => {
                 self.with_failure(change, Effect::new(EffectKind::Created, "{will} be created"))
             }

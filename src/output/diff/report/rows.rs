@@ -83,7 +83,8 @@ impl Row {
     }
 }
 
-/// Returns the rows of a stack that Docker can load. `document` has its masked values.
+/// Returns the rows of a stack that Docker can load. A row names a changed object, what the deploy does to it, and the
+/// edits that cause this. `document` has the masked form of each change, in the same order as the diff.
 ///
 /// Rows normally come from comparing the specs. Where those are missing or unreliable, as when Docker rejects the old
 /// version, the files are compared as they are written.
@@ -97,6 +98,8 @@ pub(super) fn of_comparison(
     let shows_locations = options.view.shows_all();
     let writer =
         EditWriter { versions: &review.written, sources: reviewed.sources, mask, shows_locations };
+    // Docker rejects the old files. Either all services count as new (`is_old_refused`), or the valid parts are assumed
+    // to run (`is_old_guessed`), which is no use after a syntax error.
     if review.is_old_refused || review.is_old_guessed && !writer.is_fully_read() {
         let rows = as_written(writer);
         return if review.fixes_rejection { of_repair(rows) } else { rows };
@@ -107,7 +110,8 @@ pub(super) fn of_comparison(
     let changes = reviewed.diff.changes().zip(document.steps.iter().flat_map(|it| &it.changes));
     let mut rows: Vec<_> =
         changes.filter_map(|(change, shown)| builder.row(change, shown)).collect();
-    // Each deploy repeats its jobs, so that alone is no change.
+    // Each deploy repeats its jobs, so that alone is no change since a Git revision. Only a comparison with a revision
+    // has `old_gaps`.
     if review.old_gaps.is_some()
         && !options.view.shows_all()
         && rows.iter().all(|it| it.effect.kind == EffectKind::RunsAgain && it.edits.is_empty())
@@ -137,6 +141,8 @@ pub(super) fn of_comparison(
         });
         rows.extend(edited);
     }
+    // Add what the changes of the specs don't show: services that left the file but keep running, edits that only the
+    // deploy can evaluate, new and moved routes, and restarts due to a variable with the commit or the time.
     rows.extend(builder.orphaned_services());
     builder.add_unshown_edits(&mut rows);
     builder.add_routes(&mut rows, &document.route_changes);
@@ -189,7 +195,10 @@ fn of_repair(mut rows: Vec<Row>) -> Vec<Row> {
     rows
 }
 
-/// Adds an edit that was only compared as text to the row of its service. A new row gets this `effect`.
+/// Adds an edit that could only be compared as text, such as a line of a template, to the row of its object.
+///
+/// `edit.keys` are the YAML keys above the edited lines, such as `services`, `web` and `image`. If the object has no
+/// row yet, a service gets one with this `effect`, and anything else one that only says that it has changed.
 fn add_text_edit(rows: &mut Vec<Row>, edit: &WrittenEdit, effect: Effect, mask: &Mask) {
     let (noun, name, keys) = match &edit.keys[..] {
         [section, service, keys @ ..] if section == "services" => {
@@ -198,6 +207,7 @@ fn add_text_edit(rows: &mut Vec<Row>, edit: &WrittenEdit, effect: Effect, mask: 
         [section, key, keys @ ..] if !keys.is_empty() && SECTIONS.contains(&section.as_str()) => {
             // Take the name from the constant, because a row's noun must outlive the edit.
             let known = SECTIONS.into_iter().find(|it| it == section).unwrap_or_default();
+            // The section `networks` gives the noun `network`.
             (known.trim_end_matches('s'), mask.redact(key), keys)
         }
         keys => ("", "the rest of the file".to_owned(), keys),
@@ -237,12 +247,14 @@ impl RowBuilder<'_> {
 
         let mut row =
             Row::new(change.object.word(), self.name_of(change), self.reviewed.effect(change));
+        // `told` has those notes on the object that belong in a text report.
         row.notes.clone_from(&shown.told);
         if self.reviewed.diff.succeeds() {
             row.notes.extend(edits::notes(change, shown));
         }
         row.edits = match (&change.key, change.outcome) {
             (_, Outcome::None | Outcome::Delete) => Vec::new(),
+            // Docker rejects the old files, so the old spec is a guess. Compare the files as they are written instead.
             (Some(key), _)
                 if self.reviewed.review.is_old_guessed && change.object == Object::Service =>
             {
@@ -253,6 +265,7 @@ impl RowBuilder<'_> {
 
         if let Some(spec) = self.reviewed.spec(change) {
             let image = &spec.task_template.container_spec.image;
+            // A new service shows at least its image.
             if change.outcome == Outcome::Create && row.edits.is_empty() && !image.is_empty() {
                 row.edits.push(EditLine::new(
                     Mark::Added,
@@ -260,6 +273,7 @@ impl RowBuilder<'_> {
                     &self.writer.mask.redact(image),
                 ));
             }
+            // The old side is a swarm, so the variables are those of one real deploy. Show `web:1.2`, not `web:${TAG}`.
             if change.outcome == Outcome::Create && self.writer.versions.old.is_none() {
                 edits::fill_in_variables(&mut row.edits, spec, self.writer.mask);
             }
@@ -272,6 +286,7 @@ impl RowBuilder<'_> {
             {
                 row.affected = self.affected_by(change, image);
             }
+            // Give the number of tasks and the duration on request, or if the update takes surprisingly long.
             let is_slow = || self.reviewed.forecast(change).is_some_and(|it| it.is_slow());
             if change.outcome == Outcome::Restart && (self.options.shows_pace() || is_slow()) {
                 row.notes.push(self.reviewed.pace(change));
@@ -286,13 +301,15 @@ impl RowBuilder<'_> {
         Some(row)
     }
 
-    /// Whether an object gets a row. It gets none if it is unchanged and has no notes, or if a finding or another row
-    /// already covers it.
+    /// Whether an object gets a row in the report of `diff`. `shown` is the masked form of `change`.
+    ///
+    /// It gets none if it is unchanged and has no notes (`told`), or if another part of the report already covers it.
     fn is_listed(&self, change: &Change, shown: &JsonChange) -> bool {
         let review = self.reviewed.review;
         let is_service = change.object == Object::Service;
         match change.outcome {
             Outcome::None => !shown.told.is_empty(),
+            // The content of this secret or config is unavailable, and no other field differs.
             _ if change.is_unread() && change.fields.len() == 1 => false,
             // Without a version that Docker accepts, the specs show more than was edited.
             _ if review.is_old_guessed && is_service => {
@@ -300,6 +317,7 @@ impl RowBuilder<'_> {
             }
             // Only a deploy that succeeds repeats an unchanged job.
             Outcome::Restart if change.fields.is_empty() => self.reviewed.diff.succeeds(),
+            // The service is written as before. The row of the removed declaration, such as a network, shows the edit.
             _ if self.writer.only_lacks_declaration(change) => false,
             // A finding explains the rejection, which has no edit if the base had it too.
             Outcome::Fails => {

@@ -60,7 +60,10 @@ impl SwarmPage {
     }
 }
 
-/// Writes one page for all swarms.
+/// Writes the plans of all swarms as one self-contained HTML page. `origin` is a note for its footer.
+///
+/// The page's script draws the plans from embedded JSON: `summary` has the verdict, `data` the documents of `--format
+/// json`, and `answer` the tables and sentences as the terminal words them.
 pub(super) fn write(
     report: &PlanSummary,
     origin: Option<&str>,
@@ -69,6 +72,7 @@ pub(super) fn write(
     let swarms = &report.swarms;
     let documents =
         swarms.contents().map(|it| document(&it.planned)).collect::<io::Result<Vec<_>>>()?;
+    // A swarm has no `content` if Docker rejects all its stacks.
     let (title, data) = match &swarms.0[..] {
         [only] => {
             let title = only.content.as_ref().map_or(only.name.as_str(), |it| it.planned.title());
@@ -148,7 +152,8 @@ fn answers_json(report: &PlanSummary) -> String {
 /// Returns the findings, the tables and the map for the page's script, worded as in the terminal.
 fn answer(swarm: &SwarmSummary, map: Option<&ServiceMap>) -> Value {
     let SwarmSummary { planned, services, .. } = swarm;
-    // The script shows one stack at a time, so it needs the full names.
+    // With `--down` or `--drain`, the table compares the tasks before and after. The script shows one stack at a time,
+    // so it needs the full names of the services.
     let (heads, rows) = match planned.plan.what_if.as_ref().map(|it| table_after(services, it)) {
         Some(table) => (json!(table.heads), table.rows),
         None => (
@@ -158,9 +163,11 @@ fn answer(swarm: &SwarmSummary, map: Option<&ServiceMap>) -> Value {
     };
 
     let plan = planned.plan;
+    // The tasks of a one-shot service, such as a migration, are not meant to keep running, so its update is not drawn.
     let of_one_shots = plan.updates.iter().filter(|it| !wording::updates_server(plan, it));
     json!({
         "one_shots": of_one_shots.map(|it| plan.services[it.service].name).collect::<Value>(),
+        // How to color what goes wrong in the simulation: as a failure, or as a risk if it rests on a guess.
         "fault": verdict_word(planned.fault()),
         "hides_nodes": planned.hides_nodes(),
         "assumed_nodes": wording::assumed_nodes(planned),

@@ -58,6 +58,10 @@ struct NodeRow<'a> {
     worst: NodeFailure,
 }
 
+/// Returns the table of nodes: their tasks, the reserved share of their CPUs and memory, and what their failure does.
+///
+/// A resource only gets a column if some task reserves it. Nodes that need no attention can share a row, whose cells
+/// then have ranges such as `25-50%`.
 pub(super) fn table(planned: &SwarmPlan) -> ColumnTable {
     let plan = planned.plan;
     let resources: Vec<_> = RESOURCES
@@ -87,6 +91,7 @@ pub(super) fn table(planned: &SwarmPlan) -> ColumnTable {
     table
 }
 
+/// Returns each node with its load, the simulated failure of that node alone, and the worst result of that failure.
 fn node_rows<'a>(planned: &SwarmPlan<'a>) -> Vec<NodeRow<'a>> {
     let plan = planned.plan;
     let of_one_node = |failure: &'a Failure| {
@@ -100,8 +105,10 @@ fn node_rows<'a>(planned: &SwarmPlan<'a>) -> Vec<NodeRow<'a>> {
             _ if plan.cluster.nodes[node as usize].state.value == NodeStatus::Down => {
                 NodeFailure::AlreadyDown
             }
+            // In a large swarm, not every failure is simulated.
             None => NodeFailure::NotSimulated,
             Some(failure) if !failure.has_quorum => NodeFailure::NoQuorum,
+            // Outages are ordered from the worst to the mildest, so the minimum is the worst.
             Some(failure) => failure
                 .hits
                 .iter()
@@ -194,7 +201,8 @@ fn outage(failure: &Failure, hit: &Hit, planned: &SwarmPlan) -> Option<Outage> {
     })
 }
 
-/// Says what the failure of one of these nodes does, the worst first.
+/// Returns the cell under "IF IT FAILS" for the nodes that share a row: what the failure of any one of them does, the
+/// worst first. They all have the same `worst` result, so the first can stand for them.
 fn failure_cell(rows: &[NodeRow], planned: &SwarmPlan) -> TableCell {
     let mut clauses = Vec::new();
     match rows[0].worst {
@@ -210,6 +218,7 @@ fn failure_cell(rows: &[NodeRow], planned: &SwarmPlan) -> TableCell {
         NodeFailure::Causes(_) => {}
     }
 
+    // Group the affected services by their kind of outage, without repeating a service within a kind.
     let mut outages: BTreeMap<Outage, BTreeMap<usize, &Hit>> = BTreeMap::new();
     for failure in rows.iter().filter_map(|it| it.failure) {
         for hit in &failure.hits {
@@ -218,7 +227,7 @@ fn failure_cell(rows: &[NodeRow], planned: &SwarmPlan) -> TableCell {
             }
         }
     }
-    // Beside lost data or a lasting outage, half a minute hardly matters.
+    // Beside lost data or a lasting outage, the short wait for a replacement task hardly matters.
     if outages.len() > 1 {
         outages.remove(&Outage::UntilReplaced);
     }

@@ -91,6 +91,10 @@ struct RowBuilder<'p, 'a> {
 }
 
 impl<'a> RowBuilder<'_, 'a> {
+    /// Builds the row of one service in the table of `plan`, from the simulation and the service's `findings`.
+    ///
+    /// The simulation cannot see every problem, such as a program that crashes once its task has a node. The worst
+    /// finding that it has not already shown is therefore added to the column of the update.
     fn row(&self, findings: &[&ReportedFinding]) -> ServiceRow<'a> {
         let (tasks, nodes) =
             if self.planned.hides_nodes() { self.needs() } else { self.placement() };
@@ -98,13 +102,15 @@ impl<'a> RowBuilder<'_, 'a> {
 
         // A finding about placement says the same as a problem that the simulation has put into the row.
         let has_simulated_problem = nodes.problem().or(update.problem()).is_some();
-        let is_news = |it: &&&ReportedFinding| {
+        let adds_information = |it: &&&ReportedFinding| {
             let is_simulated = (is_of_placement(it) || self.service.is_rejected())
                 && it.stops != FailureScope::Nothing
                 || it.rule == rules::id::SERVICE_NOT_RUNNING;
             !(has_simulated_problem && is_simulated)
         };
-        if let Some(worst) = findings.iter().filter(is_news).min_by_key(|it| !it.fails_deploy) {
+        if let Some(worst) =
+            findings.iter().filter(adds_information).min_by_key(|it| !it.fails_deploy)
+        {
             let cause = worst.short_cause();
             let status = if worst.fails_deploy { StatusSymbol::Fails } else { StatusSymbol::Risk };
             // A forecast such as "no downtime" assumes that the new tasks work.
@@ -129,7 +135,8 @@ impl<'a> RowBuilder<'_, 'a> {
         }
     }
 
-    /// Returns the number of tasks and their nodes.
+    /// Returns two cells for a service in a report that shows the nodes: its running and desired tasks, such as `2/4`,
+    /// and the nodes that run them. Tasks that will not run are marked as a problem.
     fn placement(&self) -> (TableCell, TableCell) {
         let Self { planned, service, .. } = *self;
         let plan = planned.plan;
@@ -145,6 +152,8 @@ impl<'a> RowBuilder<'_, 'a> {
             };
         }
 
+        // The simulation ignores a constraint with an unknown value, such as `node.hostname == ${HOST}`. If that makes
+        // its choice of nodes meaningless, show the constraints instead.
         let nodes = TableCell::from(match planned.constraints_in_place_of_nodes(service) {
             Some(unknown) => unknown.constraints().map(with_spaces).collect::<Vec<_>>().join(", "),
             None => wording::placement(plan, wording::nodes_of(service)),
@@ -167,6 +176,7 @@ impl<'a> RowBuilder<'_, 'a> {
         }
         // A rule knows that `node.hostname == ${NODE}` allows one node, where the simulation has used several.
         let ignores_constraint = planned.constraints_in_place_of_nodes(service).is_some();
+        // If a rule has found that the tasks will not all work, the simulated count would mislead, so show `?`.
         let might_not_work = planned.broken.get(service.name) == Some(&DisprovedPart::Tasks)
             || ignores_constraint && self.has_placement_error;
         match service.wanted() {
@@ -242,7 +252,10 @@ impl<'a> RowBuilder<'_, 'a> {
         (tasks.into(), cell)
     }
 
-    /// Describes what this deploy does to the service if the swarm runs, and otherwise any update of it.
+    /// Returns the cell under "ROLLING UPDATE", and the requests that this update loses, if any.
+    ///
+    /// If the running services are known, the cell says what this deploy does to the service. Otherwise, it describes
+    /// any future update, such as "down for 15s".
     fn update(&self) -> (TableCell, Option<Downtime>) {
         let planned = self.planned;
         let plan = planned.plan;
@@ -251,6 +264,7 @@ impl<'a> RowBuilder<'_, 'a> {
             return (problem, None);
         }
 
+        // A simulation on made-up nodes, or one that never ends, has no useful times. Use `update_config` instead.
         let forecast = match simulated {
             Some(update)
                 if !self.has_unknown_count() && !planned.hides_nodes() && !update.never_ends() =>
@@ -260,6 +274,7 @@ impl<'a> RowBuilder<'_, 'a> {
             _ => self.configured(),
         };
         let is_one_shot = matches!(forecast.effect, UpdateEffect::Reruns(_));
+        // The deploy replaces none of its tasks, because the service is new or unchanged, for example.
         if let Some(fate) = self.fate_without_update() {
             // If the deploy updates nothing, the column has room for the next update.
             let next = format!("next update: {}, {}", forecast.summary(), forecast.method());
@@ -302,7 +317,11 @@ impl<'a> RowBuilder<'_, 'a> {
         }
     }
 
-    /// Returns the cell for an update or a job that does not finish, or that cannot even start.
+    /// Returns the cell for an update or a job that does not finish, or that cannot even start. Returns `None` if the
+    /// simulation shows no such problem.
+    ///
+    /// If the real nodes are unknown (`hides_nodes`), a lack of room on the made-up ones proves nothing. Pending tasks
+    /// and jobs are then not reported here, and the stuck update of a replicated service only "needs a spare node".
     fn failed_update(&self, simulated: Option<&Update>) -> Option<TableCell> {
         let Self { planned, service, fault, .. } = *self;
         if service.is_refused() {
@@ -334,6 +353,7 @@ impl<'a> RowBuilder<'_, 'a> {
         let result = if planned.hides_nodes() && !service.spec.mode.is_per_node() {
             "needs a spare node"
         } else if self.replaces_tasks && !update.is_deploy {
+            // This deploy updates other services, but not this one.
             "next update cannot finish"
         } else {
             "cannot finish"

@@ -15,7 +15,8 @@ use crate::output::text::join_abbreviated;
 /// The most stacks of which a report says that they come before others.
 const MAX_EARLIER_STACKS: usize = 3;
 
-/// Explains the columns of the table of services.
+/// Returns the sentences below the table of services. They explain its columns, give the order of the stacks, and warn
+/// if Swarm might choose other nodes than those shown. Each appears only if some row needs it.
 pub(super) fn about_services(planned: &SwarmPlan, services: &ServiceTable) -> Vec<String> {
     let mut sentences = Vec::new();
     if services.omits_default {
@@ -41,6 +42,8 @@ pub(super) fn about_services(planned: &SwarmPlan, services: &ServiceTable) -> Ve
     }
     sentences.extend(order_of_stacks(planned, services));
 
+    // The simulation ignores a constraint with an unknown value, such as `node.labels.tier == ${TIER}`. A row that
+    // shows the constraint in place of its nodes needs no warning.
     let guessed: Vec<_> = services
         .rows()
         .filter_map(|row| {
@@ -73,7 +76,10 @@ pub(super) fn about_services(planned: &SwarmPlan, services: &ServiceTable) -> Ve
     sentences
 }
 
-/// Says which stacks come before others, because those use their networks or connect to their services.
+/// Returns a sentence such as "Deploy the stack db before shop.", or `None` if the order of the stacks is free.
+///
+/// A stack comes `first` if another one, its `user`, joins its network as an external one or connects to its services.
+/// Stacks that call each other get no order from their calls.
 fn order_of_stacks(planned: &SwarmPlan, services: &ServiceTable) -> Option<String> {
     let stack_of: BTreeMap<_, _> =
         services.rows().map(|it| (it.service.name, it.stack())).collect();
@@ -111,14 +117,17 @@ fn order_of_stacks(planned: &SwarmPlan, services: &ServiceTable) -> Option<Strin
     Some(format!("Deploy the stack {clauses}{rest}."))
 }
 
-/// Returns the risks that belong to no single node, and the limits of the simulation.
+/// Returns the remarks on the swarm as a whole, such as risks to the managers' quorum, the tasks of other services on
+/// its nodes, and the limits of the simulation.
 pub(super) fn about_swarm(planned: &SwarmPlan) -> Vec<String> {
     let plan = planned.plan;
     let mut sentences = Vec::new();
+    // The quorum is only worth discussing if the managers are real, and have a quorum now.
     if planned.assumed_nodes.is_none() && plan.quorum.is_kept() {
         if let Some(failure) = &plan.what_if {
             sentences.extend(wording::quorum_after(&plan.quorum, failure));
         } else {
+            // Name each zone or host that has so many managers that its failure breaks the quorum.
             let weak_spots =
                 wording::shared(plan).into_iter().filter(|(breaks_quorum, _)| *breaks_quorum);
             sentences.extend(weak_spots.map(|(_, text)| sentence(&text)));
@@ -131,12 +140,13 @@ pub(super) fn about_swarm(planned: &SwarmPlan) -> Vec<String> {
         sentences.extend(wording::partly_known(plan));
     }
     if !planned.hides_nodes() {
-        let others: usize =
+        // A service without a key is in none of the planned stacks, but its tasks take up room on the nodes.
+        let foreign_tasks: usize =
             plan.services.iter().filter(|it| it.key.is_none()).map(wording::running).sum();
-        if others > 0 && plan.what_if.is_none() {
+        if foreign_tasks > 0 && plan.what_if.is_none() {
             sentences.push(format!(
                 "The nodes also run {} of other services.",
-                format_count(others, "task")
+                format_count(foreign_tasks, "task")
             ));
         }
         sentences.extend(wording::left_out(plan).map(|it| it + "."));
@@ -155,7 +165,11 @@ impl SwarmSummary<'_> {
         self.services.rows().filter(leaves).map(|it| planned.name_of(it.service)).collect()
     }
 
-    /// Gives the next step for a plan without findings, with one action per line. Data comes before lost requests.
+    /// Suggests one improvement for a plan that has no findings, with one action per line. Returns `None` if there is
+    /// none, or if a failure, a finding or the answer to `--down` or `--drain` deserves the attention.
+    ///
+    /// Data that a node failure would leave behind comes first, then edits that keep updates from losing requests, and
+    /// then a shorter downtime with `start-first`.
     pub(in crate::output::plan) fn advice(&self) -> Option<String> {
         let planned = &self.planned;
         if planned.status_with_rejected() == DeployStatus::Fails
