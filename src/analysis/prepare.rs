@@ -117,16 +117,22 @@ pub(crate) struct PreparedDeploy<'a> {
     pub(super) calls: OnceLock<ServiceCalls>,
 }
 
-/// Loads and converts a stack, and adapts its specs to the tool and the swarm. Env files are added to
-/// `sources`.
+/// Loads the stack files and converts them to the specs that the deploy would send. This is the step before `judge`,
+/// which runs the rules on the result.
+///
+/// It never fails: mistakes in the files are recorded in `stack.problems`, and Docker's first error in `verdict`.
+/// `context.depth` says how much is read besides the stack files. Env files are added to `sources`, so that findings
+/// can point into them.
 #[expect(clippy::large_types_passed_by_value, reason = "the result keeps the context")]
 pub(crate) fn prepare<'a>(sources: &mut Sources, context: DeployContext<'a>) -> PreparedDeploy<'a> {
     let request = &context.request;
+    // Reuse the stack if the caller has already loaded it from these sources.
     let loaded = context.loaded.and_then(|it| it.lock().ok()?.take());
     let interpolate = true;
     let mut stack = loaded.unwrap_or_else(|| crate::analysis::load(sources, request, interpolate));
     stack.images.read_builds(&stack.services, &context.method.builds, request.disk);
 
+    // `facts` collects what specs have no fields for, such as which of their values are unknown.
     let mut facts = SpecFacts::default();
     facts.shared_paths.clone_from(context.shared_paths);
     let (mut specs, verdict) = convert(&mut stack, &mut facts, sources, &context);
@@ -139,8 +145,10 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: DeployContext<'a>) -> 
     }
 
     adapt_specs::adapt(&mut specs, &mut facts, &stack, &context);
+    // An unknown value, as in `image: app:${TAG}`, must not look like a change to the running service.
     let assumed = with_running_values(&specs, &mut facts, &stack, &context);
 
+    // Services that `docker stack rm` or `--prune` removes make room for the new tasks.
     let removed = removed_services::removed_services(&specs, &context);
     let swarm = swarm_at_start(&specs, &removed, &context);
 
@@ -223,6 +231,7 @@ fn convert(
     context: &DeployContext,
 ) -> (Specs, Option<Verdict>) {
     let request = &context.request;
+    // `context.contents` decides whether the contents of config and secret files are read.
     let ((mut specs, problems), are_files_read) =
         context.contents.with_files(request, |disk, existing, read_data| {
             let namespace = request.stack_name;
@@ -264,7 +273,8 @@ fn certain_verdict(
     sources: &Sources,
     context: &DeployContext,
 ) -> Option<Verdict> {
-    // The tool that merges the files of a partial stack may be Compose, which understands more keys.
+    // A stack is partial if only some of its files are known. The tool that merges them may be Compose, which
+    // understands more keys than Docker.
     let is_partial = stack.unknown.partial.is_some();
     let problems = stack.problems.iter().filter(|it| !is_partial || !rules::is_compose_only(it));
     let refusals: Vec<_> = problems.filter(|it| it.refusal.is_some()).collect();
@@ -272,7 +282,7 @@ fn certain_verdict(
         return None;
     }
 
-    // `check` only warns of a refusal that the deploy may prevent.
+    // A refusal that is caused by the default of a variable is doubtful, unless it is among the `unavoidable` ones.
     let uncertainty = Uncertainty::new(stack, sources);
     let unavoidable = defaults::unavoidable_refusals(&refusals, &uncertainty, sources, context);
     let (doubtful, certain): (Vec<_>, Vec<_>) = refusals.into_iter().partition(|it| {
@@ -290,13 +300,14 @@ fn certain_verdict(
     stack::verdict(certain).filter(|it| !is_partial || it.step < Step::Image)
 }
 
-/// Adds what rules know besides the stack files: the files that they name, and the rest of the deploy.
+/// Adds what rules need to know besides the stack files: the files that they name, and the rest of the deploy.
 ///
-/// Rules do not read files themselves, so this stores what they need in `stack.beside` and `stack.surroundings`, such
-/// as the content of an `nginx.conf` or the configuration of Traefik.
+/// Rules do not read files themselves, so this stores what they need in `stack.beside` and `stack.context`, such as the
+/// content of an `nginx.conf` or the configuration of Traefik.
 fn read_surroundings(stack: &mut Stack, context: &DeployContext) {
     let request = &context.request;
     stack.beside = beside::read(stack, request.disk);
+    // `docker stack deploy` ignores `.env`, but rules must not blame that if the script might load the file itself.
     if may_load_dotenv(stack, context) {
         stack.beside.dotenv.clear();
     }
@@ -304,6 +315,7 @@ fn read_surroundings(stack: &mut Stack, context: &DeployContext) {
         crate::models::traefik::read(stack, &context.method.builds, request.disk);
     stack.context.config_targets = crate::models::traefik::files(stack);
 
+    // `marked_configs` are the configuration files that start with a byte order mark.
     let (config_contents, unread_configs, marked_configs) =
         calls::config::contents(stack, request.disk);
 
@@ -359,8 +371,12 @@ fn existing_undeclared_networks(stack: &Stack, context: &DeployContext) -> Vec<S
 }
 
 impl<'a> DeployContext<'a> {
-    /// A `docker stack deploy` without options.
+    /// Returns the context of a `docker stack deploy` without options, about whose script nothing is known.
+    ///
+    /// `request` has the files, the variables and the swarm, and `neighbors` the other stacks on that swarm. A caller
+    /// that knows more overrides single fields of the result.
     pub(crate) fn plain(request: Request<'a>, neighbors: &'a Neighborhood) -> Self {
+        // The context only borrows these, so the defaults have to outlive the call.
         static DOCKER: LazyLock<DeployMethod> = LazyLock::new(DeployMethod::default);
         static NO_PATHS: LazyLock<SharedPaths> = LazyLock::new(SharedPaths::default);
 

@@ -86,10 +86,11 @@ pub(crate) fn has_safe_fix(finding: &Diagnostic) -> bool {
     finding.fix.as_ref().is_some_and(|it| it.safety == Safety::Safe)
 }
 
-/// Marks the fixes of `findings` as unsafe if they change one deploy, other than by repairing it.
+/// Marks the fixes of `findings` as unsafe if they change what one deploy sends to Docker, other than by repairing it.
+/// A plain `--fix` then skips them, so that it can't alter a stack that works.
 ///
-/// `deploy` returns the result for a version of `texts`. `description` names that deploy in a note, as in "the stack
-/// `shop`".
+/// The fixes are tried on copies of `texts`, the source files. `deploy` returns the specs and Docker's rejections for
+/// such a copy. `description` names that deploy in a note, as in "the stack `shop`".
 pub(crate) fn require_same_specs(
     mut findings: Vec<&mut Diagnostic>,
     texts: &Sources,

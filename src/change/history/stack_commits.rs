@@ -56,10 +56,12 @@ impl StackCommits {
     /// Adds the inputs of one version of a `deploy` to the paths whose commits are listed. `files` is the tree of
     /// that version. Versions can have different inputs, as when an older one still used `prod.env`.
     pub(crate) fn follow(&mut self, deploy: &StackDeploy, files: &SharedFileSource) {
+        // Load the stack, and record each file whose content that reads, such as an env file.
         let reads = StackReads::of(&deploy.without_nodes(), &Workspace::of(files.clone()));
         let contents = reads.record.questions().filter(|(it, _)| *it == FileAccess::Content);
 
         let mut paths = deploy_files(deploy);
+        // The deploy command can come from a document, such as a README.
         if let Some(Origin::Deployed { path, .. }) = &deploy.source.origin
             && documentation_edits::is_document(Path::new(path))
         {

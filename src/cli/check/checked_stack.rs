@@ -36,8 +36,11 @@ pub(super) struct CheckedStack {
 }
 
 impl CheckedStack {
-    /// Splits the findings of one of the `chosen` stacks into those that the report lists and those that it leaves
-    /// out. `marks` gets the metadata of each listed finding, at the same index as in `diagnostics`.
+    /// Prepares the `report` on one stack for printing. It splits the findings into those that are listed and those
+    /// that are left out, such as copies and those in the baseline.
+    ///
+    /// `chosen` has all stacks that the command checks, and `report.index` points into it. `marks` gets the metadata of
+    /// each listed finding, at the same index as in `diagnostics`.
     pub(super) fn new(mut report: StackReport, chosen: &[StackDeploy]) -> Self {
         let mut diagnostics = Vec::new();
         let mut marks = Vec::new();
@@ -55,6 +58,8 @@ impl CheckedStack {
         }
 
         let deploy = &chosen[report.index];
+        // A file that the user names, and that no command deploys, gets only the variables of this shell. Explain that,
+        // because it can fail although a check of its directory passes.
         if deploy.options.is_named && !deploy.options.strict {
             explain_unset_variables(&mut diagnostics);
         }

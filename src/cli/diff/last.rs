@@ -37,7 +37,10 @@ struct HistoryReview<'a> {
     search: StackCommits,
 }
 
-/// Prints the verdicts for the `wanted` number of commits. Whatever they are, the command passes.
+/// Runs `diff --last N`, which shows what `diff` would have said about each of the last `wanted` commits that changed a
+/// stack.
+///
+/// It only reviews the past, so the command passes whatever the verdicts are.
 pub(super) fn run(
     wanted: usize,
     mut args: Arguments,
@@ -54,12 +57,15 @@ pub(super) fn run(
     let head = Revision::open(&root, "HEAD")
         .map_err(|it| Error::usage(format!("cannot run git: {it}")))?
         .ok_or_else(|| Error::usage("`--last` needs a Git repository with commits"))?;
+    // These are now the arguments for comparing each commit with its parent. `format` keeps the user's choice for the
+    // final report.
     args.changed = true;
     args.format = PlanFormatArg::Human;
 
     let mut review = HistoryReview { search: StackCommits::new(&root, head), root, args, global };
     let has_stacks = review.start_with_current_stacks(&mut projects)?;
     let report = review.last_commits(wanted);
+    // A repository without stacks is only an error if its history has none either.
     if !has_stacks && report.is_empty() {
         return Err(check::no_stacks(&review.args.stack, &mut projects));
     }
@@ -94,10 +100,12 @@ impl HistoryReview<'_> {
         Ok(!deploys.is_empty())
     }
 
-    /// Goes back in the history until it has the `wanted` number of commits.
+    /// Goes back in the history, comparing commits with their parents, until it has rows for `wanted` commits.
     ///
-    /// Only commits that change a stack, or whose comparison fails, get a row. If the search ends with fewer, the
-    /// result says why.
+    /// Only commits that change a stack, or whose comparison fails, get a row. One that changes no stack is
+    /// *fruitless*, and the search gives up after `MAX_FRUITLESS` of those in a row. Commits that only edit a deploy
+    /// which we can't follow are counted as *unchecked*. If the search ends with too few rows, `shortfall` is the
+    /// sentence that says why.
     fn last_commits(&mut self, wanted: usize) -> LastCommits {
         let bar = TransientProgressBar::new(COMPARING, wanted, self.global.quiet);
         let mut commits = Vec::new();
@@ -169,6 +177,7 @@ impl HistoryReview<'_> {
         projects: &mut OpenProjects,
     ) -> Result<ComparedChange, Error> {
         self.args.git = Some(revision.to_owned());
+        // An early commit may not have the requested stacks yet, which counts as no change.
         let sides = match sides(&self.args, projects, self.global) {
             Err(Error::Usage(_)) if self.lacks_stacks(projects)? => {
                 return Ok(ComparedChange::default());

@@ -127,7 +127,11 @@ fn read_cluster(engine: &EngineArgs) -> Option<Cluster> {
     live::cluster(&engine::read(&target).ok()?.snapshot).ok()
 }
 
-/// Returns the notes on what has happened around the deploy.
+/// Returns the notes that `watch` adds to its verdict, such as a task that has moved away from its local volume, or a
+/// node that went down.
+///
+/// `end` says how the watch ended, and `evidence` has the swarm's state then. `scope` tells the services that the
+/// command deploys from those that it does not (`foreign`), and from those that it may (`unattributed`).
 pub(super) fn remarks(
     end: &WatchEnd,
     scope: &WatchScope,
@@ -139,6 +143,7 @@ pub(super) fn remarks(
         notes.extend(manager.moved_data(&evidence.state).into_iter().map(WatchNote::Moved));
     }
 
+    // A task that exits with 0 counts as done. After a long life, though, it may be a server that has stopped.
     for (name, details) in &evidence.details {
         if let Some(life) = details.completed_after
             && life > LONG_LIFE
@@ -147,6 +152,7 @@ pub(super) fn remarks(
         }
     }
 
+    // Swarm may stop trying to place a task that was pending when its service was deployed again.
     for (name, details) in evidence.details.iter().filter(|(_, it)| it.may_be_forgotten) {
         let restart =
             SuggestedAction::Restart(Workload::of_spec(&details.spec)).sentence_with_caveats(
@@ -167,8 +173,10 @@ pub(super) fn remarks(
     notes
 }
 
-/// Returns a note for each node that went down with a task of a service that has not converged, or of a service that is
-/// down and that such a one calls.
+/// Returns a note for each node whose failure may explain why a service has not converged.
+///
+/// Such a node is down, and has an orphaned task of that service, or of one that it calls and that is down too. For
+/// example, `web` keeps crashing because the node of `db` has died.
 fn dead_nodes(end: &WatchEnd, evidence: &WatchEvidence) -> Vec<WatchNote> {
     let services = &evidence.state.running.services;
     let unconverged: Vec<_> =

@@ -89,8 +89,11 @@ impl Snapshot {
         });
     }
 
-    /// Removes the specs of up-to-date tasks and of ended tasks. If a task of a service has an error or has exited,
-    /// its ended tasks keep their specs, to identify the versions that failed and those that worked.
+    /// Shrinks the snapshot by removing the task specs that add nothing. The Engine lists a full `Spec` with every
+    /// task, which is usually a copy of its service's `TaskTemplate`.
+    ///
+    /// Up-to-date tasks lose their specs, and so do ended tasks. But if a task of a service has an error or has exited,
+    /// its ended tasks of other versions keep their specs, to identify the versions that failed and those that worked.
     /// So do those of a service whose mounts have changed, to show where its data was.
     pub fn keep_old_task_specs(&mut self) {
         let templates: FxHashMap<String, &Value> = (self.services.iter().flatten())
@@ -98,8 +101,8 @@ impl Snapshot {
             .collect();
         let has_other_mounts = |task: &Value| {
             let specs = task.get("Spec").zip(templates.get(&text(task, "/ServiceID")));
-            specs.is_some_and(|(own, current)| {
-                own["ContainerSpec"]["Mounts"] != current["ContainerSpec"]["Mounts"]
+            specs.is_some_and(|(task_spec, current)| {
+                task_spec["ContainerSpec"]["Mounts"] != current["ContainerSpec"]["Mounts"]
             })
         };
         let needing_history = self.services_with_task(|it| {

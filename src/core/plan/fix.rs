@@ -171,8 +171,11 @@ impl<'a> PendingFixes<'a> {
         Some(Remedy { fix: Fix::Label { nodes, labels }, leaves })
     }
 
-    /// Applies `change` to one node after another until no task is pending. Returns the shortest
-    /// prefix of `nodes` with the best result, and the number of tasks that stay pending.
+    /// Finds how many nodes need a `change`, such as a new label, so that the pending tasks of `service` can be placed.
+    ///
+    /// `nodes` are indexes into the cluster, in order of preference. The change is applied to one after another in a
+    /// copy of the cluster, up to `MAX_NODES`, and the placement is simulated each time. Returns the shortest prefix of
+    /// `nodes` with the best result, and the number of tasks that stay pending. Returns `None` if `nodes` is empty.
     fn change_nodes(
         &self,
         service: &Service,
@@ -268,9 +271,12 @@ impl<'a> PendingFixes<'a> {
         best
     }
 
-    /// Suggests adding copies of the largest node that is eligible but full.
+    /// Suggests new nodes for a `service` with pending tasks, as copies of the largest node that is eligible but full.
+    /// `reasons` say why the existing nodes refuse the tasks.
     ///
-    /// Returns the smallest number of copies that leaves the fewest tasks pending.
+    /// Returns the smallest number of copies that leaves the fewest tasks pending, or `None` if no node is worth
+    /// copying. In the result, `like` is the index of the copied node, and `leaves` is the number of tasks that stay
+    /// pending.
     fn add_nodes(&self, service: &Service, reasons: &[Reason]) -> Option<Remedy> {
         // A filter that `changes` depends on the node's tasks, as free memory does. An empty copy can pass it.
         let is_full =

@@ -285,8 +285,11 @@ pub fn dotenv_path(stack: &Stack) -> Option<PathBuf> {
 
 /// Reads the stack's `.env` and config files, skipping any that are missing or too large, and
 /// checks which secret files Git tracks.
+///
+/// Rules can't read files, so this collects what they need. For example, the names in `.env` show that an unset
+/// variable is in a file that `docker stack deploy` ignores. External configs and secrets are skipped.
 pub fn read(stack: &Stack, disk: &dyn Files) -> Beside {
-    // A check of a change prepares each stack several times.
+    // A check of a change prepares each stack several times, so the hashes are cached.
     static HASHES: Memo<String> = Memo::of_files();
 
     let mut found = Beside::default();

@@ -36,6 +36,9 @@ const TOOLING: [&str; 14] = [
 ///
 /// `DiscoveryFiles::find` also matches by the end of a path, so it can offer `old/stack.yml` for a missing
 /// `stack.yml`. Accepting every such match would check a file that is never deployed.
+///
+/// `wanted` is a file argument of the `deploy` command, and `source` has the directories in which that may run. `world`
+/// has the files of the repository, and `among` says which of them are searched.
 pub(super) fn find(
     world: &DiscoveryFiles,
     deploy: &DeployCommand,
@@ -44,12 +47,14 @@ pub(super) fn find(
     among: SearchAmong,
 ) -> Vec<PathMatch> {
     let mut found = world.find(&source.folders, wanted, among);
+    // This is what the path means if it is taken as written, from the most likely working directory.
     let Some(literal_path) = literal_paths(source, wanted).into_iter().next() else { return found };
     if found.iter().all(|it| it.path == literal_path) {
         return found;
     }
 
-    // A path into a directory that the repository lacks can mean any of the matches, unless it is certainly local.
+    // A path into a directory that the repository lacks may be on a server, and so can mean any of the matches. That is
+    // not so if the command certainly runs in this checkout.
     let is_local = !deploy.is_document && deploy.run_state.host.is_none();
     let script = world.tree.text(&deploy.path).unwrap_or_default();
     let has_known_directory = has_own_directory(&deploy.path, &script)

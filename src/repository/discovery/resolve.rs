@@ -122,7 +122,11 @@ impl Resolver<'_, '_> {
         all.collect()
     }
 
-    /// Extends `reading` with each file that a path can mean, or records that the file is missing.
+    /// Resolves one file argument of the deploy command, `source`, to files of the repository.
+    ///
+    /// A `Reading` is one possible interpretation of the arguments so far. The result has a copy of `reading` for each
+    /// file that the path can mean, such as each match of `stacks/$1.yml`, or one that records the file as missing. A
+    /// generated file is replaced by its sources, and `depth` counts those steps.
     fn extend_with_path(
         &self,
         mut reading: Reading,
@@ -178,9 +182,12 @@ impl Resolver<'_, '_> {
         reading
     }
 
-    /// Returns the stack files that a path can refer to. A file at exactly this path counts even if
-    /// it is broken.
+    /// Returns the stack files that the path `wanted` in a deploy command can refer to, from the working directories of
+    /// `source`. Each match has the values that the path's variables then have.
+    ///
+    /// The most certain explanations are tried first. A file at exactly this path counts even if it is broken.
     fn stack_files(&self, source: &ScriptPath, wanted: &str) -> Vec<PathMatch> {
+        // After `scp server/stack.yml server/up.sh host:/shop/`, the `stack.yml` in `up.sh` is the one sent with it.
         if let Some(path) = self.copied_with_script(source, wanted) {
             return vec![PathMatch { path, values: Vec::new() }];
         }
@@ -194,11 +201,13 @@ impl Resolver<'_, '_> {
             return Vec::new();
         }
 
+        // The script probably sends a file to this path, and mentions only one stack file of that name.
         if let Some(path) = self.sent_file(source, wanted) {
             return vec![PathMatch { path, values: Vec::new() }];
         }
 
         let mut found = self.find(source, wanted, SearchAmong::StackFiles);
+        // A single match may just have the same name, as a retired copy does.
         if let [only] = &found[..]
             && self.is_of_other_stack(source, wanted, &only.path)
         {
@@ -226,7 +235,10 @@ impl Resolver<'_, '_> {
     /// Returns the stack file that another script sends to a server together with the deploying script.
     ///
     /// After `scp server/stack.yml server/up.sh host:/shop/`, the `stack.yml` in `up.sh` is not the one at the root.
+    ///
+    /// Returns `None` unless several stack files match the path `wanted`, and exactly one of them is sent.
     fn copied_with_script(&self, source: &ScriptPath, wanted: &str) -> Option<String> {
+        // Only a path into a directory that the repository lacks is taken to be on a server.
         if self.world.has_folder(path::folder(&likely_path(source, wanted))) {
             return None;
         }
@@ -250,6 +262,7 @@ impl Resolver<'_, '_> {
             let sources = made.from.sources.iter().map(|it| likely_path(it, &it.path));
             senders.entry(&made.by).or_default().extend(sources);
         }
+        // Keep the other scripts and workflows that copy the deploying script.
         let senders: Vec<_> = senders
             .into_iter()
             .filter(|(sender, copied)| *sender != script && self.sends(sender, copied, script))
@@ -536,12 +549,13 @@ impl Resolver<'_, '_> {
             || shell_file::as_meant(&text).assignments.iter().any(assigns)
     }
 
-    /// Returns how sure it is that the command deploys the files of a reading, or `None` if it is no evidence for
-    /// them.
+    /// Returns how sure it is that the command deploys the files of `reading`, which is one possible interpretation of
+    /// its paths. From strong to weak, that is `Deployed`, `Described` (documented), `Resembles`, or `None` for no
+    /// evidence.
     ///
     /// The result is never stronger than the command's own evidence. For example, `-c stacks/$NAME.yml` in a script
-    /// counts for each match, but in a README it counts for none. A path in a temporary directory is weak evidence,
-    /// because it may belong to the checkout of another repository.
+    /// counts for each match, but in a README it counts for none. A path in a temporary directory (`is_elsewhere`) is
+    /// weak evidence, because it may belong to the checkout of another repository.
     fn evidence(&self, reading: &Reading) -> Option<DeployEvidence> {
         if reading.files.is_empty() {
             return None;
@@ -580,7 +594,10 @@ impl Resolver<'_, '_> {
         reading.files.iter().any(has_signs).then_some(DeployEvidence::Resembles)
     }
 
-    /// Turns a reading into a candidate for a stack.
+    /// Builds a candidate for a stack from `reading`, which is one possible interpretation of the command's file
+    /// arguments. It has the name, the files, the variables and the flags of that deploy.
+    ///
+    /// `steps` are the commands of unknown effect that may edit the files first.
     fn deployment(
         &self,
         reading: Reading,
@@ -592,6 +609,7 @@ impl Resolver<'_, '_> {
 
         let ExportedEnvironment { values, loaded, given, others, mut env_files, absent_env_files } =
             self.exported(&reading);
+        // `given` has the names of the variables that the deploy sets, and `others` says that there may be more.
         let given = DeployTimeVariables { names: given, others: others || reading.others };
         facts.method.variables = values;
         facts.method.loaded_env_files = loaded;
@@ -599,6 +617,7 @@ impl Resolver<'_, '_> {
         facts.method.lost_variables = self.lost_variables(&reading, &facts, &given);
 
         remove_repeated(&mut env_files);
+        // A pattern such as `config/$STAGE` can also match files that are not env files.
         env_files.retain(|it| self.is_env_file(it));
         let mut stack = StackDefinition {
             name: self.stack_name(&reading, evidence),

@@ -145,6 +145,8 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     // While one member of a cluster is down, the others answer. `cluster-restarts-together` checks that.
     for (database, outage) in databases.into_iter().filter(|(it, _)| !dependencies.is_member(it)) {
         let is_down_now = diff.running.services.get(database).is_some_and(RunningService::is_down);
+        // If the database is already down, skip the callers that are down too or that retry a failed version, since
+        // they have nothing to lose.
         let mut harmed = other_restarts
             .iter()
             .filter(|caller| {
@@ -158,6 +160,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
 
         let name = backticked_name(caller);
         let database = backticked(Namespace(diff.name).strip(database));
+        // A lasting outage need not hold up the whole release, so offer to deploy only the unaffected services.
         let partial_release =
             (outage == Outage::Lasting).then(|| PartialRelease::of(diff, stack, context));
         let message =
@@ -217,7 +220,10 @@ fn replaces_working_version(client: &RestartedService, diff: &Diff) -> bool {
     !is_down && client.change.retry().is_none()
 }
 
-/// Returns what a failed start leaves behind, unless the service recovers by itself.
+/// Returns the harm that remains if a restarted service exits because its database is down. The text completes the
+/// message "if it exits then, …".
+///
+/// Returns `None` if the service waits for the database, or if Swarm just restarts its task until the database is back.
 fn lasting_impact(
     restart: &RestartedService,
     outage: Outage,
@@ -229,6 +235,8 @@ fn lasting_impact(
         return None;
     }
 
+    // A failed task neither pauses nor rolls back the update with `failure_action: continue`, or with a
+    // `max_failure_ratio` of 1. An unknown value might be one of those.
     let ratio = update_config_of(service).and_then(|it| it.max_failure_ratio.as_ref());
     let ignores_failures = may_be_job(service)
         || service.failure_action().may_be(|it| it == "continue")

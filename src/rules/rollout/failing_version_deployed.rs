@@ -123,6 +123,10 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
 }
 
 /// Reports a deploy that resumes a failed update, and so replaces a working task with the version that has failed.
+///
+/// For example, the update to `app:2` paused after its first task crashed, and the other tasks still run `app:1`.
+/// `kind` says whether the next task is expected to fail too, or might work. The finding also offers a
+/// `PartialRelease`, a command that deploys only the other changed services.
 fn report_stopped_task(
     change: &Change,
     kind: RetryKind,
@@ -186,10 +190,13 @@ fn check_previous_spec(
         return;
     }
 
+    // `target` is the version that undoing the failed release would restore.
     let Ok(target) = UndoTarget::find(service, diff.running, deployment.cluster) else { return };
     // Nobody rolls a migration back, and whoever stops the service has seen that it fails.
     let needs_no_rollback = Lifetime::of_spec(&service.spec, []) == Lifetime::OneShot
         || known_replica_count(service_in_file) == Some(0);
+    // The version may not be to blame if the deploy supplies something that it lacks, or if a service that it calls is
+    // down.
     let prospect = RecoveryProspect::find(change, diff, context);
     let has_other_cause = prospect.as_ref().is_some_and(|it| it.is_likely_fix)
         || help_for_down_callee(change, diff, context).is_some();

@@ -102,9 +102,13 @@ struct Trouble {
     is_retried: bool,
 }
 
+/// Reports each service that is not expected to run after the deploy, although `docker stack deploy` succeeds.
+///
+/// Either its new tasks won't work, as with a version that has failed before, or the deploy keeps tasks that are
+/// failing now. `diff.running.is_whole` means that the comparison is with a real swarm, and not with earlier files.
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     for change in diff.changes() {
-        // An unknown value can be the repair.
+        // An unknown value, such as the tag in `app:${TAG}`, might repair the service.
         if change.outcome == Outcome::Unknown && !change.depends_on.is_empty() {
             continue;
         }
@@ -115,18 +119,21 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             continue;
         };
 
+        // The same version might work this time, for example if the deploy adds the database that it needs.
         let prospect = RecoveryProspect::find(change, diff, context);
         let is_likely_fixed = prospect.as_ref().is_some_and(|it| it.is_likely_fix);
 
-        // A version that returns stops a deploy job, and with it the release of all other services.
+        // A finding about a failed version can stop a CI job, and with it the release of all other services. Offer a
+        // command that deploys only those.
         let holds_up_others = diff.running.is_whole && change.retry().is_some() && !is_likely_fixed;
         let partial_release =
             holds_up_others.then(|| PartialRelease::of(diff, deployment.stack, context));
 
-        let is_old = !diff.running.is_whole && change.fields.is_empty();
+        // If the files of the service are unchanged, the problem is not new.
+        let predates_change = !diff.running.is_whole && change.fields.is_empty();
         let finding = context
             .draft()
-            .of_every_restart_if(is_old)
+            .of_every_restart_if(predates_change)
             .assuming_if(is_likely_fixed && is_retried, Assumption::Possible)
             .report(span, message);
         finding.notes.extend(prospect.filter(|_| is_retried).map(|it| it.note));
@@ -137,7 +144,10 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     }
 }
 
-/// Returns why the tasks that the deploy asks for are not expected to run.
+/// Returns why the tasks that the deploy asks for are not expected to run: no node matches the service, or its version
+/// has failed, was rolled back or was replaced by hand before. Returns `None` if none of that is known.
+///
+/// `is_retried` in the result says that the next task might work if its surroundings change.
 fn trouble_of_new_tasks(change: &Change, context: &RuleContext) -> Option<Trouble> {
     let name = backticked(&change.name);
     if change.service_notes.contains(&ServiceNote::NoNode) {
@@ -171,7 +181,8 @@ fn trouble_of_new_tasks(change: &Change, context: &RuleContext) -> Option<Troubl
     Some(Trouble { message, help, is_retried: true })
 }
 
-/// Describes the tasks that are missing now, and that the deploy does not bring back.
+/// Describes a service that lacks running tasks now, if the deploy does not bring them back, as when it sends the same
+/// crashing version again. Returns `None` if no task is missing because of an error.
 fn trouble_of_kept_tasks(change: &Change, diff: &Diff, context: &RuleContext) -> Option<Trouble> {
     // A task without an error is still starting.
     let (running, desired) = change.remarks.iter().find_map(|it| match it {
@@ -179,7 +190,9 @@ fn trouble_of_kept_tasks(change: &Change, diff: &Diff, context: &RuleContext) ->
         _ => None,
     })?;
     let service = diff.running.services.get(&change.name)?;
+    // The restart policy allows no further attempt, as with `condition: none`, so only a forced update helps.
     let is_given_up = service.shortfall(None).is_some_and(|it| it.is_given_up);
+    // A task in a crash loop can be up at this moment, although `running` does not count it.
     let is_up_for_now = service.tasks.as_ref().is_some_and(|tasks| {
         let (up, _) = tasks.up();
         up > running

@@ -156,7 +156,12 @@ struct Mentions<'a> {
 }
 
 impl<'a> Mentions<'a> {
-    /// Searches all settings for words that name a service: its key or host name, with or without the stack's prefix.
+    /// Finds which services are named in the variables and commands of a stack. The members of a cluster usually list
+    /// each other there, as in `PEERS=etcd1,etcd2`.
+    ///
+    /// A word names a service if it is its key in the file or its `hostname`, with or without the stack's prefix.
+    /// `named_by` maps each service to the others that it names. `lists` maps it to the numbers of the comma-separated
+    /// values that contain it.
     fn of(stack: &'a Stack) -> Self {
         let mut keys: FxHashMap<&str, &str> = FxHashMap::default();
         for service in &stack.services {
@@ -172,7 +177,7 @@ impl<'a> Mentions<'a> {
             .iter()
             .flat_map(|service| settings(service).map(move |text| (service, text)));
         let mut found = Self::default();
-        for (number, (service, text)) in texts.enumerate() {
+        for (text_index, (service, text)) in texts.enumerate() {
             // A value such as `PEERS=etcd1,etcd2` ties its services together, whichever service has it.
             let is_list = text.contains(',');
             for named in words(text).filter_map(key) {
@@ -180,7 +185,7 @@ impl<'a> Mentions<'a> {
                     found.named_by.entry(&service.name.value).or_default().insert(named);
                 }
                 if is_list {
-                    found.lists.entry(named).or_default().insert(number);
+                    found.lists.entry(named).or_default().insert(text_index);
                 }
             }
         }

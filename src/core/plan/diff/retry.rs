@@ -54,6 +54,9 @@ impl Change {
 /// For example, `app:2` crashed and was rolled back, but the stack file still names it. The next deploy looks
 /// like an ordinary update, and repeats the failure. A version that is untried gets a note only if it would
 /// stop the last working tasks after a failed release.
+///
+/// `pair` has the running service (`old`) and the spec that the deploy sends (`new`). `is_deployed` asks whether that
+/// spec has a given version, whatever the tag of its image is.
 pub(super) fn note(pair: &ServicePair, change: &Change) -> Option<ServiceNote> {
     if change.outcome != Outcome::Restart || tasks::wanted(pair.new) == Some(0) {
         return None;
@@ -126,13 +129,16 @@ fn retry_kind(
     versions: ServiceVersions,
     failure: &RunningTask,
 ) -> RetryKind {
+    // Whether the deploy sends the version that the running service already has in its spec.
     let is_current = is_deployed(pair, &pair.old.spec.task_template);
     if !is_current {
         return if was_rolled_back(pair) { RetryKind::RolledBack } else { RetryKind::Other };
     }
 
-    // A resumed update stops old tasks in any order, but a new tag starts a new update.
+    // A resumed update stops old tasks in any order. A new tag for the same image starts a new update instead, which
+    // keeps the old tasks if it uses `start-first` with a health check.
     let is_protected = waits_for_health(pair) && is_retagged(pair, &pair.old.spec.task_template);
+    // `RunsAgain` marks a job, which every deploy runs again.
     let stops_serving = versions.serving().next().is_some()
         && !is_protected
         && !change.remarks.contains(&Remark::RunsAgain);

@@ -107,8 +107,11 @@ pub(crate) fn ingress_ports(stack: &NeighborStack) -> BTreeSet<(u32, &'static st
 }
 
 impl StackTraits {
-    /// Collects the traits of a stack from its services, and from its path below `folder`. Each text becomes a number,
-    /// which is quicker to compare.
+    /// Collects the traits that show whether two stacks are variants of one, such as `shop/prod.yml` and
+    /// `shop/staging.yml`.
+    ///
+    /// `home` has the stack's name, files and deploy script. `folder` is the directory that all compared stacks share,
+    /// whose words would tell nothing. `numbers` replaces each text by a number, which is quicker to compare.
     pub(super) fn of(
         home: &Home,
         stack: &NeighborStack,

@@ -19,8 +19,11 @@ const NAMES: [&str; 24] = [
 const MAX_ARGUMENTS: usize = 64;
 
 impl ShellInterpreter<'_, '_> {
-    /// Interprets a builtin and returns the resulting states, or `None` if the command is not a
-    /// supported builtin.
+    /// Interprets a builtin such as `cd`, or a small program with a predictable output, such as `dirname` or `find`.
+    /// Scripts use these to locate their stack files, as in `cd "$(dirname "$0")"`.
+    ///
+    /// `words` are the expanded arguments. Returns a state for each possible path through the command, or `None` if the
+    /// caller must treat it like any other program.
     pub(super) fn builtin(
         &mut self,
         state: &ShellState,
@@ -32,18 +35,21 @@ impl ShellInterpreter<'_, '_> {
         }
 
         let mut state = state.clone();
-        let first = words.first().map_or("", String::as_str);
+        let first_argument = words.first().map_or("", String::as_str);
         match name {
             "cd" | "pushd" => self.enter(&mut state, operand(words, 0)),
             "set" => set(&mut state, words),
             "source" | "." => return Some(self.source(state, operand(words, 0))),
             "exit" => state.flow = ShellFlow::Ended,
             "return" => state.flow = ShellFlow::Returned,
+            // `break` counts as `continue`, so that the deploys for the remaining values of a loop are found too.
             "continue" | "break" => state.flow = ShellFlow::Next,
             "shift" => {
-                (0..first.parse().unwrap_or(1).min(MAX_ARGUMENTS)).for_each(|_| shift(&mut state));
+                (0..first_argument.parse().unwrap_or(1).min(MAX_ARGUMENTS))
+                    .for_each(|_| shift(&mut state));
             }
-            "unset" if first != "-f" => unset(&mut state, words),
+            // `unset -f` removes a function, not a variable.
+            "unset" if first_argument != "-f" => unset(&mut state, words),
             "xargs" => return self.xargs(&state, words),
             "find" => {
                 let found = self.searched(&state, words);
@@ -129,8 +135,11 @@ impl ShellInterpreter<'_, '_> {
         found
     }
 
-    /// Runs a command once for each item of `found`, replacing `mark` with the item, as
-    /// `find -exec` and `xargs -I` do.
+    /// Interprets the command `words` once for each item of `found`, and returns the states after the last one.
+    ///
+    /// This models `find -exec` and `xargs -I {}`, where `mark` is the `{}` that stands for the item. If no word has
+    /// the mark, the item is appended, as with a plain `xargs`. To bound the work, only 300 items and 8 states are
+    /// followed. Each state is one possible path through the script.
     pub(super) fn for_each(
         &mut self,
         state: &ShellState,
@@ -141,6 +150,7 @@ impl ShellInterpreter<'_, '_> {
         let mut states = vec![state.clone()];
         self.nesting += 1;
         for item in found.iter().take(300) {
+            // The command can be another `find -exec`. Give up on the script if it nests too deeply.
             if self.nesting >= NESTING {
                 self.facts.budget.exceed();
             }

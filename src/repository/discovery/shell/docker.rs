@@ -57,6 +57,9 @@ impl ShellInterpreter<'_, '_> {
 
     /// Interprets a subcommand such as `stack deploy`, and returns the state after it. For any other command, such as
     /// `docker build`, it records the logins, objects and images, and returns `None` so that the caller continues.
+    ///
+    /// `words` is the whole command, including wrappers such as `sudo`. `subcommand` finds a pair of words anywhere in
+    /// it, and `at` is the index of the first argument after them.
     fn run_subcommand(&mut self, state: &ShellState, words: &[String]) -> Option<ShellState> {
         if let Some(at) = subcommand(words, &["stack"], &["deploy", "up"]) {
             return Some(self.deploy(state, words, at));
@@ -67,6 +70,7 @@ impl ShellInterpreter<'_, '_> {
         if let Some(at) = subcommand(words, &["stack"], &["rm", "remove", "down"]) {
             return Some(self.stack_rm(state, words, at));
         }
+        // Later commands of the script go to the swarm of this context.
         if let Some(at) = subcommand(words, &["context"], &["use"]) {
             let mut state = state.clone();
             state.run_state.context = words.get(at).cloned();
@@ -160,7 +164,11 @@ impl ShellInterpreter<'_, '_> {
         }
     }
 
-    /// Interprets `docker stack deploy`, whose arguments start at the index `at`.
+    /// Records a `docker stack deploy` with its files, stack name, flags and target. A command without files is
+    /// ignored.
+    ///
+    /// `words` is the whole expanded command, including wrappers such as `sudo` or `ssh`, and the arguments of `deploy`
+    /// start at the index `at`. A word can have unknown parts, as `"$1"` does. The state is returned unchanged.
     fn deploy(&mut self, state: &ShellState, words: &[String], at: usize) -> ShellState {
         let (command_words, argument_words) = words.split_at(at);
         // A variable can hold an option by default, as `${FLAGS:---prune}` does.
@@ -169,6 +177,7 @@ impl ShellInterpreter<'_, '_> {
                 && placeholder::settled(word).is_some_and(|it| it.starts_with('-'))
         };
         let arguments = DeployArguments::read(argument_words.iter().map(String::as_str));
+        // The reason why Docker would refuse these arguments, such as an unknown option.
         let refusal =
             arguments.refusal(placeholder::is_known).filter(|_| runs_docker(command_words));
 
@@ -183,7 +192,8 @@ impl ShellInterpreter<'_, '_> {
         }
 
         let files = paths.iter().map(|it| self.deployed_file(state, it)).collect();
-        // Other words without an option can be variables that hold flags.
+        // Besides the stack name, the positional words can include variables that hold flags, such as `$FLAGS`. Prefer
+        // a known word, and otherwise take the last.
         let mut names = arguments.names().iter().copied().filter(|it| !is_default_option(it));
         let name = names.clone().find(|it| placeholder::is_known(it)).or(names.next_back());
         let mut method = DeployMethod {
@@ -194,7 +204,8 @@ impl ShellInterpreter<'_, '_> {
             ..DeployMethod::default()
         };
 
-        // An unknown word that is neither a file nor the name can contain any flag.
+        // An unknown word that is neither a file nor the name can contain any flag. Without one, the flags that are
+        // absent have Docker's defaults.
         let has_hidden_flags = count_unknown(argument_words.iter().map(String::as_str))
             > count_unknown(paths.iter().copied().chain(name));
         if !has_hidden_flags {
@@ -247,6 +258,7 @@ impl ShellInterpreter<'_, '_> {
         if self.facts.is_example || has_unknown_word || count == 0 {
             return Vec::new();
         }
+        // Charge the work limit for finding the line of the command, and for copying the variables.
         if !self.facts.budget.spend(self.at / 16 + 128 * count) {
             return Vec::new();
         }
@@ -280,15 +292,21 @@ impl ShellInterpreter<'_, '_> {
             .collect()
     }
 
-    /// Interprets a Compose command. `config` prints a stack, while `up`, `run` and `start` run one
-    /// without a swarm.
+    /// Interprets a Compose command, and returns the state after it.
+    ///
+    /// The output of `config` is recorded with its source files, so that a `docker stack deploy -c -` which reads it
+    /// leads to them. For `up`, `run` and `start`, the files are recorded as ones that run without a swarm.
+    ///
+    /// `words` are those after `compose`. `is_standalone` means `docker-compose`, as opposed to `docker compose`.
     fn compose(&mut self, state: &ShellState, words: &[String], is_standalone: bool) -> ShellState {
         let mut state = state.clone();
-        let Some(at) = words.iter().position(|it| COMPOSE_COMMANDS.contains(&it.as_str())) else {
+        let Some(command_index) =
+            words.iter().position(|it| COMPOSE_COMMANDS.contains(&it.as_str()))
+        else {
             return state;
         };
-        let global = &words[..at];
-        let command = words[at].as_str();
+        let global = &words[..command_index];
+        let command = words[command_index].as_str();
 
         let mut files = options(global, &["-f", "--file"]);
         if files.is_empty() {
@@ -297,9 +315,10 @@ impl ShellInterpreter<'_, '_> {
         let sources: Vec<ScriptPath> = files.iter().map(|it| state.source(it)).collect();
 
         if !matches!(command, "config" | "convert") {
+            // These commands take time, during which an earlier `docker stack rm` can finish.
             state.wait();
             match command {
-                "build" => self.record_compose_build(&state, &files, &words[at + 1..]),
+                "build" => self.record_compose_build(&state, &files, &words[command_index + 1..]),
                 "up" | "run" | "start" => self.facts.started.extend(sources),
                 _ => {}
             }
@@ -309,6 +328,7 @@ impl ShellInterpreter<'_, '_> {
         let mut printed = ProgramOutput { sources, ..ProgramOutput::default() };
         let mut pipeline = self.pipeline(&state, words, is_standalone);
         self.add_compose_env_files(&state, global, &mut printed, &mut pipeline);
+        // Compose replaces the variables, so the values that count are those that it sees here.
         if !words.iter().any(|it| it == "--no-interpolate") {
             printed.renderings.push(self.rendering(&state, Renderer::Compose));
         }
@@ -322,7 +342,11 @@ impl ShellInterpreter<'_, '_> {
         state
     }
 
-    /// Adds the env files that the `global` options of Compose name, or else the `.env` of its project directory.
+    /// Records the env files from which `docker compose config` takes variables: those of `--env-file`, or else the
+    /// `.env` of the project directory.
+    ///
+    /// `global` are the words between `compose` and `config`. A file that the repository has is added to `printed`,
+    /// which describes the command's output. One that it lacks is recorded in `pipeline`.
     fn add_compose_env_files(
         &self,
         state: &ShellState,
@@ -330,16 +354,16 @@ impl ShellInterpreter<'_, '_> {
         printed: &mut ProgramOutput,
         pipeline: &mut ComposePipeline,
     ) {
-        let mut wanted = options(global, &["--env-file"]);
-        let is_named = !wanted.is_empty();
+        let mut env_file_paths = options(global, &["--env-file"]);
+        let is_named = !env_file_paths.is_empty();
         pipeline.names_env_files = is_named;
         if !is_named {
             let directory = options(global, &["--project-directory"]).pop();
             let of_first_file = printed.sources.first().map_or("", |it| path::folder(&it.path));
-            wanted.push(path::join(directory.as_deref().unwrap_or(of_first_file), ".env"));
+            env_file_paths.push(path::join(directory.as_deref().unwrap_or(of_first_file), ".env"));
         }
 
-        for written in &wanted {
+        for written in &env_file_paths {
             // The search also matches files in other directories, but Compose reads the default `.env` from only
             // one.
             let is_exact =
@@ -357,7 +381,10 @@ impl ShellInterpreter<'_, '_> {
         }
     }
 
-    /// Returns the options of `docker compose config` that affect its output.
+    /// Returns the options of `docker compose config` that affect its output, so that we can later model what Docker
+    /// gets from it. For example, `-p shop` decides the names of volumes, and `--profile` selects services.
+    ///
+    /// `words` are those after `compose`. `is_standalone` means `docker-compose`, whose output format is unknown.
     fn pipeline(
         &self,
         state: &ShellState,
@@ -365,6 +392,7 @@ impl ShellInterpreter<'_, '_> {
         is_standalone: bool,
     ) -> ComposePipeline {
         let has = |option: &str| words.iter().any(|it| it.starts_with(option));
+        // `${NAME:-shop}` counts as `shop`. A value with any other unknown part becomes the empty string.
         let settled = |value: String| placeholder::settled(&value).unwrap_or_default().into_owned();
         let directory = options(words, &["--project-directory"]).pop().map(settled);
         let directory = directory.filter(|it| !it.is_empty()).and_then(|directory| {
@@ -372,7 +400,7 @@ impl ShellInterpreter<'_, '_> {
             candidates.find(|it| self.repository_files.has_folder(it))
         });
 
-        // The variable is exported with a value that is not known.
+        // If this variable is exported with an unknown value, it names the project, unless `-p` does.
         let variable = "COMPOSE_PROJECT_NAME";
         let is_hidden = state.given.contains(variable) && state.known_value(variable).is_none();
         let from_variable = is_hidden.then(|| state.value(variable));

@@ -83,6 +83,10 @@ fn matches_all(node: &Node, constraints: &[ParsedConstraint]) -> bool {
 }
 
 /// Reports the constraint that leaves a service without a node, with a fix if it looks like a typo.
+///
+/// For example, a service needs `node.labels.disk == sdd`, but the nodes have `disk=ssd`. `culprit` has that
+/// constraint, and its `unavailable` are the nodes that match all constraints but accept no tasks, such as drained
+/// ones.
 fn report(
     service: &Named<Service>,
     culprit: &Culprit,
@@ -118,6 +122,7 @@ fn report(
     } else {
         finding.help(help);
     }
+    // For an unavailable node, `advice` has already warned about the data.
     if culprit.unavailable.is_empty()
         && let Some(caveat) = stranded_data(service, culprit, deployment)
     {
@@ -167,7 +172,8 @@ fn message(culprit: &Culprit) -> String {
     }
 }
 
-/// Says what happens to the tasks, and what the nodes have instead.
+/// Adds the notes to a finding about a constraint that no ready node matches. They say what happens to the tasks, which
+/// matching nodes are down, drained or paused, and which values the nodes have instead.
 fn add_notes(finding: &mut Finding, service: &Service, culprit: &Culprit) {
     if may_be_global(service) {
         finding.note("A global service then has no tasks.");
@@ -191,6 +197,7 @@ fn add_notes(finding: &mut Finding, service: &Service, culprit: &Culprit) {
         }
     }
 
+    // The nodes' values only explain the problem if this constraint matches no node even without the others.
     if culprit.fails_alone {
         let key = backticked(&culprit.parsed.constraint.key_part.text);
         let all = || backticked_sorted_list(culprit.values.iter().map(String::as_str));
@@ -234,7 +241,10 @@ fn correction<'a>(
     }
 }
 
-/// Returns the help for a constraint that is not misspelled.
+/// Returns the help for a constraint that no ready node matches, and that is not misspelled.
+///
+/// If a matching node is down, drained or paused, the help is to bring it back. For `node.labels.NAME == VALUE`, it has
+/// the command that adds the label. Any other constraint gets general advice.
 fn advice(
     culprit: &Culprit,
     service: &Named<Service>,
@@ -289,8 +299,11 @@ fn activation(
         .command(&remedy.fix)
 }
 
-/// Returns the help that adds a `label`. It is the same for all services of the swarm that need the label, so that they
-/// share one block in a report.
+/// Returns the help that adds a `label`, given as a name and a value, to a node. It is the same for all services of the
+/// swarm that need the label, so that they share one block in a report.
+///
+/// The command names the nodes that the simulation has found, or else has the placeholder `NODE`. It also has the
+/// placeholder if one of the services has local data, since the wrong node would start it empty.
 fn labeling(
     label: &(String, String),
     culprit: &Culprit,

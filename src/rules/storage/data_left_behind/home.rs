@@ -57,8 +57,11 @@ impl<'a> DataHomes<'a> {
         is_placement_known.then_some(Self { running, new, service, deployment, storage, homes })
     }
 
-    /// Reports that the service can no longer run on a *home*, a node that has its data, and returns `true`. If it
-    /// can still use all of them, checks whether it has moved earlier, and returns `false`.
+    /// Reports that the service can no longer run on a *home*, a node that has its data, and returns `true`. For
+    /// example, its constraint changes from `node.hostname == w1` to `w2`, but its local volume stays on `w1`.
+    ///
+    /// If it can still use all homes, this checks whether it has moved earlier, and returns `false`, so that the caller
+    /// looks for other risks.
     pub(super) fn check(&self, change: &Change, context: &mut RuleContext) -> bool {
         let Some(home) = self.homes.iter().find(|it| self.is_closed(it)) else {
             self.check_past_move(context);
@@ -85,6 +88,7 @@ impl<'a> DataHomes<'a> {
             format!("copy the {kind} to the new node before the deploy")
         };
 
+        // If the service is unchanged, any restart would move it, so the finding does not count as new in this change.
         let needs_no_deploy = change.fields.is_empty() && self.running.spec.name == self.new.name;
         self.report(&self.running.spec, message, needs_no_deploy, context).help(help);
         true
