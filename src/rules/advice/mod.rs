@@ -191,6 +191,7 @@ impl SuggestedAction<'_> {
 
             Self::SwitchVolume => losses.push(ActionCost::FilesOfOldVolume),
             Self::ScaleDown(service) => losses.extend(service.data_of_replicas()),
+            // A global service has to change its mode to run one replica, which Swarm can't do in an update.
             Self::RunOne(service, stack) => {
                 losses.extend(may_be_global(service).then_some(ActionCost::Mode));
                 losses.extend(Workload::of(service, stack).data_of_replicas());
@@ -205,12 +206,14 @@ impl SuggestedAction<'_> {
             Self::EditFile(path, stack) => losses.extend(rename::of_edit(path, stack)),
             Self::EditContent(object) => losses.push(ActionCost::Name(*object)),
             Self::ChangeMode => losses.push(ActionCost::Mode),
+            // Here the mode changes the other way, to `global`.
             Self::RunEverywhere(service) => {
                 losses.extend((!may_be_global(service)).then_some(ActionCost::Mode));
             }
 
             Self::LeaveStack => losses.push(ActionCost::Orphan),
             Self::LeaveSwarm => losses.extend([ActionCost::PartsOfStack, ActionCost::Orphan]),
+            // A port in host mode is only open on the nodes with a task, so this includes running on all of them.
             Self::UseHostPorts(service) => {
                 losses.extend(needs::of_host_ports(service));
                 losses.extend(SuggestedAction::RunEverywhere(service).losses());

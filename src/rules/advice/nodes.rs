@@ -32,6 +32,7 @@ impl NodeChange<'_> {
         cluster: &Cluster,
         services: &[&ServiceSpec],
     ) -> Option<ActionCost> {
+        // Only nodes that accept tasks can be lost or kept as a place for a service.
         let ready = cluster.nodes.iter().zip(0..).filter(|(node, _)| node.is_ready());
         let (chosen, unchanged_nodes): (Vec<_>, Vec<_>) =
             ready.partition(|(_, index)| nodes.contains(index));

@@ -88,6 +88,7 @@ fn check_name(
     stack: &Stack,
     context: &mut RuleContext,
 ) {
+    // The deploy doesn't create an external object, so it sends no content for it.
     if is_true(&object.external) {
         return;
     }
@@ -102,6 +103,7 @@ fn check_name(
         Some(name) if is_stale(name, &object.name.value, hash) => {
             (name.place, format!("the name of {shown} contains the hash of its old content"))
         }
+        // Any other name is trusted to change with the content, for example through a variable.
         Some(_) => return,
     };
 

@@ -64,7 +64,8 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         let Some(mode) = &reference.mode else { continue };
         let written = context.text(mode.span());
 
-        // A number with a leading zero is decimal only if a deploy tool has rewritten the file.
+        // If `0440` was loaded as the decimal 440, a deploy tool has rewritten the file. Up to 7, both readings give
+        // the same number.
         if let Some(digits) = written.strip_prefix('0')
             && mode.value > 7
             && digits.parse() == Ok(mode.value)
@@ -78,6 +79,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
                 .fix(Patch::risky(patch, "add the prefix `0o`"));
         }
 
+        // A decimal mode can be intended, such as 288 for `0440`, so only the common octal ones in `MODES` count.
         if mode.place.is_interpolated() || !MODES.contains(&written) {
             continue;
         }

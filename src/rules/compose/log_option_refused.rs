@@ -358,6 +358,7 @@ fn expected_value(option: &str, value: &Text, driver: &Driver) -> Option<&'stati
     };
 
     let (is_valid, expected) = match option {
+        // `json-file` also rejects a size of 0, which has no digit from 1 to 9.
         "max-size" if driver.name == JSON_FILE.name && is_size(value) => {
             (value.contains(|it| matches!(it, '1'..='9')), "a size above 0, or remove the option")
         }

@@ -67,7 +67,8 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         let written = entry.key.tag(context.whole_text(entry.key.span));
         let Some(tag) = TAGS.iter().find(|it| written.starts_with(*it)) else { return };
 
-        // These are replaced without a tag, too.
+        // Docker replaces scalars and these three keys anyway, so `!override` changes nothing for them. `!reset` is
+        // reported for any key.
         let is_replaced = ["command", "entrypoint", "test"].contains(&&*entry.key.text)
             || !matches!(entry.node.value, Value::List(_) | Value::Map(_));
         if *tag == "!reset" || !is_replaced {

@@ -67,6 +67,7 @@ const CHANGES_SECRET: &str = "Removing the quotes changes the secret, so its oth
 /// Reports an item such as `- MODE="fast"`. YAML only removes quotes around a whole item, so these reach the
 /// container.
 fn check(stack: &Stack, context: &mut RuleContext) {
+    // For speed, search the raw text before walking the tree.
     if !texts::is_any(stack, context, may_have_some) {
         return;
     }
@@ -74,6 +75,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     texts::each(stack, &mut |path, item| {
         let KeyOrText::Text(text, node) = item else { return };
         let Some((name, unquoted)) = without_quotes(path, text) else { return };
+        // Quotes can be intended where a shell reads the value later, as in `JAVA_OPTS`.
         if !is_literal(path, name, stack) {
             return;
         }

@@ -50,6 +50,10 @@ pub(super) fn join(findings: Vec<TrackedFinding>) -> Vec<TrackedFinding> {
     joined
 }
 
+/// Merges `others`, which have the same cause as `first`, into it, so that one mistake gives one finding.
+///
+/// For example, several NFS volumes with `soft` get one message that names them all. `first` takes over the others'
+/// services, notes, subjects and fixes, and shows their locations until it has `MAX_LABELS` related ones.
 fn absorb(first: &mut TrackedFinding, others: Vec<TrackedFinding>) {
     let Some(cause) = first.cause.shared.take() else { return };
     let causes = [&cause].into_iter().chain(others.iter().flat_map(|it| &it.cause.shared));

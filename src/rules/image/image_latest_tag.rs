@@ -90,7 +90,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         return;
     }
 
-    // In `app:${TAG:-latest}`, the tag is only a fallback.
+    // In `app:${TAG:-latest}`, the tag is only a fallback. An image that the repository builds is exempt too, since its
+    // owner decides when `latest` moves.
     let deploy_can_set_tag =
         written.place.is_interpolated() && ends_with_default(context.text(written.span()), written);
     if deploy_can_set_tag || is_built(service, stack) {
@@ -118,7 +119,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         Some(_) => return,
     };
 
-    // The rule has the lower level, so that a level in the settings applies to all images.
+    // A new major version of a database can reject or convert its data. That case is raised here, and the rule itself
+    // has the lower level, so that a level in the settings applies to all images.
     if is_database_with_data(service) {
         finding.severity = Severity::Warning;
     }

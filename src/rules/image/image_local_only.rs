@@ -78,11 +78,13 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     if can_move == HoldsOnNodes::No {
         return;
     }
+    // The lookup has found the image in the registry. With `build`, that one isn't what is built here.
     if service.build.is_none() && stack.images.facts(service).is_some_and(ImageFacts::exists) {
         return;
     }
 
     let name = image_repository_name(&written.value);
+    // A variable before the tag, as in `${REGISTRY}app`, could add a registry, so only a literal name counts.
     let problem = if service.build.is_some() {
         "is built on this machine"
     } else if !is_official(name) && has_literal_name(context.text(written.span())) {

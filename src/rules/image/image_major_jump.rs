@@ -127,6 +127,7 @@ fn check_change(
     // current one.
     let writer = running.map(data_writer);
     let predecessors = match writer.as_deref() {
+        // This deploy keeps the image, so it causes no jump.
         Some(_) if image_change.is_none() => return,
         Some(writer) => vec![writer],
         // A new service may be a renamed one, and get the data of a service that the stack no longer has.
@@ -139,6 +140,7 @@ fn check_change(
     let keeps_unknown_mount = image_change.is_some()
         && has_unknown(&data.source)
         && !change.fields.iter().any(|it| it.path.contains(&path));
+    // A version that can't start with its mounts has written no data.
     let mut writers = predecessors
         .into_iter()
         .filter(|old| keeps_unknown_mount || gets_same_data(old, new))

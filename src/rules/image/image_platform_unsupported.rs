@@ -111,7 +111,8 @@ fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut Ru
         backticked_short_list(platforms.iter().map(String::as_str))
     );
 
-    // The next build can replace the image in the registry.
+    // The finding isn't certain if Swarm tries the unfit nodes, which may emulate the platform, or if the next build
+    // can replace the image in the registry.
     let may_run = !is_avoided || deployment.stack.images.is_built(service);
     let finding = context
         .draft()

@@ -81,7 +81,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             format!("{} is private, so nodes can pull it only with credentials", name()),
             lacks_flag,
         ),
-        // A name without a slash cannot be a private image. `image-local-only` reports such names.
+        // A name without a slash cannot be a private image. `image-local-only` reports such names. An image that the
+        // repository builds may just not be pushed yet.
         Some(Access::Denied) if written.value.contains('/') && !stack.images.is_built(service) => (
             format!(
                 "{} is private or does not exist, so nodes need credentials to pull it",
@@ -96,7 +97,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             let message = format!(
                 "the deploy logs in to {registry}, but the nodes will not get the credentials"
             );
-            // With a known tag, the lookup might have found the image to be public.
+            // The image may be public, which makes the finding info: either its lookup was skipped for an unknown
+            // variable, or its registry mostly has public images (`PUBLIC`).
             let was_skipped = stack.is_unknown(written.span()) && !deploy.images.is_empty();
             (message, !was_skipped && !PUBLIC.contains(&image.domain.as_str()))
         }

@@ -103,6 +103,7 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
 /// is reported.
 fn check_default_pool(deployment: &StackOnCluster, context: &mut RuleContext) {
     let cluster = deployment.cluster;
+    // The ranges below only hold for the default size of a subnet.
     if cluster.settings.subnet_size.as_ref().is_some_and(|it| it.value != 24) {
         return;
     }
@@ -113,6 +114,7 @@ fn check_default_pool(deployment: &StackOnCluster, context: &mut RuleContext) {
     let first = usize::from(ingress.is_some_and(|it| it.subnet.is_some()));
     let with_own_subnet =
         deployment.stack.networks.iter().filter(|it| !it.subnets.is_empty()).count();
+    // `first..=last` are the values of N in `10.0.N.0/24` that are expected to be assigned.
     let last = deployment.all.networks.len().saturating_sub(with_own_subnet);
 
     for index in first..=last.min(255) {

@@ -66,7 +66,8 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     let total = quorum.managers.len();
 
     for WeakSpot { domain, name, managers } in quorum.weak_spots() {
-        // It decides only because another manager is down, which has its own finding.
+        // With all managers up, the swarm would survive losing these. They are a weak spot only because another manager
+        // is down, which has its own finding.
         if managers.len() <= tolerated(total) {
             continue;
         }

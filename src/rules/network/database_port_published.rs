@@ -70,15 +70,20 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// Reports each published port on which a data store serves its data, such as `5432:5432` for `postgres`.
+///
+/// It is only info if the server has TLS options. If no command of the repository deploys the stack (`is_undeployed`),
+/// it is info except in the change that publishes the port.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for port in &service.ports {
         let Some(target) = &port.target else { continue };
         let product = match recognized_image(service) {
             Some(known) if known.program().serves_data_on(target.value) => Some(known.product),
+            // A known program, but not the port of its data.
             Some(_) => None,
             // For an unknown image, the port suggests the product.
             None => image::serving(target.value),
         };
+        // A proxy is meant to be published.
         let Some(product) = product.filter(|it| it.kind != Kind::Proxy) else { continue };
 
         // `${PORT}:5432` is published whatever `PORT` is. A finding at an unknown value would be discarded, so

@@ -68,6 +68,8 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         .iter()
         .filter(|it| it.source == CallSource::Config(ConfiguredProgram::Prometheus))
     {
+        // Only Docker's DNS lacks SRV records, so the name must be that of a known service, or start with `tasks.`. A
+        // guess is text that may not be an address at all.
         let asks_for_tasks =
             call.host.starts_with(TASKS) && call.resolution != HostResolution::Outside;
         let is_of_swarm = call.target().is_some() || asks_for_tasks;

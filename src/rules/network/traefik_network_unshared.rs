@@ -166,8 +166,8 @@ struct Fault {
 
 /// Returns the fault if `proxy` cannot connect to the service.
 ///
-/// If they share no network, it never can, and if the proxy is on all of the service's networks, it always can.
-/// Otherwise, that depends on the network that the service's label selects, or else the provider's default.
+/// Sharing no network is a fault, and there is none if the proxy may be on all of the service's networks. Otherwise, it
+/// depends on the network that the service's label selects, or else the provider's default.
 fn connection_fault(
     proxy: PeerService,
     provider: &TraefikNode,
@@ -185,6 +185,8 @@ fn connection_fault(
         let message =
             format!("Traefik cannot connect to {name}, because they do not share a network");
         let help = join_help(proxy, provider, service, labels, stack);
+        // They may still meet on the ingress or the host network, and the deploy may give a network another name
+        // through a variable.
         let is_certain = !may_meet(proxy.service(), service, stack) && has_fixed_networks(stack);
         Some(Fault { place: router, message, help, is_certain })
     } else if shared.len() == network_keys.len() {

@@ -201,11 +201,14 @@ fn check_socket_proxy(
         return;
     }
 
-    // With the virtual address, Traefik looks at no task.
+    // For a service that is reached at its virtual address, Traefik looks at no task, so it may work without `NODES`
+    // and `TASKS`.
     let needs_no_tasks = denied.iter().all(|it| matches!(*it, "NODES" | "TASKS"))
         && stack.services.iter().any(|service| {
             labels_of(service, stack).is_some_and(|it| it.virtual_address().is_some())
         });
+    // The finding is also uncertain if Traefik may have other options or files than we see, if the socket proxy is a
+    // private copy of the known image, or if the deploy may set all the denied variables differently.
     let is_doubtful = proxy.is_doubtful
         || proxy.is_open
         || needs_no_tasks

@@ -62,6 +62,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         return;
     };
     let Some(command) = HealthCommand::for_service(service, stack) else { return };
+    // A check with a fallback such as `|| true` can pass anyway, and a shell variable hides what it requests.
     if command.has_alternative() || command.line.contains('$') {
         return;
     }

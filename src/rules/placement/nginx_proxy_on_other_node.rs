@@ -77,6 +77,7 @@ fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut Ru
         return;
     };
 
+    // With a constraint that is unknown or invalid, the nodes of a service can't be determined.
     let has_unparsed = |it: &Named<Service>| parsed_constraints(it).len() < it.constraints().len();
     // With several proxies, it is unknown which one is meant to serve it.
     let [proxy] = PeerService::find(deployment.stack, ProxyKind::Nginx)[..] else { return };
@@ -87,11 +88,13 @@ fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut Ru
     }
 
     let nodes = nodes_matching_constraints(service, deployment.cluster);
+    // A service that runs nowhere is left to the rules about constraints.
     if nodes.is_empty() {
         return;
     }
 
-    // In other cases, Swarm chooses among the eligible nodes, so none is certain to get a task.
+    // A node is sure to get a task only if it is the only eligible one, or if the service is global. Otherwise, Swarm
+    // chooses.
     let uses_every_eligible_node = nodes.len() == 1
         || service.mode().may_be(|it| ServiceMode::parse(it) == Some(ServiceMode::Global));
     let surely_has_task =

@@ -90,6 +90,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         return;
     }
 
+    // The program doesn't work on a worker, so no client relies on its address there. `without_clients` leaves that
+    // caveat out.
     let to_manager = SuggestedAction::Move(Workload::of(service, stack).without_clients());
     let constraints = parsed_constraints(service);
     if let Some(constraint) = constraints.iter().find(|it| excludes_managers(it.constraint)) {
@@ -101,7 +103,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         return;
     }
 
-    // A label can also keep the service on managers.
+    // Any other constraint, such as a label, may keep the service on managers, so only one without any is reported.
     let has_worker = stack.context.nodes.have_worker();
     if has_worker == HoldsOnNodes::No || !service.constraints().is_empty() {
         return;

@@ -65,6 +65,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(image) = resolved_image_text(service) else { return };
     let line = commands(service);
+    // A command such as `echo` only mentions the program, and doesn't run it.
     let writes = |command: &&ProgramInvocation| {
         !command.takes_text()
             && command.words.iter().any(|word| writes_settings(&image.value, &word.text))

@@ -114,6 +114,7 @@ fn check(_: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         };
 
         let draft = context.draft().with_subject(FindingSubject::named(file));
+        // A command certainly reads such a file, so the deploy fails. The other losses keep the rule's level.
         if matches!(input, LostInput::RequiredFile(_)) {
             draft
                 .with_failure_scope(FailureScope::Deploy)

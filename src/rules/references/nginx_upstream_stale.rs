@@ -84,6 +84,7 @@ pub(crate) const RULE: Rule = Rule {
 /// `tasks.api` does. Unlike the virtual address of a service, those change when the tasks are replaced.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let mut reported = Vec::new();
+    // `stops_nginx` selects the hosts that nginx resolves at its start.
     for call in context.calls_of(service).iter().filter(|it| it.stops_nginx()) {
         let Some(target) = call.target().filter(|it| it.service != call.caller) else { continue };
         let resolves_to_tasks =
@@ -99,6 +100,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             backticked(&call.host)
         );
 
+        // A command that reloads nginx, for example in a loop, makes it resolve the name again.
         let reloads = command_line(service).any(|it| it.contains("reload"));
         context
             .draft()

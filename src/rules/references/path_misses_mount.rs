@@ -88,14 +88,17 @@ const MOST: usize = 100;
 /// `/srv/app` with the mount `/srv/app:/data`, or resembles the path of a mounted file.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let mounts = service.volumes.len() + service.configs.len();
+    // Each path is compared with each mount, so `MOST` limits both numbers.
     if mounts == 0 || mounts > MOST {
         return;
     }
 
-    // An env file often has the paths of the node too, for the stack file. `HOST_DIR` means one.
+    // Skip the variables that may hold a path of the node on purpose: those with a name such as `HOST_DIR`, and those
+    // of an env file, which often also supplies paths to the stack file.
     let variables =
         service.environment.iter().filter(|it| it.env_file.is_none() && !it.name.contains("HOST"));
     let texts = known_items(variables.flat_map(|it| &it.value).chain(command_line(service)));
+    // A value with a variable can be another path in the real deploy.
     let texts = texts.filter(|it| !it.place.is_interpolated());
     let named_paths = texts.flat_map(|text| paths(text).map(move |it| (text, it)));
 

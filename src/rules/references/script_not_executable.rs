@@ -66,11 +66,14 @@ const EXECUTE: u32 = 0o111;
 
 /// Reports a config or a secret that has to be executable, because the service runs it or the image expects that at
 /// its path. The default mode, `0444`, is not.
+///
+/// The finding is less certain if the file is only an argument of an unknown entrypoint, which probably executes it.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let started = started(service);
     let configs = service.configs.iter().map(|it| (it, config_path(it)));
     let secrets = service.secrets.iter().map(|it| (it, secret_path(it)));
     for (reference, target) in configs.chain(secrets) {
+        // Any execute bit, or an unknown mode, may be enough. A reference with an unknown variable has no known path.
         let may_run = FieldValue::of(&reference.mode).may_be(|it| it & EXECUTE != 0);
         if may_run || reference.place.is_unset() {
             continue;

@@ -202,6 +202,8 @@ const MAX_PATHS: usize = 100;
 
 /// Reports a path such as `/run/secrets/db_password` in the entrypoint, the command or the health check, if the
 /// service has no such file.
+///
+/// The finding is never certain, because we don't see the files of the image. At most `MAX_PATHS` paths are checked.
 fn check_commands(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let test = service.healthcheck.iter().flat_map(|it| &it.test);
     let words = || command_line(service).chain(test.clone());
@@ -219,6 +221,7 @@ fn check_commands(service: &Named<Service>, stack: &Stack, context: &mut RuleCon
     for (word, path) in paths.take(MAX_PATHS) {
         let may_be_there =
             may_exist(service, path) || mounted.iter().any(|it| path_contains(path, it));
+        // `is_optional` skips a file that the script tests for, creates, or can do without.
         if may_be_there || !reported.insert(path) || is_optional(path, &script) {
             continue;
         }

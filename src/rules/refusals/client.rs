@@ -310,7 +310,8 @@ fn missing_external(reporter: &mut ProblemReporter, object: Object, name: &str, 
 /// The fix removes the second entry only if it is identical to the first. Only the user can choose between different
 /// values.
 fn duplicate_key(key: &str, first: Span, again: Span, context: &RuleContext) -> FindingWording {
-    // Duplicates leave the rest of the tree intact, but a syntax error does not.
+    // Duplicates leave the rest of the tree intact, but a syntax error does not. With `a: 1`, `a: 2` and `a: 1`,
+    // removing the last would change which value comes last, so a repeat in between prevents the fix too.
     let is_parsed = context.stack().is_some_and(|stack| !stack.is_broken());
     let original = if is_parsed && !has_repeat_between(first, again, context) {
         context.readonly_entry_at(first)

@@ -103,6 +103,7 @@ pub(super) fn content(
     // Without a path, the finding points at the name of the object, and Docker reads the working directory.
     let site = context.readonly_entry_at(span);
     let definition = site.as_ref().filter(|site| site.key().is_some_and(|key| key.span == span));
+    // Another mistake, such as the key `content`, explains the missing `file`, and has its own finding.
     if definition.is_some_and(|it| !only_lacks_file(it.node())) {
         return None;
     }
@@ -126,6 +127,7 @@ pub(super) fn content(
     } else {
         ""
     };
+    // A file that Git ignores may exist on the machine that deploys, so that is only a warning.
     Some(words(message, format!("{help}{caution}")).mild(is_ignored))
 }
 
@@ -150,6 +152,8 @@ pub(super) fn undeclared(
     let section = format!("{}s", object.word());
     let is_shared = object == Object::Network && is_shared_network(name, context);
     let meant = nearest_object(name, declared_names).filter(|_| !is_shared);
+    // `db_password` and `mq_password` are spelled alike, but suggesting one for the other would hand the service the
+    // wrong secret.
     let meant = meant.filter(|it| object != Object::Secret || is_same_secret(name, it));
     let fix = if context.text(span).contains('$') {
         // The name comes from a variable, which can have another value in the next deploy.

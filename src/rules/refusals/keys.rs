@@ -109,6 +109,8 @@ pub(super) fn no_image(problem: &Problem, context: &RuleContext) -> Option<Findi
         return None;
     }
 
+    // The only file has several services and none with an image, so it looks like an override file. The finding is
+    // about the whole file, so its subject names no service.
     if is_part(context.tops().map(|it| it.node())) {
         let words = words(
             "no service has an `image`, so another file has to complete this one",

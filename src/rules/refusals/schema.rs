@@ -171,6 +171,7 @@ fn wrong_type(
         reporter.emit_with(&table::INVALID_DURATION, |context| durations::duration(span, context));
     } else if types::is_long_depends_on(violation) {
         reporter.emit_with(&table::DEPENDS_ON_LONG_FORM, |context| {
+            // A list can only give the order, so there is no fix if the mapping says more, such as `required: false`.
             let patch = context
                 .editable_entry_at(span)
                 .filter(is_only_order)

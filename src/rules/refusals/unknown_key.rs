@@ -30,7 +30,8 @@ pub(super) fn describe(
     let message = format!("unknown key {}{}", backticked(key), location(violation));
 
     if let Some(meant) = nearest(key, record) {
-        // The version of another format, such as `apiVersion`, is no version of a stack file.
+        // Stack files have the version 3.x. A key such as `apiVersion: v1` belongs to another format, so the fix only
+        // renames a key to `version` if its value has a 3.
         let site = context
             .editable_entry_at(span)
             .filter(|it| meant != "version" || it.as_written().contains('3'));

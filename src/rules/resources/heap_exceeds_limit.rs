@@ -72,8 +72,11 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Compares the memory limit with each heap size in the variables and the command, such as `-Xmx2g` or
 /// `GOMEMLIMIT`.
+///
+/// Variables from an `env_file` aren't checked.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let FieldValue::Known(limit) = service.memory_limit() else { return };
+    // A limit of 0 means that there is none.
     if limit.value <= 0 {
         return;
     }
@@ -81,6 +84,8 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let variables = service.environment.iter().filter(|it| it.env_file.is_none());
     for variable in variables {
         let FieldValue::Known(value) = FieldValue::of(&variable.value) else { continue };
+        // `GOMEMLIMIT` is just a size, in bytes if it has no unit. Other variables, such as `JAVA_OPTS`, can hold
+        // options.
         let heap = if variable.name.value == "GOMEMLIMIT" {
             size(&value.value, 1)
         } else {

@@ -146,7 +146,8 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     for (database, outage) in databases.into_iter().filter(|(it, _)| !dependencies.is_member(it)) {
         let is_down_now = diff.running.services.get(database).is_some_and(RunningService::is_down);
         // If the database is already down, skip the callers that are down too or that retry a failed version, since
-        // they have nothing to lose.
+        // they have nothing to lose. Such a database can also have callers whose connection to it only the running
+        // swarm shows, because it is in another stack.
         let mut harmed = other_restarts
             .iter()
             .filter(|caller| {

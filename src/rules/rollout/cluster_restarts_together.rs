@@ -84,6 +84,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         let down: Vec<_> =
             members.iter().filter(|it| outages.contains(it.name.value.as_str())).collect();
         let keeps_majority = down.len() * 2 < members.len();
+        // If only one member goes down, deploying them one by one wouldn't help.
         if down.len() < 2 || keeps_majority {
             continue;
         }

@@ -114,7 +114,8 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             continue;
         };
 
-        // Scaling down removes the slots without a running task first.
+        // Scaling down removes the slots without a running task first, so the pending task may be gone after the
+        // deploy. `up` counts the slots with a running task, and `slots` those in which Swarm wants one.
         let (up, slots) = tasks.up();
         let may_remove_slot =
             known_replica_count(service).is_none_or(|wanted| wanted <= up && wanted < slots);

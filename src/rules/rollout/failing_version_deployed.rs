@@ -209,6 +209,7 @@ fn check_previous_spec(
         "{} is failing, and this deploy will overwrite the previous version, which a rollback would restore",
         backticked(&change.name)
     );
+    // The rule's error is for stopping a task that works. Losing the way back is only a warning.
     let finding = context.draft().downgrade_to(Severity::Warning).report(span, message);
     finding.service.clone_from(&change.key);
     finding.notes.extend(prospect.map(|it| it.note));

@@ -63,6 +63,8 @@ const MAX_WAIT: i64 = 120 * 1_000_000_000;
 
 /// Reports a health check whose first run is so late, as with `interval: 20m`, that a new task waits long for
 /// traffic.
+///
+/// A wait of up to 2 minutes (`MAX_WAIT`) is accepted. Jobs are skipped, since they aren't meant to serve traffic.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(check) = stack.images.health_check(service) else { return };
     if may_be_job(service) {

@@ -153,6 +153,7 @@ fn check_ipv6(
     context: &mut RuleContext,
 ) {
     let requests_host = |host: &str| health_calls(service, context).any(|it| it.host == host);
+    // A check that also runs `curl`, or also requests `127.0.0.1`, can pass that way.
     let has_alternative = command.runs("curl") || requests_host("127.0.0.1");
     if !command.runs("wget") || has_alternative || !requests_host("localhost") {
         return;
@@ -165,6 +166,7 @@ fn check_ipv6(
         return;
     };
     let is_alpine = image::tag(image_name).is_some_and(|it| it.contains("alpine"));
+    // Only some runtimes (`Ipv4Runtime`) are known to take `0.0.0.0` for IPv4 alone, so skip other known programs.
     let is_other_program =
         || image::recognize_image(image_name).is_some_and(|it| !it.program().is(Role::Ipv4Runtime));
     if !is_alpine || is_other_program() {

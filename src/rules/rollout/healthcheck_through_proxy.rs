@@ -75,6 +75,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         return;
     }
 
+    // These names need not lead to the proxy: `.localhost` means loopback, and `extra_hosts` overrides DNS.
     let is_local = |host: &str| {
         host.ends_with(".localhost")
             || service.extra_hosts.iter().any(|it| it.value.split([':', '=']).next() == Some(host))

@@ -65,6 +65,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(command) = HealthCommand::for_service(service, stack) else { return };
     let Some(program) = command.program() else { return };
+    // The check may have a fallback such as `|| wget …`, or the service may install or mount the program.
     let may_pass = command.has_fallback() || may_add(service, program);
     if may_pass || service.healthcheck.iter().any(may_be_disabled) {
         return;
@@ -92,7 +93,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         backticked(image)
     );
     let finding = if command.is_inherited() && is_built {
-        // The Dockerfile proves it, whatever the image is called.
+        // The Dockerfile proves it, so keep the finding even if the image's name has an unknown variable, as in
+        // `app:${TAG}`.
         context.report_known_part(service_report_location(service), message)
     } else {
         context.report(command.place_of(program), message)

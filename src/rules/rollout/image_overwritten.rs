@@ -80,6 +80,9 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports a deploy that replaces an image which someone has set by hand, or that restarts a service and drops
 /// the digest from its image.
+///
+/// The second case is skipped if the registry lacks the new image (`is_missing_release`), because `image-not-found`
+/// reports that. An ignore comment has to name the running image to accept a finding.
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let facts = context.change_facts();
     for change in diff.changes() {

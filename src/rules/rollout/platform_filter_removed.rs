@@ -104,10 +104,12 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         let Some(image) = &service.image else { continue };
         let Some(old) = diff.running.services.get(&new.name).map(|it| &it.spec) else { continue };
         let Some(placement) = &old.task_template.placement else { continue };
-        // The filter says nothing about another image.
+        // The running service must have a filter, and keep its image. The filter says nothing about the platforms of
+        // another one.
         if placement.platforms.is_empty() || old.labels.get(IMAGE_LABEL) != Some(&image.value) {
             continue;
         }
+        // An unknown constraint may keep the tasks off those nodes.
         if has_unknown_constraint(service) {
             continue;
         }

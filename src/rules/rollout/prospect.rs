@@ -32,6 +32,9 @@ impl RecoveryProspect {
     ///
     /// Its database may be back, the deploy may send credentials for its image, or the deploy may create or change
     /// a service that it needs.
+    ///
+    /// `is_likely_fix` says that the deploy or the swarm now supplies something that the service is known to lack, and
+    /// is `false` for a mere possibility. Returns `None` if no failure is recorded, or if nothing gives hope.
     pub(super) fn find(change: &Change, diff: &Diff, context: &RuleContext) -> Option<Self> {
         let stack = context.stack()?;
         let running = diff.running.services.get(&change.name)?;
@@ -44,6 +47,7 @@ impl RecoveryProspect {
             );
             return Some(Self { is_likely_fix: true, note });
         }
+        // No change to another service helps a task whose image can't be pulled.
         if last_failure.lacks_image() {
             let sends_credentials = stack.images.deploy.with_registry_auth == Some(true);
             return sends_credentials.then(|| Self {
@@ -58,6 +62,8 @@ impl RecoveryProspect {
         let others =
             diff.changes().filter(|it| it.object == Object::Service && it.name != change.name);
         let changed = others.filter(|it| it.outcome == Outcome::Create || changes_tasks(it));
+        // A migration or a new data store may be needed although no call shows it (`may_be_needed`). A likely fix needs
+        // a known call, to a service that is new, is down, or gets other networks or aliases.
         let prospects = changed.filter_map(|other| {
             let is_called = called.contains(&other.name);
             let verb = if other.outcome == Outcome::Create { "creates" } else { "changes" };

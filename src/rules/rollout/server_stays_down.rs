@@ -91,11 +91,13 @@ fn check_program(service: &Named<Service>, stack: &Stack, context: &mut RuleCont
         && !service.disables_healthcheck().may_be(|it| *it);
     let trigger =
         if has_active_check { "after it fails its health check" } else { "if it exits with 0" };
+    // For some images, the table of programs says that they exit with 0. For the others, the note has an "if".
     let note = if stops_cleanly(service) {
         "Its process exits with 0 when it is stopped, which does not count as a failure."
     } else {
         "Swarm stops an unhealthy task. If it then exits with 0, `on-failure` will not restart it."
     };
+    // A `restart` such as `on-failure` would contradict the `condition: any` that the help asks for.
     let restart_conflicts =
         service.restart.iter().any(|it| !matches!(it.as_str(), "always" | "unless-stopped"));
     let restart = if restart_conflicts { ", and remove `restart`" } else { "" };
@@ -115,7 +117,7 @@ fn check_program(service: &Named<Service>, stack: &Stack, context: &mut RuleCont
 /// Reports a server that is down in the running swarm because its task exited with 0, if this deploy won't replace that
 /// task. With `condition: on-failure`, Swarm takes such an exit for success.
 fn check_tasks(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
-    // The outcomes up to `InPlace` touch no task.
+    // The outcomes up to `InPlace` replace no task. A service with 0 tasks is meant to be down.
     let is_kept = |it: &&Change| it.outcome <= Outcome::InPlace && it.tasks != Some(0);
     for change in diff.changes().filter(is_kept) {
         let Some(running) = diff.running.services.get(&change.name) else { continue };

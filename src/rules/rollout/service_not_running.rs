@@ -129,8 +129,10 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         let partial_release =
             holds_up_others.then(|| PartialRelease::of(diff, deployment.stack, context));
 
-        // If the files of the service are unchanged, the problem is not new.
+        // In a comparison of two versions of the files, a service that is the same in both had the problem before.
+        // `of_every_restart_if` then keeps the finding from counting as new.
         let predates_change = !diff.running.is_whole && change.fields.is_empty();
+        // A prospect only matters if Swarm starts another task (`is_retried`).
         let finding = context
             .draft()
             .of_every_restart_if(predates_change)

@@ -86,6 +86,9 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports `start-first` for a database that needs its files to itself, since the old and the new task overlap. For
 /// other images, a mounted `SQLite` file suggests the same.
+///
+/// The finding is certain only for the database's own image. One that is built on it can be a tool that just reads the
+/// files.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(order) = start_first_setting(service) else { return };
     let database = known_or_base(service, stack).filter(|it| it.product.single_writer);

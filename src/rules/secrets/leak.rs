@@ -49,6 +49,8 @@ pub(super) fn report<'f>(
     };
     let help = with_rotation(help, exposure, stack);
 
+    // A certain credential keeps the rule's level. A likely harmless value, such as a placeholder in a config, is info,
+    // and so is a default that the deploy may replace. Anything else is at most a warning.
     let draft = if is_certain(exposure) {
         context.draft()
     } else if is_harmless(exposure) {
@@ -192,6 +194,7 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, source: &str) ->
     let general = || format!("{GENERAL}\n{}", out_of_git(exposure));
     let Some(name) = exposure.leak.name.as_ref() else { return general() };
 
+    // The variable already takes a path, but was given the secret itself.
     if name.ends_with("_FILE") {
         let value = backticked_snippet(&secret_reference(image, name, "NAME"));
         return format!("{CREATE_SECRET}\nset {} to {value}; it takes a file", backticked(name));
@@ -221,6 +224,8 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, source: &str) ->
         None => general(),
     };
 
+    // Two more things can need changing: other services that get this line, as through an anchor, and a health check or
+    // a command that reads the variable (`reader`).
     let shared = if is_shared(exposure, stack) {
         "\nif you use a Docker secret, give it to each service that shares this line"
     } else {

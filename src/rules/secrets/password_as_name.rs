@@ -59,10 +59,13 @@ const PASSWORDS: &[&str] = &["PASS", "PASSWD", "PASSWORD"];
 
 /// Reports a variable for the name of a user or a database that gets a password, as in `DB_USER: ${DB_PASSWORD}` or
 /// `DB_USER_FILE: /run/secrets/db_password`.
+///
+/// Variables from an `env_file` aren't checked.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for variable in service.environment.iter().filter(|it| it.env_file.is_none()) {
         let name = variable.name.value.as_str();
         let without_file_suffix = name.strip_suffix("_FILE").unwrap_or(name);
+        // A variable with `PASS` in its own name is meant to get a password, whatever it ends with.
         let holds_name = NAMES.iter().any(|it| without_file_suffix.ends_with(it))
             && !without_file_suffix.contains("PASS");
         if !holds_name {
@@ -70,6 +73,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         }
         let Some(value) = &variable.value else { continue };
 
+        // `origin` is the name of the interpolated variable or, for a `_FILE` variable, of the secret.
         let origin = if without_file_suffix == name {
             only_variable(context.text(value.span()), name)
         } else {

@@ -179,8 +179,11 @@ fn is_inner(address: &str) -> bool {
 }
 
 /// Reports the options that open a page or an API without a login, such as `--api.insecure` of Traefik.
+///
+/// It is only info if outsiders can't reach the page, and an error if the dashboard's port is published.
 fn check_options(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for (option, written) in &effective_startup_options(service, stack) {
+        // An option without a value is switched on.
         let (name, value) = option.split_once('=').unwrap_or((option, "true"));
         if value != "true" {
             continue;
@@ -301,7 +304,8 @@ fn check_published_page(service: &Named<Service>, _: &Stack, context: &mut RuleC
         return;
     }
 
-    // Metrics are published so that a program outside the swarm can read them.
+    // Metrics are published so that a program outside the swarm can read them, which is only info. With `reads_node`
+    // off, `is_node_agent` goes by the image alone, and leaves out collectors that merely mount files of the node.
     let reads_node = false;
     let is_metrics = is_node_agent(&image.value, reads_node) || has_role(image, Role::Metrics);
     let help = SuggestedAction::ClosePort(port, context)

@@ -90,6 +90,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let change = context.change_facts();
     for routes in unexplained(&change.routes, |it| it != RouteEvent::Goes) {
+        // With `middlewares=${AUTH}`, the protection only seems to be gone because the value is unknown.
         if routes.iter().all(|it| it.rests_on_unknown(diff.name, deployment.stack)) {
             continue;
         }
@@ -97,6 +98,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         let first = routes[0];
         let Some(span) = first.span(diff, deployment.stack) else { continue };
 
+        // The routes of a group share one finding. An ignore comment has to name each loss to accept it.
         let draft = context
             .draft()
             .with_subject(FindingSubject::named(&first.name))
@@ -118,6 +120,9 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
 }
 
 /// Says which protections the `routes` lose.
+///
+/// There is at least one route. The first decides whether the loss is certain ("will" or "might"), and whether it comes
+/// from a new, unprotected address of the service, instead of a change to an existing route.
 fn message(routes: &[&RouteChange]) -> String {
     let first = routes[0];
     let names: IndexSet<&str> = routes.iter().map(|it| it.name.as_str()).collect();

@@ -89,6 +89,7 @@ pub(crate) fn labels_to_deploy(
         _ => return None,
     };
 
+    // Each value is copied as it is written, which only works for one that fits on a line.
     let can_move = moving.iter().all(YamlCursor::is_single) && !labels.as_written().contains('#');
     if !can_move || moving.len() > MOST_LABELS {
         return None;

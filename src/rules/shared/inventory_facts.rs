@@ -57,7 +57,8 @@ pub(crate) fn more_managers(count: usize, deployment: &StackOnCluster) -> String
 
     let running = cluster.services.iter().flatten().map(|it| &it.spec);
     let services: Vec<_> = deployment.all.services.values().chain(running).collect();
-    // Only the running swarm shows the services of the other stacks.
+    // Only the running swarm shows the services of the other stacks. Without it, a promotion might stop tasks that we
+    // don't see, so the help stays general.
     let knows_all = cluster.running.as_ref().is_some_and(|it| it.is_whole);
 
     let promotion = workers.windows(count).take(MAX_CHOICES).find_map(|nodes| {

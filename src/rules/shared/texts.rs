@@ -99,6 +99,9 @@ pub(crate) fn word(word: &Text, context: &RuleContext) -> ValueLocation {
 }
 
 /// Calls `each` for every key and string below `node`, with the path to it. Skips what comes from an alias.
+///
+/// An anchor is thus visited once, where it is written. `path` has the keys above the item, with `[]` for an item of a
+/// list. Nesting below `DEPTH` levels is skipped, which bounds the recursion.
 fn walk<'a>(
     node: &'a Node,
     path: &mut Vec<&'a str>,

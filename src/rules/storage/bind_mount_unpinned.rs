@@ -96,10 +96,12 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         return;
     }
 
+    // Start with sources such as `${DATA}/shop`, which are directories on the node whatever the variable is.
     let mut host_directories: Vec<(&Text, &str)> =
         service.volumes.iter().filter_map(|it| in_variable(it, stack, context)).collect();
     for source in service.volumes.iter().filter_map(|it| host_path(it, stack)) {
         let written = context.text(source.span()).trim_start_matches(['"', '\'']);
+        // Every node has the `SYSTEM` paths, such as `/proc`, and those under `shared-paths` in the inventory.
         let is_system =
             SYSTEM.iter().any(|it| path_contains(it, &source.value)) || source.value == "/";
         let is_shared = stack.context.shared_paths.contains_path(&source.value);

@@ -68,7 +68,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         return;
     };
 
-    // The image starts its server if there is no command, or only options.
+    // The image starts its server if there is no command, if that starts with an option, or if it names the server.
     let first_word = service.command.iter().flatten().next().map(|it| it.value.as_str());
     let is_server = first_word
         .is_none_or(|word| word.starts_with('-') || [server.as_str(), "mysqld"].contains(&word));
@@ -76,6 +76,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         return;
     }
 
+    // Old images of PostgreSQL start without a password.
     let may_predate_requirement =
         known.product.speaks == "PostgreSQL" && may_predate_password(service, image);
     let has_password =

@@ -86,6 +86,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let known = recognized_image(service)
         .filter(|it| !matches!(it.product.kind, Kind::Cache | Kind::Proxy));
     let data = known.and_then(|it| data_mount(service, &it));
+    // `assumption` is set for an external volume, whose driver is unknown. Several replicas only count if each slot has
+    // its own volume.
     let Some((volume, assumption)) = volume_left_behind(service, data, stack) else { return };
 
     let message = format!(

@@ -60,6 +60,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         let Some(map) = file.document.root.as_map() else { continue };
         let rank = |key: &str| ORDER.iter().position(|it| *it == key);
         let keys = map.entries.iter().filter_map(|it| Some((rank(&it.key.text)?, &it.key)));
+        // The rank and the name of the key so far that belongs last.
         let mut highest: Option<(usize, &str)> = None;
 
         for (rank, key) in keys {
@@ -71,6 +72,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
                     backticked(&key.text),
                     backticked(before)
                 );
+                // The help leaves out the first of `ORDER`, the optional `version`.
                 context
                     .report(key.span, message)
                     .help(format!("use this order: {}", ORDER[1..].join(", ")));

@@ -89,7 +89,8 @@ fn check_env_files(service: &Service, context: &mut RuleContext) {
     for variable in service.environment.iter().filter(|it| it.env_file.is_some()) {
         let name = variable.name.value.as_str();
         let Some(value) = &variable.value else { continue };
-        // A bare `NAME` takes its value from the deploy's shell instead of the file.
+        // A bare `NAME` takes its value from the deploy's shell instead of the file. In a variable such as `JAVA_OPTS`
+        // (`is_for_shell`), a shell or the JVM probably parses the value later.
         if variable.from_shell || is_for_shell(name) || FieldValue::of(value).is_unknown() {
             continue;
         }

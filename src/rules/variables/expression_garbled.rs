@@ -58,6 +58,7 @@ pub(crate) const RULE: Rule = Rule {
 /// Reports an invalid expression that Docker accepts, because a later variable in the same value makes it discard
 /// the error. `${SITE:+https://${SITE:-example.org}}` then becomes `{SITE:+https://example.org}`.
 fn check(stack: &Stack, context: &mut RuleContext) {
+    // For speed, skip stacks whose files can't contain a `$`.
     if !texts::hold(stack, b'$', context) {
         return;
     }
@@ -66,10 +67,12 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         let KeyOrText::Text(text, node) = item else { return };
         // Give every variable a value, so that only errors of syntax remain.
         let substitution = substitute(text, &|_| Some("VALUE".to_owned()));
+        // Docker rejects this value, which `invalid-interpolation` reports.
         if substitution.result.is_err() {
             return;
         }
 
+        // `lost` has the errors that Docker discards.
         let garbled = substitution.lost.iter().find(|error| {
             matches!(error.kind, ErrorKind::Format { .. })
                 && text[error.range.start..].starts_with("${")

@@ -108,6 +108,7 @@ fn unset_uses<'a>(
         uses.entry(&variable.name).or_default().push(variable);
     }
 
+    // The rule's `allow` option lists variables that may stay unset.
     uses.retain(|name, _| !context.allows(name));
     uses
 }

@@ -80,6 +80,7 @@ fn check_variable(
     let name = backticked(&variable.written);
     let finding = context
         .report(span, format!("Docker does not replace the variable in the default of {name}"));
+    // Docker ends the expression at the first `}`, so the outer one is left over as text.
     if variable.argument.contains("${") {
         finding.note(format!(
             "If {name} is set, Docker adds a stray `}}` to its value, so fixing this changes \

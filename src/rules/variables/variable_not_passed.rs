@@ -190,6 +190,8 @@ fn skipping_commands<'a>(
     for lost in stack.tool.lost_variables.iter().filter(|it| !reported.contains(it.name.as_str())) {
         let VariableLoss::NotLoaded { is_certain } = lost.cause else { continue };
         let mut uses = stack.variables.iter();
+        // `is_certain` means that the env file is in the repository and sets the variable. Otherwise, a use with a
+        // default may be meant to rely on that default, and doesn't count.
         let first = uses.find(|it| it.name == lost.name && (is_certain || !it.has_default));
         by_command.entry((&lost.path, lost.line)).or_default().extend(first);
     }

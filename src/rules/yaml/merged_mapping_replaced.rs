@@ -144,6 +144,8 @@ fn child(node: &Node, span: Span) -> Option<&Node> {
 ///
 /// YAML only merges the top level. If `base` has `environment: {A: 1}` and `map` has `environment: {B: 2}`, then `A` is
 /// lost.
+///
+/// Only the first `MOST_KEYS` keys of each nested mapping are compared, which bounds the work.
 fn report_replaced_mappings(map: &Map, base: &Map, context: &mut RuleContext) {
     for base_entry in &base.entries {
         // A key with `via` comes from a merge itself, instead of being written in `map`.

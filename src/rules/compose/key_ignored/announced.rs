@@ -22,6 +22,7 @@ const TMPFS_SIZE_SINCE: u8 = 6;
 /// It is only info if nothing is lost, for example because the value is the default, or because a mount or a port
 /// already does the job of the key.
 pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
+    // `restart` has its own rule, `restart-key`.
     let key = match &problem.fact {
         StackProblemDetails::UnsupportedKey { key } if key != "restart" => key,
         StackProblemDetails::DeprecatedKey { key, .. } => key,
@@ -38,6 +39,7 @@ pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
     let has_only_security_options = |test: fn(&str) -> bool| {
         key == "security_opt" && value.is_some_and(|it| all_options(it, test))
     };
+    // An option such as `seccomp:unconfined` only turns a protection off, so ignoring it exposes nothing.
     let is_minor = is_harmless || is_replaced || has_only_security_options(is_unconfined);
     // If the repository already deploys the stack (`is_established`), it evidently runs without these options. The
     // finding is then only info, except in the change that adds them.

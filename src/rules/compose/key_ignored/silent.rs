@@ -41,6 +41,7 @@ pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
             Patch::risky(site.remove(), format!("remove {}", backticked(key)))
                 .map(Fix::without_effect)
         }
+        // Swarm does support a mount of type `tmpfs` under `volumes`, so this key can be converted instead.
         Some(site) if key == "tmpfs" && !is_minor => {
             Patch::risky(tmpfs::replace_tmpfs(&site), "move the `tmpfs` mounts to `volumes`")
         }

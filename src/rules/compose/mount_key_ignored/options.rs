@@ -15,6 +15,7 @@ pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
     let StackProblemDetails::IgnoredOption { option } = &problem.fact else { return };
 
     let help = match option.as_str() {
+        // In `./data:/data:/backup`, a second path is where Docker expects the options.
         path if path.starts_with('/') => {
             "remove the second path in the container; Docker uses only the first one".into()
         }
@@ -29,6 +30,7 @@ pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
 
     let meant = closest_spelling(option, KNOWN.iter().copied());
     let patch = meant.and_then(|it| context.corrected(problem.span, option, it));
+    // Most nodes don't need these: `cached` and its relatives are for macOS, and `z` and `Z` for SELinux.
     let is_harmless = WITHOUT_HARM.contains(&option.as_str());
     let finding = context
         .draft()

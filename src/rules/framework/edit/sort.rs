@@ -16,11 +16,13 @@ struct Block<'a> {
 }
 
 impl YamlCursor<'_> {
-    /// Sorts the entries of this mapping by key. Comments move with their entries. Returns `None`
-    /// if the mapping may contain anchors or aliases, since an alias must come after its anchor.
+    /// Sorts the entries of this mapping by key. Comments move with their entries. Returns `None` if the mapping may
+    /// contain anchors or aliases, since an alias must come after its anchor, or if its entries can't be moved as whole
+    /// lines.
     pub fn sort_entries(&self) -> Option<Patch> {
         let node = self.node();
         let entries = own_entries(node);
+        // The counts differ if some entries come from a merge with `<<`.
         let is_plain = node.place.via.is_none() && entries.len() == node.as_map()?.entries.len();
         if !is_plain || self.is_flow(node) || self.bytes(node.span()).contains(['&', '*']) {
             return None;
@@ -33,6 +35,8 @@ impl YamlCursor<'_> {
             .windows(2)
             .map(|pair| &self.text[pair[0].lines.end..pair[1].lines.start])
             .collect();
+        // A comment in a gap belongs to no entry, and a last line without a line break would run into the entry that is
+        // sorted after it.
         let has_text_in_gap = gaps.iter().any(|it| !it.trim().is_empty());
         if has_text_in_gap || !self.text[whole.clone()].ends_with('\n') {
             return None;

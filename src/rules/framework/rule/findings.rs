@@ -75,6 +75,10 @@ impl<'a> RuleContext<'a> {
     }
 
     /// Starts a run of `rule`, whose findings are added to `out`.
+    ///
+    /// `out` can already have the findings of other rules. `before` marks where those of this rule start, since the
+    /// limit on findings is for each rule. The caller adds the stack files, the service and the simulation if the check
+    /// has them.
     pub(crate) fn new(
         rule: &Rule,
         sources: &'a Sources,
@@ -242,6 +246,7 @@ impl<'a> RuleContext<'a> {
         }
 
         let Self { rule, severity, .. } = *self;
+        // A draft can only lower the rule's level.
         let severity = overrides.level.map_or(severity, |it| it.min(severity));
         let diagnostic = Diagnostic::new(rule, severity, at.span, message.shortened());
         let mut finding = Finding::new(diagnostic);
@@ -272,7 +277,7 @@ impl<'a> RuleContext<'a> {
             finding.related(via, "used here");
         }
 
-        // `quote_docker` does nothing while this is set.
+        // `quote_docker` does nothing while `discarded` is set. Clear it, so that a quote goes to this finding.
         self.discarded = None;
         let index = self.out.listed.len();
         self.out.listed.push(finding);

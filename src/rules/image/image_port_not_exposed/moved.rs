@@ -43,6 +43,7 @@ pub(super) fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut Rule
         let Some((old, new)) = old.zip(deployment.spec(service)) else { continue };
         let old_ports = own_ports(&old.spec);
         let new_ports = own_ports(new);
+        // Only a move counts, so there must be a new port. With several, the message names the first.
         let Some(added_port) = new_ports.difference(&old_ports).next() else { continue };
 
         let routed = routed_ports(service, deployment.stack)
@@ -54,6 +55,7 @@ pub(super) fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut Rule
 
         for (usage_clause, place, port) in routed.chain(published) {
             let is_given_up = old_ports.contains(&port) && !new_ports.contains(&port);
+            // If the command or a variable may still name the old port, the program may listen on both.
             if !is_given_up || may_name_port(service, port) {
                 continue;
             }
@@ -64,6 +66,7 @@ pub(super) fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut Rule
             );
             let finding = context.report(place, message);
             finding.service = Some(service.name.value.clone());
+            // The rule's usual level is info, but here the service's own settings show its ports.
             finding.help(format!("use port {added_port} here too")).at_least(Severity::Warning);
         }
     }

@@ -61,6 +61,7 @@ pub(super) fn check_own(service: &Named<Service>, stack: &Stack, context: &mut R
 /// of `http` and `https`.
 pub(super) fn check_calls(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for call in context.calls_of(service).iter().filter(|it| it.is_connection()) {
+        // Only a name that leads to exactly one service of this stack tells which program answers.
         let target = call.target().filter(|it| it.others.is_empty() && !it.is_in_other_stack);
         let Some(server) = target.and_then(|it| stack.service(&it.service.service)) else {
             continue;
@@ -92,7 +93,7 @@ pub(super) fn check_calls(service: &Named<Service>, stack: &Stack, context: &mut
         finding
             .related(server.name.span(), "the other service")
             .help(with_file_edit_caveat(call, stack, help));
-        // The deploy can replace the default of a variable.
+        // An address with a variable stays info, because the deploy can give it another value.
         if !call.place.is_interpolated() {
             finding.at_least(Severity::Warning);
         }
@@ -106,6 +107,7 @@ pub(super) fn check_calls(service: &Named<Service>, stack: &Stack, context: &mut
 pub(super) fn check_dashboard(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(proxy) = proxy_of(service, stack).filter(|it| !it.is_open) else { return };
     let points = proxy.entry_points();
+    // An entry point on 8080, or one whose address is unknown, may answer there after all.
     let uses_only_other_ports = points
         .iter()
         .all(|point| point.address.is_some_and(|address| u32::from(address.port) != DASHBOARD));
@@ -124,6 +126,7 @@ pub(super) fn check_dashboard(service: &Named<Service>, stack: &Stack, context: 
 
     let mut targets = known_items(service.ports.iter().flat_map(|it| &it.target));
     let Some(target) = targets.find(|it| it.value == DASHBOARD) else { return };
+    // Only with `api` is there a dashboard that the published port can be meant for.
     if proxy.options.has("api") {
         let message = format!("Traefik does not serve its dashboard on port {DASHBOARD}");
         context

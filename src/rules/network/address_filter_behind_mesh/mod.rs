@@ -124,6 +124,8 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         if reported.iter().any(|it| std::ptr::eq(*it, service)) {
             continue;
         }
+        // The filter can work if the proxy's files make it take the client's address from a header or the PROXY
+        // protocol. That is only checked for a proxy of this stack, whose files are at hand.
         if matches!(proxy, PeerService::Neighbor(_)) || !filters::has_real_addresses(service, stack)
         {
             reported.push(service);

@@ -18,6 +18,7 @@ use crate::rules::shared::fixes::labels_to_deploy;
 /// if a proxy runs on the same node.
 pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(first) = service.labels.iter().find(|it| is_label(&it.name.value)) else { return };
+    // With Caddy labels in both places, the service already has some where every proxy reads them.
     let mut deploy_labels = service.deploy.iter().flat_map(|it| &it.labels);
     if deploy_labels.any(|it| is_label(&it.name.value) || could_start_with(&it.name, "caddy")) {
         return;
@@ -29,7 +30,8 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
     }
 
     let patch = labels_to_deploy(context, service, is_label);
-    // The same constraints can mean the same node.
+    // The same constraints can mean the same node, so the finding is then only info. That also applies if no proxy is
+    // in sight, since it is unknown where it runs.
     let may_share_node = |proxy: &Service| {
         !constraints(proxy).is_empty() && constraints(proxy) == constraints(service)
     };

@@ -18,12 +18,17 @@ use crate::rules::shared::fixes::labels_to_deploy;
 
 /// Reports Traefik labels under `labels`, which go on the containers. The Swarm provider only reads those of the
 /// service, from `deploy.labels`.
+///
+/// If it is unknown which provider Traefik uses, the message is conditional, and only a service without Traefik labels
+/// in `deploy.labels` is reported.
 pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(first) = service.labels.iter().find(|it| is_label(&it.name)) else { return };
     let table = traefik_routing_table(stack);
     let labels = TraefikLabels::read(&service.labels, ReleaseRange::default());
     let service_labels =
         table.views.iter().find_map(|it| it.entry(&service.name)).map(|it| &*it.labels);
+    // Nothing is lost if these labels turn Traefik off, if `deploy.labels` may be enough, or if some Traefik may read
+    // the labels of containers.
     if may_be_unneeded(&labels, service_labels) || may_read_containers(stack) {
         return;
     }
@@ -52,6 +57,7 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
             .note("Requests to this service will get `404 page not found`.")
             .help(format!("move the Traefik labels to `deploy.labels`{port_help}"))
             .fix(Patch::risky(patch, "move the labels to `deploy.labels`"));
+        // It is an error if Traefik would certainly route to the service with the labels in the right place.
         if is_outage(service, &labels, stack) {
             finding.at_least(Severity::Error);
         }

@@ -179,12 +179,14 @@ fn feature_uses<'a>(
     context: &RuleContext,
 ) -> Vec<(ValueLocation, Nodes<'a>)> {
     let StackOnCluster { stack, cluster, .. } = deployment;
+    // Skip the services that have no tasks, or whose nodes depend on an unknown value.
     let services = stack
         .services
         .iter()
         .filter(|it| has_known_placement(it, stack) && known_replica_count(it) != Some(0));
 
     match feature {
+        // Every node takes part in the mesh, and the bug needs more than one.
         AffectedFeature::RoutingMesh => match first_balanced_port(services, stack) {
             Some(port) if ready.len() > 1 => vec![(published_port_location(port), ready.clone())],
             _ => Vec::new(),
@@ -208,6 +210,7 @@ fn feature_uses<'a>(
                 services.flat_map(|it| context.calls_of(it).iter().map(move |call| (it, call)));
             calls.filter_map(|(caller, call)| through_own_node(caller, call, deployment)).collect()
         }
+        // These bugs concern traffic between nodes, so the network has to span at least two.
         AffectedFeature::Encryption
         | AffectedFeature::MixedEncryption
         | AffectedFeature::Overlay => members_by_network(services)
@@ -328,7 +331,8 @@ fn on_network<'a>(
     };
 
     let is_external = declared.is_some_and(|it| is_true(&it.external));
-    // A single task has nobody to send encrypted traffic to.
+    // A single task has nobody to send encrypted traffic to, but other stacks may be on an external network. The
+    // remaining feature, `Overlay`, needs two services.
     let is_used = match feature {
         AffectedFeature::Encryption | AffectedFeature::MixedEncryption => {
             let may_have_several_tasks =
@@ -337,6 +341,7 @@ fn on_network<'a>(
         }
         _ => members.len() > 1,
     };
+    // A network of a stack without a `driver` is an overlay network.
     if !is_used || !matches!(driver, "" | "overlay") {
         return None;
     }

@@ -32,6 +32,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
         None => insert_first_item(kind, first.span(), context),
     };
 
+    // This is only a warning, because the tasks still run without their check.
     context
         .draft()
         .downgrade_to(Severity::Warning)

@@ -133,6 +133,7 @@ fn check_script(kind: &Text, script: &Text, arguments: &[Text], context: &mut Ru
 /// among the `arguments`. `kind` is the item `CMD`.
 fn check_program(kind: &Text, program: &Text, arguments: &[Text], context: &mut RuleContext) {
     if program.value.trim().contains(' ') {
+        // After `CMD-SHELL`, the shell only runs the first item, so the fix would lose any others.
         let patch = if arguments.is_empty() {
             context.editable_entry_at(kind.span()).and_then(|it| it.replace("CMD-SHELL"))
         } else {
@@ -150,6 +151,7 @@ fn check_program(kind: &Text, program: &Text, arguments: &[Text], context: &mut 
     }
 
     let Some((word, sign)) = shell::sign(program, arguments) else { return };
+    // The fix writes a string, which runs in `/bin/sh`, and that may lack `/dev/tcp`.
     let needs_bash = arguments.iter().any(|it| it.value.contains(shell::SOCKETS));
     let fix = if needs_bash { None } else { shell::as_text(kind, program, arguments, context) };
     let program = backticked(&program.value);

@@ -108,7 +108,8 @@ pub(crate) fn report(diff: &Diff, stack: &Stack, context: &mut RuleContext) {
         return;
     }
 
-    // A name has worked if a running service or another stack has it.
+    // A name has worked if a running service or another stack has it. `strangers` are in stacks that aren't known to
+    // share the swarm, or are copies. One with the name of a service here may be a copy of it, and so is no evidence.
     let neighbors = stack.neighborhood();
     let old_labels_by_service = running_labels(diff);
     let mut working_names: BTreeSet<_> =
@@ -122,7 +123,8 @@ pub(crate) fn report(diff: &Diff, stack: &Stack, context: &mut RuleContext) {
         return;
     }
 
-    // The names in other stacks are candidates for what was meant.
+    // The names in other stacks are candidates for what was meant. `MAX_SEARCHED` bounds the number of spellings that
+    // are compared.
     let others = neighbors.all();
     working_names.extend(
         others
@@ -192,6 +194,7 @@ fn fault_if_suspect(
     let first_use = uses.first()?;
     let text = name.text.as_str();
     let at = &first_use.node.value_at;
+    // Skip a label that already has a fault for a wrong reference, unless that one is merely possible.
     let is_reported = faults(stack).iter().any(|fault| {
         fault.at.place.span == at.place.span
             && fault.certainty > FaultCertainty::Possible
@@ -213,7 +216,7 @@ fn fault_if_suspect(
     };
 
     let is_intended = match meant {
-        // A change to a customary name is a repair.
+        // A change to a customary name, such as `websecure`, is a repair, unless the similar one is customary too.
         Some(meant) => CUSTOMARY.contains(&text) && !CUSTOMARY.contains(&meant),
         // A name that resembles none is suspect only if it replaces another, and in just one place.
         None => {

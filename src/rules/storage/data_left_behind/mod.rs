@@ -105,6 +105,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         let Some(key) = &change.key else { continue };
         let Some(new) = diff.specs.services.get(key) else { continue };
         let Some(service) = deployment.stack.service(key) else { continue };
+        // Docker rejects this change, so the service stays as it is.
         if change.outcome == Outcome::Fails {
             continue;
         }

@@ -52,7 +52,8 @@ pub(super) fn check(
         None => !has_unknown_mount,
     });
 
-    // The old spec lacks a mount whose source was not known.
+    // A spec omits a mount whose source is unknown. If either version has one, the data directory can look unmounted
+    // although it isn't, so don't compare the directories.
     let is_old_incomplete = change.fields.iter().any(|field| {
         let old = field.old.as_ref().and_then(|it| it.as_str());
         field.path.contains(".Mounts[") && old.is_some_and(|it| it.contains("${"))
@@ -61,7 +62,7 @@ pub(super) fn check(
         losses.extend(moved_directory(old, new));
     }
 
-    // The same key and image in another stack only suggest a move.
+    // If `old` is in another stack, it is only a guess that this service succeeds it, so the message has an "if".
     let subject = if old.labels.get(NAMESPACE_LABEL) == new.labels.get(NAMESPACE_LABEL) {
         backticked(&service.name.value)
     } else {
@@ -78,6 +79,7 @@ pub(super) fn check(
             _ => (format!("{subject} will start without its data{}", loss.reason), loss.help),
         };
 
+        // Undoing the last deploy is only info. After further deploys, the current storage may have a lot of data.
         let undoes_last_deploy =
             reverted == Some(RevertedMove::Latest) && loss.destination.is_some();
         let finding = context
@@ -225,6 +227,7 @@ fn lost_mount<'a>(before: &Mount, after: Option<&'a Mount>) -> Loss<'a> {
 fn moved_directory<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Option<Loss<'a>> {
     let old_directory = DataDirectory::of(old)?;
     let new_directory = DataDirectory::of(new)?;
+    // Other rules report what a new version or another program does to the data.
     if is_other_version(old, new) {
         return None;
     }

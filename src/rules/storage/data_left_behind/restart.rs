@@ -49,7 +49,8 @@ pub(super) fn of_listed_tasks(
 }
 
 /// Reports a deploy that replaces the tasks of a replicated service with a local volume, if a new task can start on
-/// another node. The volume of that name is empty there. `old` is the spec that runs now.
+/// another node. The volume of that name is empty there. `old` is the spec that runs now. It has another name than the
+/// new one if the service is renamed, or takes over the volume of another service.
 fn check(
     old: &ServiceSpec,
     service: &Named<Service>,
@@ -57,6 +58,7 @@ fn check(
     context: &mut RuleContext,
 ) {
     let Some(new) = deployment.spec(service) else { return };
+    // The tasks of a global service don't move. With 0 replicas before or after, no task is replaced.
     let has_tasks =
         |spec: &ServiceSpec| matches!(&spec.mode, Mode::Replicated(it) if it.replicas != Some(0));
     if !has_tasks(old) || !has_tasks(new) {
@@ -73,8 +75,9 @@ fn check(
     }
 
     let written_mount = service.volumes.iter().find(|it| text(it.target.as_ref()) == volume.target);
-    // If two versions of the files have the same placement, every restart has this risk, so the change doesn't add
-    // it.
+    // Without `is_whole`, the comparison is with earlier files, not with a running swarm. If those have the same
+    // service with the same placement, every restart already had this risk, so `of_every_restart_if` keeps the finding
+    // from counting as new.
     let could_already_move = deployment.diff.is_some_and(|it| !it.running.is_whole)
         && old.name == new.name
         && old.task_template.placement == new.task_template.placement;

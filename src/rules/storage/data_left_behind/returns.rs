@@ -28,6 +28,8 @@ pub(super) fn to_earlier_node(
     let Some(volume) = local_volumes(old).next() else { return false };
     let Some(new) = deployment.spec(service) else { return false };
 
+    // Both are ids of nodes. Taking the first allowed one is enough, because `is_return` requires that it is the only
+    // one, and that the service has left it before.
     let Some(target) = allowed_nodes(new, cluster).pop_first() else { return false };
     let Some(current) = running.versions().last_nodes().pop_first() else { return false };
     // The outcomes from `Unknown` on include all that may replace tasks.

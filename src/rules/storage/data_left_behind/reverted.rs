@@ -22,12 +22,16 @@ impl RevertedMove {
     ///
     /// `is_destination` tells whether a version keeps its data where the deploy will (`db`), and `is_origin`
     /// whether it keeps it where the current version does (`db2`).
+    ///
+    /// `NeverUsed` means that no task has served with the current storage. `Latest` means that the last deploy made the
+    /// move that is undone, and `Older` that only an earlier task shows the destination.
     pub(super) fn find(
         service: &RunningService,
         is_origin: impl Fn(&ServiceSpec) -> bool,
         is_destination: impl Fn(&ServiceSpec) -> bool,
     ) -> Option<Self> {
         let versions = service.versions();
+        // The specs of the tasks that have served, oldest first.
         let served: Vec<ServiceSpec> =
             versions.served().map(|it| service.made_from(versions.version_of(it))).collect();
 

@@ -27,12 +27,14 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
             backticked(&format!("{name}:")),
             backticked(name)
         );
+        // A Windows node may accept the path, so only on Linux do the tasks surely fail.
         let stops = if is_on_linux { FailureScope::Tasks } else { FailureScope::Nothing };
         let finding = context.draft().with_failure_scope(stops).report(mount.place, message);
         if is_on_linux {
             finding.note("A Linux node will reject each task, because that path is not absolute.");
         }
 
+        // A declaration shows that the volume was meant, which makes this an error.
         if let Some(volume) = declared {
             finding
                 .related(volume.name.span(), "this volume is not mounted")

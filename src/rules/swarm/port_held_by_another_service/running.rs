@@ -32,7 +32,7 @@ pub(super) fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut Rule
         let port = change.fields.iter().find(|it| it.path.contains("Ports[") && it.new.is_some());
         let Some(span) = port.and_then(|it| it.span).or(change.span) else { continue };
 
-        // Docker may update the other service first.
+        // `may_fail` means that the failure isn't certain, as when Docker may update the other service first.
         let finding = context
             .draft()
             .with_failure_scope(FailureScope::Deploy)

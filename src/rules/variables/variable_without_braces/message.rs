@@ -42,6 +42,7 @@ fn check_variable(
     let patch = Patch::part(place, &range, &without_dashes);
     let span = context.part(text, &variable.range, place);
     let name = backticked(&variable.written);
+    // A long word might be the end of a password, which masking wouldn't recognize, so it isn't quoted.
     let value = if variable.argument.is_empty() {
         "an empty value".to_owned()
     } else if variable.argument.split_whitespace().any(|word| word.len() > LONGEST_QUOTED_WORD) {
