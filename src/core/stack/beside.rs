@@ -283,8 +283,8 @@ pub fn dotenv_path(stack: &Stack) -> Option<PathBuf> {
     stack.variables.iter().any(|it| !it.is_set).then(|| Path::new(&stack.working_dir).join(".env"))
 }
 
-/// Reads the stack's `.env` and config files, skipping any that are missing or too large, and
-/// checks which secret files Git tracks.
+/// Reads the stack's `.env` and config files, skipping any that are missing or too large, and checks which secret files
+/// Git tracks.
 ///
 /// Rules can't read files, so this collects what they need. For example, the names in `.env` show that an unset
 /// variable is in a file that `docker stack deploy` ignores. External configs and secrets are skipped.
@@ -303,6 +303,7 @@ pub fn read(stack: &Stack, disk: &dyn Files) -> Beside {
     let configs = stack.configs.iter().filter(|it| !is_true(&it.external));
     for file in configs.filter_map(|config| config.file.as_ref()) {
         let Some(bytes) = content(Path::new(&file.value)) else { continue };
+        // The first `DIGITS` hex digits are enough to tell the versions of a file apart.
         let hash = HASHES.of(&bytes, || sha256(&bytes).chars().take(DIGITS).collect());
         found.hashes.insert(file.value.clone(), hash);
         if memchr::memmem::find(&bytes, b"\r\n").is_some() {
@@ -317,6 +318,8 @@ pub fn read(stack: &Stack, disk: &dyn Files) -> Beside {
     for secret in secrets {
         let Some(file) = secret.file.as_ref().filter(|it| !it.value.is_empty()) else { continue };
         let path = Path::new(&file.value);
+        // A committed file gives nothing away if it is encrypted, empty, or only a setting such as a user name. One
+        // that can't be read gets no such exemption.
         let is_harmless = |bytes: Vec<u8>| secret_file::is_harmless(&secret.name, &bytes, stack);
         if disk.is_tracked(path) && !content(path).is_some_and(is_harmless) {
             found.tracked.insert(file.value.clone());

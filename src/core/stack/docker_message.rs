@@ -106,6 +106,7 @@ impl Problem {
                 Error { kind: ErrorKind::Required { name, message }, range: 0..0 }.message(field)
             }
             StackProblemDetails::Cast { reason, .. } => Cast::message(field, &reason.to_string()),
+            // In this step, Docker converts services that are already decoded, so the decoder's prefix is absent.
             StackProblemDetails::Value { reason, .. } if refusal.step == Step::Services => {
                 reason.to_string()
             }

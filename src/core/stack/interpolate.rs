@@ -85,6 +85,7 @@ impl Interpolation<'_> {
             // type in Go.
             Value::Map(map) if map.entries.iter().all(|it| it.key.is_text) => {
                 let entry = |Entry { key, node }: &'n Entry| {
+                    // Keys are not interpolated, but a mark can change one, which this records.
                     self.key(key);
                     path.push(&key.text);
                     let node = self.node(node, path);

@@ -65,6 +65,8 @@ pub fn public_names(
     let files = stack.secrets.iter().chain(&stack.configs);
     let files = files.map(|it| (&it.name, it.value.name.as_ref()));
 
+    // `naming` has the variables that sound like secrets but only name an object, as in `name: ${DB_SECRET}`. Their
+    // values are no credentials.
     let has_secret = |name: &Text| {
         let mut secrets = environment.credentials().iter();
         secrets.any(|it| name.value.contains(it.as_str()) && !naming.values.contains(it))

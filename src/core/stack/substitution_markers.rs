@@ -100,7 +100,8 @@ fn name_objects(objects: &mut Map, text: &str, marks: &[String]) {
 /// whose content is lost that way are listed in [`Document::guessed`].
 fn parse_masked(source: SourceId, text: &str, marks: &[String]) -> Document {
     let mut ranges = find(text, marks);
-    // A mark such as `replicas: 1` is YAML as it stands.
+    // A mark such as `replicas: 1` is YAML as it stands, so it is not masked. One with delimiters, such as `{{ a }}`,
+    // is masked even if it contains a colon.
     ranges.retain(|range| {
         let mark = &text[range.clone()];
         mark.starts_with("{{") || is_statement(mark) || is_enclosed(mark) || !mark.contains(": ")
@@ -151,6 +152,7 @@ fn parse_masked(source: SourceId, text: &str, marks: &[String]) -> Document {
     guessed.dedup();
 
     let without_lines = yaml::parse(source, &masked_text);
+    // If dropping those lines doesn't make the file valid, keep the first attempt, which has more of its content.
     if without_lines.errors.is_empty() { Document { guessed, ..without_lines } } else { document }
 }
 

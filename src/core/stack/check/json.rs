@@ -22,6 +22,7 @@ pub fn unprintable(root: &Node) -> Vec<(Span, StackProblemDetails)> {
 /// With `is_sorted`, mapping entries are visited in key order, as Docker does. That is slower, and only
 /// matters for deciding which of several errors comes first.
 fn find_unconvertible(root: &Node, is_sorted: bool) -> Vec<(Span, StackProblemDetails)> {
+    // The time zone is only searched for after this prefix, which has the date and the time of day.
     const AFTER_SECONDS: usize = "2001-02-03T04:05:06.".len();
 
     let mut found = Vec::new();
@@ -45,6 +46,7 @@ fn find_unconvertible(root: &Node, is_sorted: bool) -> Vec<(Span, StackProblemDe
             Value::List(items) => pending.extend(items.iter().rev()),
             Value::Map(map) => {
                 let non_string_keys = map.entries.iter().filter(|it| !it.key.is_text);
+                // Docker has another message for such a key at the top level.
                 let is_top = std::ptr::eq(node, root);
                 found.extend(
                     non_string_keys

@@ -75,10 +75,12 @@ impl<'a> Walk<'a> {
 
     /// Validates `node` against the alternative that takes its type, and returns its score.
     ///
-    /// For example, `environment` can be a mapping or a list. Docker tries every alternative and prints the
-    /// errors of the one with the best score, so a mapping with many errors can get `must be a list`. The
-    /// violations that are recorded here stay those of the mapping. Only the message that they predict for
-    /// Docker changes.
+    /// For example, `environment` can be a mapping or a list. Docker tries every alternative and prints the errors of
+    /// the one with the best score, so a mapping with many errors can get `must be a list`. The violations that are
+    /// recorded here stay those of the mapping. Only the message that they predict for Docker changes.
+    ///
+    /// The scores imitate those of Docker's validator. A value earns its `own_points`, and each violation adds
+    /// `MISTAKE`, which is negative. The returned score matters if `node` is itself inside an alternative.
     fn one_of(&mut self, node: &'a Node, alternatives: &'static [Shape]) -> i64 {
         let found = type_of(node);
         let fits = |shape: &Shape| shape.types().iter().any(|it| it.takes(found));
@@ -91,6 +93,7 @@ impl<'a> Walk<'a> {
 
         let earlier_violations = self.found.len();
         let score = self.shape(node, &alternatives[matching]);
+        // The validator adds an alternative's score only together with its errors, so a valid one adds nothing.
         if self.found.len() == earlier_violations {
             return own_points(node);
         }
@@ -108,6 +111,8 @@ impl<'a> Walk<'a> {
             self.reword_as_type_error(earlier_violations, &alternatives[0]);
         }
 
+        // The failed choice is one mistake. To that comes the score of the alternative that Docker reports: `score`, or
+        // the single type error of another one.
         own_points(node) + MISTAKE + score.max(MISTAKE)
     }
 

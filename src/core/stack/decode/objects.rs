@@ -105,9 +105,9 @@ impl StackDecoder<'_> {
 
     /// Decodes a secret or config. Makes its `file` absolute, unless it is external or has a driver.
     ///
-    /// The content comes from exactly one of these three sources, so `driver` together with `file` is reported as
-    /// Docker's error. `object` says whether this is a secret or a config. Where a call has two names, the first is
-    /// the key in the file, and the second is the field in Docker's errors.
+    /// Docker refuses `driver` together with `file`, unless the object is external, in which case neither is checked.
+    /// `object` says whether this is a secret or a config. Where a call has two names, the first is the key in the
+    /// file, and the second is the field in Docker's errors.
     fn file_object(&mut self, entry: &Entry, object: Object) -> FileObject {
         let node = &entry.node;
         let mut decoded = FileObject { place: node.place, ..FileObject::default() };

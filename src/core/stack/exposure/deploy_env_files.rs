@@ -25,6 +25,7 @@ pub fn in_loaded_file(
     disk: &dyn Files,
 ) -> Vec<Exposure> {
     let file_name = path.file_name().unwrap_or_default().to_string_lossy();
+    // A file such as `.env.example` only has sample values.
     if file_name.split(['.', '-', '_']).any(|it| SAMPLES.contains(&it)) {
         return Vec::new();
     }
@@ -47,7 +48,8 @@ pub fn in_loaded_file(
         let variable = variable_at(&text, exposure.span.start());
         let secret = &text[exposure.span.range()];
 
-        // A later file can replace the value, and a shell can compute it.
+        // An `assumed` variable comes from a `.env` file that the deploy is not known to read. The final value must
+        // still contain the secret, because a later file can replace it, and a shell can compute it.
         used.contains(variable)
             && !environment.assumed().contains(variable)
             && environment.get(variable).is_some_and(|it| it.contains(secret))
@@ -62,6 +64,7 @@ pub fn in_loaded_file(
     for exposure in &mut found {
         exposure.span.source = source;
     }
+    // Drop the values that only refer to something, such as the name of a Docker secret.
     super::references::remove(&mut found, stack, sources, disk);
     found
 }

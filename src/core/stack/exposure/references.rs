@@ -78,6 +78,7 @@ impl References<'_> {
         }
 
         let value = source.get(exposure.span.range()).unwrap_or_default();
+        // The value names a service of the stack, as in `PROXY_PASS=web`.
         if is_address(exposure, value, self.stack) {
             return true;
         }
@@ -88,6 +89,8 @@ impl References<'_> {
             return self.is_secret_name(value) || may_be_file(exposure, value, self.stack);
         }
 
+        // A secret that only another possible stack file declares is weaker evidence, so the value must then also be
+        // written like a name, such as `wiki_db_password`.
         let is_like_name = secret::looks_like_name(value);
         let names_secret =
             self.is_secret_name(value) || (is_like_name && self.is_declared_elsewhere(value));

@@ -106,6 +106,7 @@ fn make_field_deployable(key: &str, item: &mut Item, written: &Service) {
         {
             *item = Item::List(networks.iter().map(|(name, _)| Item::text(name)).collect());
         }
+        // The schema wants unique items, so a repeated port is written in the short syntax instead.
         ("ports", Item::List(items)) => shorten_repeated_ports(items, written),
         // Printing leaves out zeros and empty strings, but the schema requires the keys below.
         ("ulimits", Item::Map(limits)) => {
