@@ -90,6 +90,7 @@ fn correction(
         SyntaxErrorCause::MissingSpace { .. } => "add a space after the colon".to_owned(),
     };
 
+    // Without recorded edits, there is nothing to offer, even if the cause is known.
     let edits = fault.edits.iter().map(|(at, with)| (span(at.start, at.end), with.clone()));
     let edits: Vec<_> = edits.collect();
     (!edits.is_empty()).then_some(Correction { title, edits })
@@ -210,6 +211,7 @@ fn by_problem(text: &str, failure: &GoYamlError) -> Option<Advice> {
             unsupported_directive(text, at.min(context))
         }
         GoYamlProblem::NoKey | GoYamlProblem::NoItem => misplaced_line(text, at),
+        // Keep go-yaml's message, but underline the token as far as it was read.
         problem if failure.stage == GoYamlStage::Scanner && context < at => {
             Advice::new(context..at, problem.to_string())
         }

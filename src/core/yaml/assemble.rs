@@ -23,6 +23,8 @@ pub(super) fn document(
     syntax: Vec<Error>,
     aliases_before_error: usize,
 ) -> Document {
+    // The graph is incomplete because the file exceeds `MAX_NODES`. Report only that, and mark all of the content as
+    // `guessed`, which means that the tree doesn't reliably show it.
     if let Some((start, end)) = graph.beyond {
         let message = "the file has more than a million keys, values or comments";
         let help = "split the file; swarm-plan does not read it, but Docker has no such limit";

@@ -210,7 +210,7 @@ impl<'t> NodeGraph<'t> {
         end: u32,
     ) -> Option<GraphNodeId> {
         let id = self.nodes.len();
-        // A large graph gets all its room at once. Growing by steps would need twice the memory at the limit.
+        // A large graph gets all its room at once. Growing by steps could need up to twice the memory.
         if id == MANY_NODES {
             self.nodes.reserve_exact(MAX_NODES - MANY_NODES);
         }

@@ -190,6 +190,7 @@ pub struct Anchor {
 /// a copy of the text and parses it again, until it is valid or recovery gives up. All spans refer to the
 /// original.
 pub fn parse(source: SourceId, text: &str) -> Document {
+    // The parser stores its offsets as `u32`.
     if u32::try_from(text.len()).is_err() {
         return too_large(source);
     }
@@ -203,7 +204,8 @@ pub fn parse(source: SourceId, text: &str) -> Document {
     // remove them.
     let early_unknown_aliases = graph.unknown;
     let mut repair = SyntaxRecovery::new(text);
-    // Each repair parses the text again, which would be too slow for a huge file.
+    // Each repair parses the text again, which would be too slow for a huge file. Report the error with an empty tree
+    // instead, and mark the whole file as `guessed`, because the tree doesn't show its content.
     if text.len() > MAX_RECOVERED {
         repair.give_up(&end);
         let mut empty_graph = NodeGraph::default();

@@ -24,6 +24,7 @@ impl YamlDecoder<'_, '_> {
         id: GraphNodeId,
         route: AliasPath,
     ) -> Vec<GraphNodeId> {
+        // A shortcut for the usual small mapping, which avoids building the groups.
         if self.are_few_and_distinct(id) {
             return Vec::new();
         }

@@ -54,6 +54,7 @@ impl Outliner<'_> {
                 self.end_phrase()?;
                 true
             }
+            // A `|` or `>` scalar can't be a key, and takes up whole lines. `values` counts toward the limit on nodes.
             YamlPieceKind::Scalar(ScalarStyle::Literal | ScalarStyle::Folded) => {
                 self.end_phrase()?;
                 self.values += 1;

@@ -41,6 +41,7 @@ pub(super) struct Candidates {
 /// and for a `gentle` one with a known cause to be preferred.
 pub(super) fn candidates(text: &str, failure: &GoYamlError, end: &ParseEnd) -> Candidates {
     let at = (failure.at.at as usize).min(text.len());
+    // The character itself is the mistake, so no other line is suspected.
     if failure.problem == GoYamlProblem::ControlCharacter {
         let gentle = vec![RepairCandidate::plain(blank_control_characters(text, at))];
         return Candidates { gentle, ..Candidates::default() };
@@ -88,7 +89,8 @@ fn unclosed_delimiter_repairs(
     line: &RecoveryLine,
 ) -> (Vec<RepairCandidate>, usize) {
     let context = failure.context.map_or(0, |it| it.at as usize);
-    // An unclosed quote may have been closed by the opening quote of a later scalar.
+    // An unclosed quote may have been closed by the opening quote of a later scalar. Suspect the last string of several
+    // lines if it ends on the failing line, or right before a byte that can't follow a closing quote.
     let runaway_quote = end
         .long_quote
         .filter(|&(_, after)| RecoveryLine::at(text, after) == *line || is_junk(text, after));
@@ -98,6 +100,7 @@ fn unclosed_delimiter_repairs(
     };
 
     if let Some(start) = quote {
+        // Try to close the quote, or else drop its line. Parsing must then get past the line below it.
         let opening_line = RecoveryLine::at(text, start);
         let mut repairs = close_quote(text, start);
         repairs

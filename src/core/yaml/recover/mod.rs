@@ -266,6 +266,7 @@ fn best_repair(
     end: &ParseEnd,
     effort: &mut usize,
 ) -> Option<RepairCandidate> {
+    // Nesting beyond go-yaml's limit is no typo, so no repair is tried. `None` ends the recovery.
     if failure.problem == GoYamlProblem::TooDeep {
         return None;
     }

@@ -52,7 +52,8 @@ impl LineWindow {
         let top = RecoveryLine::at(text, top);
         let bottom = RecoveryLine::at(text, bottom);
 
-        // Start at a line above the edits that is indented no more than any of them.
+        // Start at a line above the edits that is indented no more than any of them, and no more than the usual name of
+        // a service (`MAX_FIRST_INDENT`). Without such a line, start at the top of the file.
         let least = Self::least_indent(top, bottom)?.min(MAX_FIRST_INDENT);
         let first = top.above().find(|it| it.indent() <= least);
         let (start, first_indent) = first.map_or((0, 0), |it| (it.start, it.indent()));
