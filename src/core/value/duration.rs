@@ -156,6 +156,7 @@ pub fn format(nanoseconds: i64) -> String {
 
     let length = length % (60 * SECOND);
     let _ = write!(out, "{}", length / unit);
+    // The remainder has one decimal place for each power of ten in the unit, such as nine for seconds.
     let width = unit.ilog10() as usize;
     let fraction = format!("{:0width$}", length % unit);
     let fraction = fraction.trim_end_matches('0');

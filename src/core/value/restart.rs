@@ -72,6 +72,7 @@ pub fn read_as(text: &str, release: Release) -> Result<Policy, ValueParseError<R
     };
 
     match name {
+        // The client sends no policy for these, so even `no` gets Swarm's default, which is to restart.
         "" | "no" => Ok(Policy::Unsaid),
         "always" | "unless-stopped" => Ok(Policy::Any { max_attempts: attempts_for_any }),
         "on-failure" => Ok(Policy::OnFailure { max_attempts: attempts_on_failure }),

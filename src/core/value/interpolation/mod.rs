@@ -165,6 +165,8 @@ pub fn substitute(text: &str, lookup: &dyn Fn(&str) -> Option<String>) -> Substi
 
     result.push_str(text.get(copied..).unwrap_or_default());
     let changed = error.is_none() && result != text;
+    // Only a plain use such as `${TAG}` counts, which Docker replaces with nothing. An operator says what to do if the
+    // variable is unset.
     let unset = uses.iter().any(|it| !it.set && it.operator.is_none());
     Substitution { result: error.map_or(Ok(result), Err), uses, lost, changed, unset }
 }

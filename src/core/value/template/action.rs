@@ -96,6 +96,7 @@ fn words(template: &str, mut at: usize) -> (Vec<TemplateWord<'_>>, Option<&str>)
                 word.class = TemplateWordKind::Invalid(TemplateWordError::ExtraParenthesis);
             }
             (TemplateWordKind::Close, _) => open_parentheses -= 1,
+            // The action already has an error, so the parentheses that are open at it are not reported too.
             (TemplateWordKind::Invalid(_), _) => open_parentheses = 0,
             _ => {}
         }
