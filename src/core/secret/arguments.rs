@@ -32,7 +32,8 @@ pub(super) fn find(
 /// Adds a hit if `word` is an option that passes a credential: `--password=…`, `-Dname=…`, or `--password`
 /// with its value in `next`.
 ///
-/// Returns whether the word was recognized as an option with a value, even if that value is harmless.
+/// Returns whether the word was dealt with: it is an option with `=`, or one whose name calls for a credential. That
+/// holds even if its value is harmless or missing.
 fn by_option(
     program: &str,
     word: &UnquotedWord,
@@ -42,6 +43,7 @@ fn by_option(
     let text = word.text.as_str();
     let name = text.trim_start_matches('-');
     let dashes = text.len() - name.len();
+    // A single letter, such as `-p`, says nothing by its name. Its meaning depends on the program.
     if !(1..=2).contains(&dashes) || name.len() < 2 {
         return false;
     }
@@ -69,6 +71,7 @@ fn by_option(
     // `-password` is a name, but `-pw` may be a group of letters.
     let is_name = is_long || name.len() > 3;
     let (level, is_credential) = match name {
+        // `--auth` takes a token in some programs, and a method such as `ldap` in others, so its value decides.
         "auth" => (level_of_auth(next.map_or("", |it| &it.text)), true),
         _ => (name_sensitivity(name), name_sensitivity(name) >= NameSensitivity::Secret),
     };

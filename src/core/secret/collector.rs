@@ -48,6 +48,7 @@ impl LeakCollector {
     pub(super) fn add(&mut self, written: &InterpolatedText, found: RawLeak) {
         let range = written.range(&found.range);
         let in_default = written.in_default(&found.range);
+        // `is_doubtful` recognizes values such as the message in a script's `echo "password: not found"`.
         let confidence =
             if is_doubtful(written, &found) { Confidence::Low } else { found.confidence };
         let value = written.text.get(found.range).unwrap_or_default();

@@ -39,6 +39,7 @@ pub(super) fn is_stray(text: &str, at: usize) -> bool {
     let has_lower = name.bytes().any(|it| it.is_ascii_lowercase());
     let has_upper = name.bytes().any(|it| it.is_ascii_uppercase());
     let is_snake_case = name.contains('_') && !(has_lower && has_upper);
+    // A name such as `DB_PASSWORD` or `db_password` is taken to be a real variable.
     if name.is_empty() || is_snake_case {
         return false;
     }
@@ -53,6 +54,7 @@ pub(super) fn is_stray(text: &str, at: usize) -> bool {
 
     // An option, as in `-p$word`, is not text.
     let follows_text = before.contains(char::is_alphanumeric) && !before.starts_with('-');
+    // A jumbled name is a part of a password, unless no text precedes it and it suggests a credential itself.
     if is_random(name) {
         return follows_text || name_sensitivity(name) == NameSensitivity::None;
     }

@@ -68,6 +68,7 @@ pub(super) fn find_scheme(
 
     let gravity = match scheme.to_ascii_lowercase().as_str() {
         "basic" => is_user_and_password(credential).then_some(LeakSeverity::Major),
+        // These tokens have no format to check, so one shorter than 8 bytes is not reported.
         "bearer" | "token" | "apikey" if credential.len() >= 8 => {
             classify_credential(credential, NameSensitivity::Secret)
         }

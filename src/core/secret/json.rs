@@ -20,7 +20,7 @@ fn is_list_of_tokens(key: &str) -> bool {
     key.ends_with("token") || key.ends_with("tokens")
 }
 
-/// Finds credentials in JSON text. Returns `false` if the text does not look like JSON.
+/// Finds credentials in JSON text. Returns `false` if the text does not look like JSON, or has no keys.
 ///
 /// Each string value is judged by its key, as in `{"password": "…"}`. This scans for quotes instead of
 /// parsing, so it keeps the offsets and also works on text that is not quite JSON.

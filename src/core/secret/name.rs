@@ -191,6 +191,7 @@ pub(super) fn name_sensitivity(name: &str) -> NameSensitivity {
     }
 
     let Some((keyword_end, level)) = last_keyword(&words) else { return NameSensitivity::None };
+    // A word about a lifetime after the keyword makes the value a time, even if it isn't the last word.
     if words[keyword_end..].iter().any(|it| LIFETIMES.contains(it)) {
         return NameSensitivity::None;
     }

@@ -58,6 +58,7 @@ pub(super) fn find(
     if is_label && name.starts_with("caddy") && name.ends_with("dns") {
         return dns_token(name, &range, written, found);
     }
+    // Only the last part of a label's name says what its value is. Earlier parts can be names that the user chose.
     if is_label && !is_secret_label(name) {
         return;
     }
@@ -99,9 +100,9 @@ pub(super) fn credential(
     credential_at_level(name, name_sensitivity(name), range, kind, written, found);
 }
 
-/// Reports the whole value at `range` if it is a credential. `level` says how strongly `name` suggests one,
-/// and sets the confidence: high for `DB_PASSWORD`, medium for `API_TOKEN`, and low for `KEY`. `judge`
-/// returns no gravity for a harmless value, such as a path.
+/// Reports the whole value at `range` if it is a credential. `level` says how strongly `name` suggests one, and sets
+/// the confidence: high for `DB_PASSWORD`, medium for `API_TOKEN`, and low for `KEY`. `classify_credential` returns no
+/// gravity for a harmless value, such as a path.
 fn credential_at_level(
     name: &str,
     level: NameSensitivity,
@@ -117,6 +118,7 @@ fn credential_at_level(
         NameSensitivity::None if is_file(name) && looks_random(value) => {
             (classify_credential(value, NameSensitivity::Evidence), Confidence::Low)
         }
+        // So may a `DB_PASSWORD_FILE` whose value looks like neither a path nor the name of a secret.
         NameSensitivity::None if may_replace_path(name, value) => {
             (classify_credential(value, NameSensitivity::Password), Confidence::Low)
         }
@@ -124,6 +126,7 @@ fn credential_at_level(
         // The value is the name of a Docker secret, or a quantity as in `TOKEN_BUDGET=4000`.
         NameSensitivity::Secret if names_secret(name, value) => return,
         NameSensitivity::Secret if is_number(value.trim()) && is_amount(name) => return,
+        // Under a password's name, only a number of up to 5 digits is taken for a quantity.
         NameSensitivity::Password if is_small_number(value.trim()) && is_amount(name) => return,
         NameSensitivity::Evidence => (classify_credential(value, level), Confidence::Low),
         NameSensitivity::Secret => (classify_credential(value, level), Confidence::Medium),

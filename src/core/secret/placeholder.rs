@@ -24,7 +24,7 @@ fn is_constant(value: &str) -> bool {
         && name_sensitivity(value) >= NameSensitivity::Secret
 }
 
-/// Whether the value has template delimiters: `<…>`, `[…]`, `__X__`, `%X%`, `@X@` or `#{…}#`.
+/// Whether the value has template delimiters, such as `<…>`, `[…]`, `((…))`, `#{…}#`, `__X__`, `%X%` or `@X@`.
 ///
 /// Such a value, like `<your-password>`, is meant to be replaced, so it is no leak.
 fn is_wrapped(value: &str) -> bool {
@@ -36,6 +36,8 @@ fn is_wrapped(value: &str) -> bool {
     };
     let lacks = |it: &str, close: char| !it.contains(close);
 
+    // A tag such as `<token>` can stand anywhere in the value. It starts with a letter, and has at least two bytes
+    // between its brackets.
     let has_angle_tag = value.find('<').is_some_and(|open| {
         let close = value[open..].find('>');
         close.is_some_and(|close| close > 2 && value.as_bytes()[open + 1].is_ascii_alphabetic())

@@ -53,8 +53,8 @@ pub(super) struct TokenFormat {
 }
 
 impl TokenFormat {
-    /// Parses a line of `tokens.tsv`, which describes one format of a provider's tokens. Returns `None` if a column
-    /// is missing or invalid.
+    /// Parses a line of `tokens.tsv`, which describes one format of a provider's tokens. Returns `None` if a column is
+    /// missing, or if `least`, the minimum length of a token in bytes, is no number.
     ///
     /// The fields are initialized in the order of the columns, so don't reorder them. A format without a `gravity`
     /// is harmless. The `regex` is compiled from `pattern` on first use.

@@ -53,14 +53,14 @@ fn password_without_scheme(text: &str, at: usize) -> Option<Range<usize>> {
     let before = text[..at].bytes().rev().take(MAX_LENGTH);
     let word = text.get(at - before.take_while(|it| !is_boundary(*it)).count()..at)?;
     let (before_colon, password) = word.split_once(':')?;
-    // The word can start with other syntax, as in `DSN=app:password@db`.
+    // The word can start with other syntax, as in `DSN=app:hunter2@db:5432`.
     let user = before_colon.rsplit(['=', '[', ',']).next()?;
 
     let is_in_name = |it: u8| it.is_ascii_alphanumeric() || b"_.-".contains(&it);
     let after = &text[at + 1..];
     let (host, rest) =
         after.split_at(after.bytes().take(MAX_LENGTH).take_while(|it| is_in_name(*it)).count());
-    // The digest in `web:1.4@sha256:0a…` is no port.
+    // The digest in `web:1.4@sha256:0a…` is no host with a port. If another `@` follows, this one isn't the last.
     let is_host = !host.is_empty()
         && !["sha256", "sha384", "sha512"].contains(&host)
         && !rest.starts_with('@');
@@ -70,7 +70,8 @@ fn password_without_scheme(text: &str, at: usize) -> Option<Range<usize>> {
     let is_user = user.starts_with(|it: char| it.is_ascii_alphabetic())
         && user.bytes().all(is_in_name)
         && !SCHEMES.contains(&user);
-    // Without a port, `user:ann@example.org` and `key:auth@file` have the same form.
+    // Without a port, `user:ann@example.org` and `key:auth@file` have the same form, so the password must then look
+    // like one, and have no dot.
     let is_password = !password.contains(['/', ':', ',', '=', '(', '{'])
         && (has_port || looks_like_password(password) && !password.contains('.'));
     (is_user && is_host && is_password).then(|| at - password.len()..at)

@@ -142,6 +142,7 @@ impl Builder {
                     dollar + 2
                 }
                 Reference::Variable { end, default } if !is_stray(text, dollar) => {
+                    // `NESTING` bounds the recursion. A default that is nested deeper counts as unknown.
                     match default {
                         Some((at, default)) if depth < NESTING => {
                             self.add(default, base + dollar + at, depth + 1);
