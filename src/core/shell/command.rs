@@ -86,6 +86,7 @@ pub(super) fn fill(command: &mut ShellCommand, here: &[(usize, String)]) {
         }
         ShellCommand::Case { arms, .. } => arms.iter_mut().for_each(|(_, body)| fill_all(body)),
         ShellCommand::Function { body, .. } => {
+            // The tree has just been parsed, so nothing shares the body yet.
             if let Some(body) = Rc::get_mut(body) {
                 fill_all(body);
             }

@@ -183,6 +183,7 @@ impl<'w> DeployArguments<'w> {
     /// For example, `docker stack deploy -c stack.yml shop extra` has two names. With `$FLAGS` in the place
     /// of `extra`, it may be valid.
     pub fn refusal(&self, is_known: fn(&str) -> bool) -> Option<CommandRefusal> {
+        // Such a command asks for the usage text, and is not judged as a deploy.
         if self.value("--help").is_some() {
             return None;
         }
@@ -201,7 +202,8 @@ impl<'w> DeployArguments<'w> {
             return Some(CommandRefusal::InvalidValue(name));
         }
 
-        // An unknown word can end in `-c`, so that the next one is its value.
+        // The checks below count the operands, so each must be known: an unknown word can end in `-c`, so that the next
+        // one is its value. They are also skipped after a mistake in the options that could not be proved above.
         let mut operands = self.names.iter().chain(&self.stray_files);
         if !self.mistakes.is_empty() || !operands.all(|it| is_known(it)) {
             return None;
@@ -210,6 +212,7 @@ impl<'w> DeployArguments<'w> {
             ([file, ..], _) => Some(CommandRefusal::FileWithoutOption((*file).to_owned())),
             (_, [_, second, ..]) => Some(CommandRefusal::SecondName((*second).to_owned())),
             (_, [_]) => None,
+            // An unknown value of `-c` might expand to several words, and so supply the stack's name too.
             (_, []) => self.files().into_iter().all(is_known).then_some(CommandRefusal::NoName),
         }
     }

@@ -223,6 +223,8 @@ impl Reader {
                     for (head, body) in arms {
                         // The parser makes the `b` of `a || b` an arm without a condition.
                         let is_fallback = at.is_fallback || head.is_empty();
+                        // A head with an empty body, such as the test in `[ … ] || exit 1`, isn't marked as a
+                        // condition.
                         self.block(head, Position { is_condition: !body.is_empty(), ..at });
                         self.block(body, Position { is_fallback, ..at });
                     }
@@ -234,6 +236,7 @@ impl Reader {
                 ShellCommand::While { head, body } => {
                     self.block(head, at);
                     self.block(body, at);
+                    // This adds a command without words, because the loop's last one need not be the last that runs.
                     self.end_loop(at);
                 }
                 ShellCommand::Case { arms, .. } => {

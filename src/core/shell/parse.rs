@@ -229,7 +229,8 @@ impl ShellParser<'_> {
     /// `cd app && make` becomes two commands in a row, as if the first always succeeded.
     fn chain(&mut self, first: ShellCommand, commands: &mut Vec<ShellCommand>) {
         let mut last = first;
-        // Each condition wraps the commands before it, so a long chain is split.
+        // Each condition wraps the commands before it, so a chain is cut after `DEPTH` operators to bound the depth of
+        // the tree. `is_lost` then suppresses later syntax errors, which the cut may have caused.
         for length in 1..=DEPTH {
             self.is_lost |= length == DEPTH;
             self.skip_spaces();
@@ -404,6 +405,7 @@ impl ShellParser<'_> {
         let prefix_length = if rest.starts_with("&>") { 1 } else { digits };
         let sign = &rest[prefix_length..];
         let is_process_substitution = sign.starts_with("<(") || sign.starts_with(">(");
+        // `<(sort a)` is a word of the command, although it starts with the same sign.
         if is_process_substitution {
             return None;
         }

@@ -96,6 +96,7 @@ impl<'t> Iterator for ShellPieces<'t> {
         }
 
         let rest = &self.text[self.at..];
+        // This is only about double quotes, because `single_quoted` consumes a whole string at once.
         let is_quoted = self.in_double_quotes;
         let expansion = PieceKind::Expansion { is_quoted };
 
