@@ -23,8 +23,8 @@ struct Stage {
     variables: DockerfileVariables,
 }
 
-/// Returns the settings of the stage `target`, or of the last stage. `arguments` are the build
-/// arguments. Returns `None` if the Dockerfile has no such stage.
+/// Returns the settings of the stage `target`, or of the last stage. `arguments` are the build arguments. Returns
+/// `None` if the Dockerfile has no such stage, or has more than `MAX_STAGES`.
 pub fn read(
     text: &str,
     target: Option<&str>,
@@ -59,6 +59,7 @@ pub fn read(
             (keyword, Some(stage)) => stage.apply(keyword, rest),
             _ => {}
         }
+        // Each stage copies the settings of its base, so their number is limited.
         if stages.len() > MAX_STAGES {
             return None;
         }
@@ -311,6 +312,7 @@ fn instructions(text: &str) -> Vec<String> {
         }
         instructions.push(std::mem::take(&mut current));
     }
+    // The last line may have ended with a continuation. Otherwise, this adds an empty instruction.
     instructions.push(current);
     instructions
 }

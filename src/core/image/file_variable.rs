@@ -76,6 +76,7 @@ pub fn file_variable(image: &str, variable: &str) -> Option<FileVariable> {
             let rest = variable.strip_prefix(start).unwrap_or(variable);
             Some(format!("{before}{rest}{after}"))
         }
+        // An empty `file` says that the image is known to have no such variable.
         None => Some(row.file.to_owned()).filter(|it| !it.is_empty()),
     };
 

@@ -124,7 +124,8 @@ fn look_up(image: &str) -> Option<RecognizedImage<'static>> {
         }
     }
 
-    // The newest major version applies only to the original image, under a tag that moves with it.
+    // The newest major version applies only to the original image, which is the first name of its row, under a tag that
+    // moves with it. A digest pins the version.
     let has_digest = image.contains('@');
     let newest = program.newest.as_ref().filter(|newest| {
         let is_moving =

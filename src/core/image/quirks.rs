@@ -29,6 +29,7 @@ pub fn sqlite_path<'a>(
     image: &str,
     variables: impl Iterator<Item = (&'a str, &'a str)>,
 ) -> Option<&'a str> {
+    // An unknown image is taken to run the same program as a known one whose name ends alike, its `namesake`.
     let sqlite = program_for_image(image)
         .or_else(|| program_for_image(namesake(image)?))?
         .sqlite
