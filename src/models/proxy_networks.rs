@@ -78,7 +78,8 @@ pub(crate) fn add_network_label(
 
     let label = |provider: &str| backticked_snippet(&format!("traefik.{provider}.network={name}"));
     let versions: Vec<_> = traefik_routing_table(stack).proxies().map(|it| it.version).collect();
-    // Traefik drops a service that has labels of both providers.
+    // Traefik drops a service that has labels of both providers, so keep to the one that the service already uses.
+    // Otherwise the versions decide, because `traefik.swarm` labels exist only since 3.2.2.
     let label = if labels.tree.has("swarm") {
         label("swarm")
     } else if labels.tree.has("docker") || versions.iter().any(|it| it.is_before([3, 2, 2])) {

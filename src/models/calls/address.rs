@@ -186,6 +186,7 @@ impl Scanner<'_> {
         let has_user = list.split_once('@').is_some_and(|(user, _)| user.contains(':'));
         let hosts = if has_user { list.rsplit('@').next().unwrap_or(list) } else { list };
         let has_key_value_pairs = list.contains('=');
+        // In a list with pairs or credentials, not every bare word is a host, whatever the setting holds.
         let expects_hosts = expect != ExpectedValue::Anything && !has_key_value_pairs && !has_user;
 
         for item in hosts.split(SEPARATORS).filter(|it| !it.is_empty()) {
@@ -210,6 +211,7 @@ impl Scanner<'_> {
 
             // Even an empty scheme must be a slice of the text.
             let no_scheme = &host[..0];
+            // An address that is cut out of more text, such as `host=db` or `db/shop`, is only a guess.
             let is_plain = is_bare && !has_user;
             self.add(no_scheme, host, port_number, is_guess || !is_plain);
         }

@@ -314,6 +314,9 @@ impl<'a> Dns<'a> {
     /// Stacks that share a network also share its names, so `db` can reach the `db` of another stack. The result has
     /// the services with that name on one of the networks, and those whose full name it is, such as `shop_db`. It can
     /// have too many, because `Candidate::new` checks each.
+    ///
+    /// "Other" means other than the checked stack. The caller can be in such a stack too, when `incoming` looks for the
+    /// calls that reach the checked stack.
     fn neighbors(
         &self,
         caller: DnsMember<'a>,
@@ -338,7 +341,9 @@ impl<'a> Dns<'a> {
             found.extend(anywhere.find(|it| !DnsMember::from(*it).is_in_stack_of(caller)));
         }
 
-        // If the caller is itself in another stack, add all services of that stack, without repeating those found.
+        // A caller in another stack may mean a service of its own stack, even one on a network that they don't share,
+        // which the lookups above can miss. So add all services of that stack, and leave it to `Candidate::new` to
+        // compare the names. Those already found are removed first, so that none is repeated.
         let mut members: Vec<_> = found.into_iter().map(DnsMember::from).collect();
         if let Home::Neighbor(stack, _) = caller.home {
             members.retain(|it| !it.is_in_stack_of(caller));
@@ -390,6 +395,7 @@ impl<'a> Dns<'a> {
                 _ if is_local => HostResolution::Itself,
                 _ if host.parse::<Ipv4Addr>().is_ok() => HostResolution::Outside,
                 Some(resolution) => resolution,
+                // Braces stand for something that is expanded later, such as MinIO's range `store{1...4}`.
                 None if host.contains('{') => HostResolution::Unknown,
                 // Such a task asks the name servers of its node.
                 None if is_on_host && host.contains('.') => HostResolution::Outside,

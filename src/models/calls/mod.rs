@@ -65,6 +65,7 @@ impl ServiceCalls {
         for service in &stack.services {
             let caller = DnsMember::own(service, stack);
             let start = table.calls.len();
+            // YAML aliases can repeat a long list of hosts for each service. Beyond the limit, services get no calls.
             if start > MAX_CALLS {
                 break;
             }

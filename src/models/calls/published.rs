@@ -176,7 +176,8 @@ impl PublishedPort<'_> {
         let knows_addresses = self.nodes.iter().any(|it| !it.address.is_empty());
         // Any server can have the usual port of its program, but hardly the number that this stack has chosen.
         let is_custom_port = self.published != self.target && ![80, 443].contains(&self.published);
-        // No known node matches. An IP address can then be a node's only if the addresses of the nodes are unknown.
+        // No known node matches. An IP address can then be a node's only if the addresses of the nodes are unknown, and
+        // a public one only counts with a custom port. So does a name with a domain, which may point at a node.
         match address {
             Some(address) => !knows_addresses && (address.is_private() || is_custom_port),
             None => is_custom_port && host.contains('.'),

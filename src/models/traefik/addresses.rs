@@ -87,12 +87,13 @@ pub(super) fn compare(before: &[Route], after: &[Route]) -> Vec<RouteChange> {
         // or a shorter path, such as `example.com/` for `example.com/api`.
         let respelled = || added.iter().copied().find(|it| may_be_respelled(before, it));
         let after = new.get(address).or_else(respelled).or_else(|| fallback(address, &new));
+        // A redirection to HTTPS that is merely left over doesn't count as serving the address.
         let after = after.filter(|it| still_answer(before, it)).map_or(&[][..], Vec::as_slice);
 
         if targets(before) == targets(after) {
             continued.extend(after.iter().map(|it| (&it.address, &it.target)));
         } else if before[0].is_redirection && before[0].requests.host.is_none() {
-            // It sent any host to HTTPS, and served none.
+            // This route only redirected requests for any host to HTTPS. It served no site, so its loss isn't listed.
             continue;
         } else if after.is_empty() || !new.contains_key(address) {
             // `example.com/api` also counts as gone if another service at `example.com` now gets its requests.

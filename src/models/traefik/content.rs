@@ -103,6 +103,8 @@ impl<'a> ContainerFiles<'a> {
         };
         let Some(bytes) = read_bytes(&source_path, self.disk) else { return PathContent::Unknown };
 
+        // A program may rewrite the file before Traefik reads it, so that this text isn't final. A mount that is a
+        // template is rendered too, but its text still counts as final.
         let is_rewritten = self.may_render || self.builds.rewrites(&source_path);
         let is_rendered = is_rewritten || mount.is_template;
         let source = TraefikFileSource {
@@ -217,10 +219,12 @@ impl Reader<'_> {
         };
 
         let line = text.lines().nth(line_of(text.as_bytes(), offset) - 1).unwrap_or_default();
+        // `is_beyond_limits` means that only our parser gave up, so Traefik may well accept the file.
         if self.may_be_repaired(text, line, &parsed) || parsed.is_beyond_limits {
             return PathContent::Unknown;
         }
 
+        // In a template, such a line has returned above. So this file is none, and the braces stay as they are.
         let help = if line.contains("{{") {
             "write the value itself; only dynamic configuration files are templates"
         } else {

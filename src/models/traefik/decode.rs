@@ -222,6 +222,8 @@ impl Decoder {
         // The key `*` stands for a name that the user chooses.
         let is_user_chosen_name = key.name == "*";
         let is_harmless = is_user_chosen_name && self.input != TraefikTreeKind::Labels;
+        // Not reported: a section that has more keys than our table lists (`is_open`), a node with an unknown part, and
+        // an empty name in options or files.
         if key.is_open || node.is_unknown() || is_harmless {
             return;
         }
@@ -266,7 +268,8 @@ impl Decoder {
         }
 
         let Some(text) = node.text() else { return };
-        // Where Traefik 2 parses a duration later, it needs `10s`, and a bare `10` is wrong.
+        // Traefik 2 needs a unit in the `interval` and `timeout` of a health check: `10s` is valid, and a bare `10` is
+        // not. `flushInterval` is parsed later too, but is exempt.
         let needs_unit =
             is_parsed_later && self.version.major() == Some(2) && key.name != "flushinterval";
         let fits = match key.kind {
@@ -436,6 +439,7 @@ impl Decoder {
                     shared_file_hint(3)
                 ),
             ),
+            // The table doesn't know exactly which release added the key, so the help names none.
             (_, Some(_)) if key.is_start_vague => {
                 (too_new_message, "update Traefik, or remove the option".to_owned())
             }

@@ -54,6 +54,7 @@ impl OptionsSyntax {
                 // Traefik does not split a key of YAML at its dots, so `a.b` becomes `a: {b: value}`.
                 let value = if value.is_empty() { "{}" } else { value };
                 let ends = "}".repeat(path.matches('.').count());
+                // An address such as `:80` needs quotes inside YAML's braces.
                 let quote = if value.starts_with(':') { "\"" } else { "" };
                 format!(
                     "the key `{}: {quote}{value}{quote}{ends}` in its file",

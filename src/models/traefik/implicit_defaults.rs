@@ -62,6 +62,7 @@ fn check_server(
 
     let url = url?;
     let port_or_scheme = port.or(server_key("scheme"))?;
+    // The conflict must be certain: the version is known to refuse it, and no variable can leave the other key empty.
     if !version.is_since([3, 4, 0]) || port_or_scheme.is_unknown() {
         return None;
     }
@@ -86,6 +87,7 @@ fn check_has_service(
         return None;
     }
 
+    // Middlewares without a router count only for HTTP, and only if Traefik is known to read these labels.
     let router_or_middleware = match first_in(TraefikSection::Routers) {
         Some(router) => router,
         None if protocol == TraefikProtocol::Http && entry.selection == ProviderSelection::Read => {

@@ -183,6 +183,7 @@ pub(super) fn faults(views: &[ProxyView], stack: &Stack) -> Vec<TraefikFault> {
                 readers.map(|other| is_outage_in[other].get(&fault_key(&fault)).copied());
             // Drop the fault if any other proxy that reads the labels doesn't have it.
             let Some(outages) = in_others.collect::<Option<Vec<_>>>() else { continue };
+            // If another proxy has the fault without certainly losing routers, it is reported as at most likely.
             let is_milder_elsewhere = outages.contains(&false);
             reported.push(fault.only_if(is_milder_elsewhere, FaultCertainty::Likely));
         }

@@ -297,7 +297,8 @@ impl<'a> Judge<'a> {
             );
         }
 
-        // The first of two values is the name of a header or a parameter.
+        // The first of two values is the name of a header or a parameter, and isn't checked. `Query` is the exception,
+        // because Traefik 2 expects `NAME=VALUE` there.
         let starts_with_name = most == 2 && name != "Query";
         let values = values.iter().skip(usize::from(starts_with_name));
         values.filter(|it| !has_unknown_part(it)).find_map(|it| self.check_value(name, it))
@@ -309,6 +310,7 @@ impl<'a> Judge<'a> {
     /// `/{id:[0-9]+}`, where version 3 has plain regular expressions. A rule that was written for the other version
     /// often loads, but does not match.
     fn check_value(&self, name: &str, value: &str) -> Option<TraefikFault> {
+        // The matchers for headers have no named patterns, so braces in their values are not taken for one.
         let has_pattern = has_named_pattern(value) && !name.starts_with("Header");
         let shown = || backticked(value);
 
@@ -365,6 +367,7 @@ impl<'a> Judge<'a> {
 
         let help = match host {
             "*" if is_tcp => return None,
+            // A wildcard is only reported for a version that is known to be older than this.
             _ if host.contains('*') && self.version.is_before([3, 6, 10]) => {
                 "use a matcher with a regular expression"
             }
@@ -377,6 +380,7 @@ impl<'a> Judge<'a> {
                 "write the host itself; Traefik fills in templates only in `defaultRule`"
             }
             _ if host.contains([' ', '"', '\'']) => "remove the spaces and quotes",
+            // A colon starts a port, unless the host is an IPv6 address.
             _ if host.contains(':') && host.trim_matches(['[', ']']).parse::<IpAddr>().is_err() => {
                 "write only the name; the entry point decides the port"
             }

@@ -140,7 +140,8 @@ pub(super) fn check(
             continue;
         }
 
-        // Only an outage comes before the first conflict, so no other fault is worth building.
+        // The first conflict is the result, unless a later one is an outage. So once there is one, only build a fault
+        // that can be an outage.
         let is_outage = || {
             *is_own_certain
                 && other.entry.is_some_and(|it| it.certainly_defines(other.object.node, stack))

@@ -98,6 +98,7 @@ impl TraefikProxy {
         proxy.faults.extend(startup::check(&proxy));
 
         proxy.finish_faults();
+        // If a variable's default selects a provider or names an entry point, the running proxy may have others.
         proxy.is_doubtful |= proxy.has_assumed_names(stack);
         proxy
     }
@@ -156,7 +157,7 @@ impl TraefikProxy {
     fn choose_source(&mut self, mut flags: RawOptions, container: &ContainerFiles) -> RawOptions {
         let mut variables = RawOptions::of_variables(&self.service);
         let has_flags = !flags.tree.children.is_empty() || !flags.faults.is_empty();
-        // Take `--configFile` out, so that it is not reported as an ignored flag.
+        // Take `--configFile` out, so that it is not reported as an ignored flag. It still counts for `has_flags`.
         let config_file_flag = flags.tree.children.extract_if(.., |it| it.is("configfile")).last();
 
         if let Some((path, tree)) = self.find_file(config_file_flag.as_ref(), container) {
@@ -168,7 +169,8 @@ impl TraefikProxy {
             return self.options_of_file(tree);
         }
 
-        // Without any option, they must come from the image.
+        // If neither flags nor variables give an option, a custom image may have its own. `is_open` records that there
+        // may be options that we don't see.
         let has_variables = !variables.tree.children.is_empty();
         let is_empty = flags.tree.children.is_empty() && !has_variables;
         let may_be_in_image = is_empty && !self.is_stock;
@@ -180,6 +182,7 @@ impl TraefikProxy {
             self.report_ignored_variables(&variables.tree, "because its command has options");
             return flags;
         }
+        // Traefik doesn't look for the variables of a section that its release lacks, so they are no mistake.
         self.drop_other_releases(&mut variables.tree);
         variables
     }
@@ -310,6 +313,7 @@ impl TraefikProxy {
         };
         let others: Vec<_> = tree.children.extract_if(.., is_other).collect();
 
+        // A key with nothing below it is dropped without a fault.
         for node in others.iter().filter(|it| !it.children.is_empty()) {
             let message =
                 format!("Traefik ignores the section {} of its file", backticked(&node.name));
@@ -380,6 +384,7 @@ impl TraefikProxy {
     /// defined where we cannot see it.
     fn read_routes(&mut self, container: &ContainerFiles) {
         self.has_all_routes = !self.is_open;
+        // If both options are set, only the directory is read.
         let directory = self.options.get_non_empty("providers.file.directory");
         let Some(option) =
             directory.or_else(|| self.options.get_non_empty("providers.file.filename")).cloned()
@@ -395,6 +400,8 @@ impl TraefikProxy {
             let listing = container.list(&path);
             directory_note =
                 Some(format!("Traefik loads no file of the directory {}.", backticked(&path)));
+            // The directory may have more files: a part of it isn't in the repository, the image is a custom one, or
+            // the path is unknown.
             if listing.is_open || !self.shows_all_files_of(&option) {
                 self.unread.push(path);
             }

@@ -196,6 +196,7 @@ impl ProxyView {
     ) -> Vec<String> {
         let label_provider = if with_provider { self.provider_name() } else { None };
         let all = self.definitions().filter(|it| it.object.section == section);
+        // TLS options are defined outside `http` and `tcp`, so they are listed for any protocol.
         let all = all
             .filter(|it| it.object.protocol == protocol || section == TraefikSection::TlsOptions);
 

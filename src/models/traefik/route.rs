@@ -290,7 +290,7 @@ impl ProxyView {
         };
 
         let has_tls = object.node.has("tls") || points.iter().any(|it| point_has(it, "http.tls"));
-        // Options that were not read can turn on TLS, but hardly for an entry point with such a name.
+        // Options that were not read can turn on TLS, but hardly for an entry point that is called `web` or `http`.
         let may_have_tls = self.proxy().is_none_or(|it| it.is_open)
             && !matches!(listed_entry_points(object), "web" | "http");
 
@@ -307,6 +307,8 @@ impl ProxyView {
         let is_read = entry.is_none_or(|it| it.selection == ProviderSelection::Read);
         let filter_in_rule = if requests.has_client_filter { Presence::Yes } else { Presence::No };
         let target = self.target_of(router, service, stack_name);
+        // A definition without an `entry` comes from a file. The `http` options of an entry point count too, because
+        // like a file, they belong to the proxy and not to the router's labels.
         let uses_file = parts.known.iter().any(|it| it.entry.is_none())
             || points.iter().any(|it| point_has(it, "http"));
 

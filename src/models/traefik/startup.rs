@@ -222,6 +222,7 @@ fn missing_address(point: &EntryPoint, proxy: &TraefikProxy) -> Option<TraefikFa
 fn check_providers(proxy: &TraefikProxy, faults: &mut Vec<TraefikFault>) {
     let providers = proxy.container_provider().zip(proxy.options.get("providers.swarm"));
     let Some((docker, swarm)) = providers else { return };
+    // Options that we couldn't read may set them under `providers.swarm`.
     if proxy.is_open {
         return;
     }
@@ -229,12 +230,14 @@ fn check_providers(proxy: &TraefikProxy, faults: &mut Vec<TraefikFault>) {
     for name in OF_BOTH.into_iter().filter(|it| !swarm.has(it)) {
         let Some(option) = docker.child(name) else { continue };
         let value = option.written();
+        // The Swarm provider's defaults are to expose services and to use a local socket, so such values lose nothing.
         let is_like_default = value.eq_ignore_ascii_case("true") || value.starts_with("unix://");
         if is_like_default {
             continue;
         }
 
-        // With `--providers.docker=true`, or a section in a file, the option may really be meant for containers.
+        // With `--providers.docker=true`, or a section in a file, the option may really be meant for containers. The
+        // fault is then only possible, except for `exposedByDefault`, whose absence exposes the swarm's services.
         let wants_containers = docker.text().is_some() || docker.name_at.file().is_some();
         let message =
             format!("`providers.docker.{name}` does not apply to the services of the swarm");

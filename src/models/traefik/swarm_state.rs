@@ -67,6 +67,7 @@ impl<'a> RoutingService<'a> {
                 _ => None,
             }
         });
+        // A network whose key contains `host` may be the host's own.
         let may_have_other_ports = service.ports.iter().any(|it| it.place.is_unset())
             || attached_network_keys(service).iter().any(|it| it.contains("host"));
 

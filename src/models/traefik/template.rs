@@ -33,6 +33,9 @@ pub(super) struct TemplateMistake {
 
 /// Checks the `{{ }}` actions of a Go template, and returns whether they only fill in values, as `{{ env "HOST" }}`
 /// does, or can change the structure of the file, as `range` does.
+///
+/// Traefik runs each file of routes as a template. In the first case, the file can still be parsed as it is written.
+/// The error is the first mistake found for which Go would refuse the template.
 pub(super) fn check(content: &str) -> Result<TemplateInfluence, TemplateMistake> {
     let mut influence = TemplateInfluence::Values;
     // The offsets of the blocks, such as `if` and `range`, that are still open.
@@ -68,6 +71,7 @@ pub(super) fn check(content: &str) -> Result<TemplateInfluence, TemplateMistake>
             _ => {}
         }
 
+        // A block can repeat or drop lines, and the functions `indent` and `nindent` are used to insert some.
         let may_change_lines =
             !open_blocks.is_empty() || action.contains('\n') || code.contains("indent");
         if may_change_lines {

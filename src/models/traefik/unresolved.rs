@@ -233,8 +233,11 @@ impl ReferenceChecker<'_> {
         )
     }
 
-    /// Completes the fault of a name whose provider is not in the table, such as `auth@consul`. Drops it if that
-    /// provider may be on and define the name.
+    /// Completes the fault of a name whose provider is neither `file`, `internal` nor the one that reads this view's
+    /// labels, such as `auth@consul`.
+    ///
+    /// We can't see what such a provider defines. So this returns `None` if no proxy is in sight, and usually if the
+    /// provider may be on.
     fn of_other_provider(
         &self,
         reference: TraefikReference,
@@ -244,6 +247,7 @@ impl ReferenceChecker<'_> {
         let proxy = self.view.proxy()?;
         // Traefik 2 has no Swarm provider, whatever its options are.
         let is_impossible = provider == "swarm" && proxy.version.major() == Some(2);
+        // An option's name need not equal the suffix, so match loosely. Any Kubernetes provider counts for any suffix.
         let may_provide = |option: &TraefikNode| {
             let name = option.name.to_ascii_lowercase();
             provider.starts_with(&name) || name.starts_with("kubernetes")
@@ -256,6 +260,7 @@ impl ReferenceChecker<'_> {
             // container may define the name too.
             let is_of_service =
                 provider == "docker" && self.with_right_provider(reference).is_some();
+            // The suspicion counts for less if the proxy is known to read the labels of Swarm services.
             let certainty = if proxy.provider().is_some() {
                 FaultCertainty::Possible
             } else {
@@ -285,6 +290,7 @@ impl ReferenceChecker<'_> {
         let section = reference.section;
         let name = reference.bare_name();
         let protocol = self.protocol();
+        // Some kinds, such as TLS options, can only be defined in a file.
         if !TraefikSection::OF_LABELS.contains(&section) {
             return Some(fault.help(
                 "define it in a dynamic configuration file, and write `NAME@file`; labels \
@@ -388,6 +394,7 @@ impl ReferenceChecker<'_> {
 
         let neighbors = self.stack.neighborhood();
         let defines = || CrossStackLink::Defines(section, name.to_owned());
+        // For container labels, it is enough that the containers of a service in another stack define the name.
         if self.view.level == LabelLevel::Container
             && neighbors.services(OfContainer(defines())).next().is_some()
         {

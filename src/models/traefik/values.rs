@@ -129,7 +129,7 @@ fn check_item(
 
     Some(match meaning {
         TraefikValueKind::Range if !is_range(text.trim()) => {
-            // A depth takes the place of the excluded addresses.
+            // Traefik ignores `excludedIPs` if a `depth` is set, so a wrong item there isn't a certain fault.
             refuse(
                 effect,
                 "write addresses or ranges such as `10.0.0.0/8`, with commas between them",
@@ -244,6 +244,7 @@ fn check_type(
     let has_list = |name: &str| kind.get_non_empty(name).is_some_and(|it| !it.is_unknown());
     match key.name {
         "basicauth" | "digestauth" => check_users(kind, proxy),
+        // An explicit `0` counts as a setting here, whereas `false` and an empty value don't.
         "headers" if kind.children.iter().all(|it| is_zero(it) && it.text() != Some("0")) => Some(
             fault("sets no header", "remove the middleware").cap_certainty(FaultCertainty::Likely),
         ),

@@ -70,7 +70,8 @@ fn find_config_files(
         }
     };
 
-    // If a whole directory such as `/etc/nginx` is mounted, no target names the file, so known paths are tried too.
+    // If a whole directory such as `/etc/nginx` is mounted, no target names the file. So the usual paths are tried too,
+    // and those that options name (`config_targets`).
     let mounted = mounts.all.iter().map(|it| it.target.as_str());
     let named = stack.context.config_targets.iter().map(String::as_str);
     mounted.chain(USUAL_PATHS.iter().copied()).chain(named).for_each(&mut add_if_config);
@@ -102,8 +103,11 @@ pub(super) fn mounted<'s>(service: &Service, stack: &'s Stack) -> Vec<(MountedCo
     files.filter_map(|it| contents.get(&it.path).map(|content| (it, content.as_str()))).collect()
 }
 
-/// Returns the contents of the configuration files of a stack, the paths of those that exist but cannot
-/// be read, and the paths of those that start with a byte order mark.
+/// Returns the contents of the configuration files of a stack, the paths of those that exist but cannot be read, and
+/// the paths of those that start with a byte order mark.
+///
+/// Rules can't read files, so this loads them in advance. The marks are listed for `marked_for_nginx`. A file that the
+/// repository lacks is in none of the results, and one that several services use is read once.
 pub(crate) fn contents(stack: &Stack, disk: &dyn Files) -> (Contents, Vec<String>, Vec<String>) {
     let mut found = Contents::new();
     let mut unread = Vec::new();

@@ -64,7 +64,8 @@ fn directives(content: &str, program: ConfiguredProgram) -> Vec<Directive<'_>> {
         tokens::directives(content, syntax, &mut ConfigReading::default())
     {
         let line = words.first().map_or(1, |it| line_of(it));
-        // Remove the punctuation of YAML and TOML, so that `key=["a","b"]` gives the words `key`, `a` and `b`.
+        // In Traefik's files, remove the punctuation of YAML and TOML, so that `key=["a","b"]` gives the words `key`,
+        // `a` and `b`.
         if program == ConfiguredProgram::Traefik {
             let parts =
                 words.iter().flat_map(|it| it.split(['"', '\'', '[', ']', '{', '}', ',', '=']));
