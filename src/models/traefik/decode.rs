@@ -222,8 +222,8 @@ impl Decoder {
         // The key `*` stands for a name that the user chooses.
         let is_user_chosen_name = key.name == "*";
         let is_harmless = is_user_chosen_name && self.input != TraefikTreeKind::Labels;
-        // Not reported: a section that has more keys than our table lists (`is_open`), a node with an unknown value, and
-        // an empty name in options or files.
+        // Not reported: a section that has more keys than our table lists (`is_open`), a node with an unknown value,
+        // and an empty name in options or files.
         if key.is_open || node.is_unknown() || is_harmless {
             return;
         }
