@@ -88,14 +88,17 @@ fn resolve_images(
         let is_image_edited =
             running_service.spec.labels.get(IMAGE_LABEL) != spec.labels.get(IMAGE_LABEL);
         if !flags.resolves(is_image_edited) {
+            // The CLI takes the platforms from the same lookup, so without one it sends none.
             spec.task_template.placement.iter_mut().for_each(|it| it.platforms.clear());
             continue;
         }
 
+        // If we have not looked the image up, we cannot tell what the CLI would get, so the spec stays as it is.
         let (Some(lookup), Some(image)) = (stack.images.facts(service), &service.reference) else {
             continue;
         };
-        // A service without an id comes from earlier stack files, whose digests are unknown.
+        // A service without an id comes from earlier stack files, whose digests are unknown. An image that the file
+        // already pins keeps its own digest.
         if running_service.id.is_empty() || image.digest.is_some() {
             continue;
         }

@@ -108,6 +108,7 @@ impl<'a> Uncertainty<'a> {
 
             let assumption = self.about_unknown_inputs(rule, finding.span, finding.severity);
             finding.assumptions.extend(assumption);
+            // For example, removing an unused network could break another file of a partial stack.
             if !self.is_fix_right(rule, finding) {
                 finding.fix = None;
             }
@@ -194,7 +195,8 @@ impl<'a> Uncertainty<'a> {
                 && (names(rules::id::MISSING_FILE) || names(rules::id::ENV_FILE_MISSING))
     }
 
-    /// Returns what a finding of `rule` at `span` assumes about the unknown inputs, or `None` if it holds regardless.
+    /// Returns what a finding of `rule` at `span` assumes about the unknown inputs, or `None` if it holds regardless,
+    /// as for a rule about the text as it is written.
     ///
     /// It can assume that a default such as `${PORT:-80}` applies. In a *partial* stack, which seems to be merged
     /// with further files, it can also assume that those do not resolve it, as by supplying a missing `image`.
@@ -209,6 +211,7 @@ impl<'a> Uncertainty<'a> {
             return Some(default);
         }
 
+        // The remaining assumptions are about the other files of a partial stack.
         let partial = self.stack.unknown.partial.as_ref()?;
         // Docker rejects this file before it merges any, so no other file can help.
         if self.is_fault_of_file(span) {
@@ -216,12 +219,14 @@ impl<'a> Uncertainty<'a> {
         }
 
         // Whether to assume that a file which we have not seen can supply anything. With `SuppliedBy`, no deploy
-        // command merges the files, and they may just as well be separate stacks. Warnings then stay, and so does the
-        // error about a network that was probably just left out of `networks`.
+        // command merges the files, and they may just as well be separate stacks. So this is then false for warnings,
+        // and for the error about a network that was probably just left out of `networks`.
         let is_unseen = level == Severity::Error && !self.is_forgotten_network(span)
             || !matches!(partial, PartialStack::SuppliedBy(_));
 
-        // `WholeStack` would leave these as warnings, although the rest of the stack probably resolves them.
+        // `WholeStack` would leave two kinds of findings as warnings, although the rest of the stack probably resolves
+        // them. One is a warning about a missing setting, which another file can add. The other would stop a deploy
+        // that we already suspect of working in spite of such errors, as when a step edits the files.
         let is_probably_resolved = if rule.reports_absence() {
             !is_unseen && level == Severity::Warning
         } else {

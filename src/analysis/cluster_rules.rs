@@ -234,6 +234,7 @@ impl Runner<'_> {
         if context.is_inventory_half_read || found.listed.iter().any(is_of_pending) {
             return;
         }
+        // There is none if being deployed last cannot cost this stack any room.
         let Some((simulation_as_last, is_certain)) = in_swarm.deployed_last() else { return };
 
         let deployment =
@@ -249,7 +250,8 @@ impl Runner<'_> {
             .retain(|new| found.listed.iter().all(|it| (it.rule, it.span) != (new.rule, new.span)));
 
         for finding in &mut found_as_last.listed {
-            // The failure is uncertain if this stack might not be deployed at all.
+            // The failure is uncertain if this stack might not be deployed at all. Otherwise, `OtherSide` says that
+            // another stack has the better place for this conflict: the one that fails in the shared simulation.
             if is_certain {
                 finding.origin = FindingOrigin::OtherSide;
                 name_rivals(finding, in_swarm, &simulation_as_last);
@@ -257,6 +259,7 @@ impl Runner<'_> {
                 finding.assumptions.push(Assumption::WeakStack);
             }
         }
+        // Say which inventory the findings rest on.
         super::inventory::name_file(found_as_last.listed.iter_mut(), context);
         found.listed.extend(found_as_last.into_vec());
     }
@@ -370,6 +373,7 @@ pub(crate) fn with_simulation(
 ) {
     let StackOnCluster { name, specs, stack, policy, cluster, .. } = *deployment;
     let in_swarm = deployment.schedule.map(|_| {
+        // Services of unknown size, as with `replicas: ${COUNT}`, must not cause errors in the others.
         let uncertain = stack.services.iter().filter(|it| rules::disturbs_others(it));
         let member = SwarmMember {
             name: name.to_owned(),
@@ -379,6 +383,7 @@ pub(crate) fn with_simulation(
             min_available: policy.min_available.clone(),
             ..SwarmMember::default()
         };
+        // There is no earlier simulation to reuse.
         let is_same_state = false;
         StackInSwarm::of(member, cluster, None, is_same_state)
     });

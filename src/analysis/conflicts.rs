@@ -22,6 +22,7 @@ pub(super) fn find(
     env_files: &BTreeSet<PathBuf>,
     sources: &mut Sources,
 ) -> Vec<Span> {
+    // Start with the markers that were found while reading how the stack is deployed. Lines count from 0.
     let mut marker_line_by_path: BTreeMap<PathBuf, usize> = context.method.conflicts.clone();
 
     let contents = &stack.context.config_contents;

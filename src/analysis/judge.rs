@@ -248,10 +248,14 @@ impl<'a> Trial<'a, '_> {
         // Drop the findings and fixes that are wrong if a tool such as Compose reads the files too, or before Docker.
         super::tool_findings::adjust_findings(&mut findings, stack);
         super::tool_findings::name_deploy_command(&mut findings, prepared.context.command_location);
+        // Creating a missing secret in the swarm does not clear its finding while the inventory still lacks it, so a
+        // note names that file.
         let missing_objects =
             findings.iter_mut().filter(|it| rules::id::MISSING_EXTERNAL_OBJECTS.contains(&it.rule));
         super::inventory::name_file(missing_objects, &prepared.context);
         self.add_assumptions(&mut findings, &unparsed, &uncertainty);
+        // A team's own policies only run when all rules do. They leave out uncertain results themselves, so they need
+        // no assumptions.
         if scope.rules == RulesToRun::All {
             findings.extend(policy::check(&levels.active_policies(), stack, sources, environment));
         }
@@ -345,6 +349,7 @@ impl<'a> Trial<'a, '_> {
         findings.append(&mut refused);
         findings.extend(self.check_comments(&directives));
 
+        // List each silenced finding once, in the order of the files.
         suppressed.all.sort_by(|a, b| place(&a.diagnostic).cmp(&place(&b.diagnostic)));
         suppressed.all.dedup_by(|a, b| place(&a.diagnostic) == place(&b.diagnostic));
         suppressed

@@ -196,6 +196,8 @@ impl<'a> FindingTally<'a> {
     ) -> Matches<'a> {
         let mut are_new = Vec::new();
         let mut later = Vec::new();
+        // Any later finding may have moved here from another home. The flag of the earlier entry decides whether such a
+        // pair is allowed.
         let can_leave = true;
         for (index, (home, finding)) in findings.enumerate() {
             // A finding without an identity can match nothing.

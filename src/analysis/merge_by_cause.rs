@@ -19,6 +19,8 @@ const MAX_EFFECTS: usize = 8;
 ///
 /// Docker expands `8000-8009:8000-8009` to ten ports, so that one line would otherwise get up to ten findings.
 pub(super) fn join_port_ranges(findings: &mut Vec<JudgedFinding>) {
+    // The check that compares with the running services has the origin `Change`. It already reports at most one port
+    // for each service, so it has nothing to join.
     let is_port_conflict = |finding: &mut JudgedFinding| {
         [id::PORT_CONFLICT, id::PORT_HELD_BY_ANOTHER_SERVICE].contains(&finding.rule)
             && finding.origin != FindingOrigin::Change
@@ -26,6 +28,7 @@ pub(super) fn join_port_ranges(findings: &mut Vec<JudgedFinding>) {
 
     let mut findings_by_range: IndexMap<_, Vec<JudgedFinding>> = IndexMap::new();
     for finding in findings.extract_if(.., is_port_conflict) {
+        // A range that overlaps the ports of two other stacks keeps one finding for each of them.
         let stacks = match finding.conflict() {
             Some(FindingSubject::Shared { stacks, .. }) => Some(stacks.clone()),
             _ => None,
@@ -43,7 +46,8 @@ pub(super) fn join_port_ranges(findings: &mut Vec<JudgedFinding>) {
                 format_count(same_range.len(), "more port")
             ));
         }
-        // With the subject of each port, a wider range is a new finding.
+        // A subject identifies a problem when `check --new` compares the findings with those of the base commit.
+        // Keeping the subject of each port makes the finding new if a change extends the conflict to further ports.
         first.subjects.extend(same_range.into_iter().flat_map(|it| it.stated.subjects));
         findings.push(first);
     }

@@ -363,6 +363,7 @@ fn status_of_finding(finding: &TrackedFinding, fate: Fate) -> DeployStatus {
     match finding.stops {
         // The deploy starts none of the tasks that have this problem.
         FailureScope::Tasks if is_old_and_untouched => {
+            // `doubted_service` is set if tasks find no node, but that rests on a default such as `${ZONE:-a}`.
             let is_serious =
                 is_certain_error || lacks_capacity || doubted_service(finding).is_some();
             if is_serious { DeployStatus::Risk } else { DeployStatus::Works }
@@ -375,11 +376,13 @@ fn status_of_finding(finding: &TrackedFinding, fate: Fate) -> DeployStatus {
         }
         FailureScope::Deploy | FailureScope::Tasks => DeployStatus::of_problem(is_certain_error),
 
+        // The rule stops neither the command nor the tasks, but these two effects count as if it did.
         FailureScope::Nothing if lacks_capacity || adds_outage => {
             DeployStatus::of_problem(is_certain_error)
         }
         FailureScope::Nothing if finding.is_new() => DeployStatus::Risk,
         // Any restart would bring this problem, so it isn't new. It is still a risk, because this deploy causes one.
+        // The next arm does the same for a rule whose impact recurs whenever the tasks are replaced.
         FailureScope::Nothing if finding.origin == FindingOrigin::Restart => DeployStatus::Risk,
         FailureScope::Nothing
             if fate == Fate::Restarts && rules::definition(finding.rule).is_of_restart =>

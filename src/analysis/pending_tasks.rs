@@ -35,6 +35,7 @@ pub(crate) fn explain<T>(
     let explain_service = |name: &&str| {
         let reasons = match plan.place_of(name).and_then(|it| plan.pending_of(it)) {
             Some(pending) => pending.reasons.clone(),
+            // No replica is missing, so the waiting task is an extra one, as during a `start-first` update.
             None => of_extra_task(&schedule, name)?,
         };
         Some(((*name).to_owned(), describe(&plan, &reasons)))

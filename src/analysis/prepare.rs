@@ -248,6 +248,8 @@ fn convert(
     let refused =
         if invalid_name.is_none() { manager::refusals(stack, &specs) } else { Vec::new() };
     stack.problems.extend(problems.into_iter().chain(invalid_name).chain(refused));
+    // The rules need the sizes to report a config or secret that is empty or too large. The conversion records them
+    // only if it does not read the files.
     if are_files_read {
         super::contents::add_file_sizes(stack, request.disk);
     }
@@ -290,6 +292,7 @@ fn certain_verdict(
         needs_default || uncertainty.may_be_repaired(it)
     });
     for key in doubtful.iter().filter_map(|it| it.service.as_ref()) {
+        // The flag keeps the diff from predicting that Docker stops at this service, so a certain refusal rules it out.
         let is_refused = certain.iter().any(|it| it.service.as_ref() == Some(key));
         if !is_refused && let Some(spec) = specs.services.get(key) {
             facts.entry(spec).has_refused_default = true;
@@ -339,9 +342,11 @@ fn read_surroundings(stack: &mut Stack, context: &DeployContext) {
         ..beside::StackContext::read(stack, request.stack_name, request.disk)
     };
 
+    // The rule about unpushed images uses these names to recognize a tag that the deploy computes.
     if !context.method.builds.unpushed.is_empty() {
         stack.context.given_variables = request.environment.given().names.iter().cloned().collect();
     }
+    // The finding about an unset variable looks among these names for a similar one.
     if stack.variables.iter().any(|it| !it.is_set) {
         stack.context.set_variables = request.environment.keys().cloned().collect();
     }

@@ -83,6 +83,7 @@ pub(crate) fn without<'a>(
 ) -> Cow<'a, Cluster> {
     let mut cluster = Cow::Borrowed(cluster);
 
+    // The states after `Running`, such as `Complete` and `Failed`, are those of a task that has ended.
     let is_finished = |it: &Task| it.state > TaskState::Running && jobs.contains(&it.service.value);
     if cluster.tasks.iter().flatten().any(is_finished)
         && let Some(tasks) = &mut cluster.to_mut().tasks

@@ -145,6 +145,7 @@ pub(super) fn classify_unused(
         for name in directive.names.iter_mut().filter(|it| it.standing != SuppressionUsage::Used) {
             let (id, _) = name.rule_and_losses();
             let lines_of_comment = (source, id, lines.start)..(source, id, lines.end);
+            // `range` panics if its start is after its end, so the lines are tested first.
             let is_refused =
                 lines.start < lines.end && refused_lines.range(lines_of_comment).next().is_some();
             name.standing = if is_refused {

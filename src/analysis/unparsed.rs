@@ -126,11 +126,13 @@ impl<'a> UnparsedLines<'a> {
                 && lines.start() <= span.end()
                 && span.start() <= lines.end()
         };
+        // The finding points at an unparsed line, or at a key whose value has one.
         if self.lines.iter().any(overlaps) || self.enclosing_keys.contains(&span) {
             return true;
         }
 
         let service = finding.service.as_deref();
+        // The setting that the service seems to lack may be on one of its unparsed lines.
         if service.is_some_and(|it| self.affects_service(it)) && rule.is_of_absence {
             return true;
         }
@@ -149,6 +151,8 @@ impl<'a> UnparsedLines<'a> {
 fn objects_with_tabs(document: &Document, text: &str) -> Vec<Span> {
     let has_tab = |line: &str| line.trim_start_matches(' ').starts_with('\t');
     let line_start = |offset: usize| text[..offset].rfind('\n').map_or(0, |it| it + 1);
+    // Tabs only matter if the parser has reported an error on a line that has one. That error also gives the file for
+    // the spans.
     let mut errors = document.errors.iter();
     let Some(error) = errors.find(|it| has_tab(&text[line_start(it.span.start())..])) else {
         return Vec::new();

@@ -225,6 +225,7 @@ fn check_resolved(
     };
 
     let counts_after = count_findings(after, &mut SpanPaths::without_texts(&after.stack.files));
+    // The rules of the fixes report nothing any more, so there is no need to count the earlier findings.
     if counts_after.is_empty() {
         return Ok(());
     }

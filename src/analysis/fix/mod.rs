@@ -171,8 +171,9 @@ pub(crate) fn has_sound_fix(
     guard::check(before, &analyze(edits), &chosen).is_ok()
 }
 
-/// Tries the fixes of all findings in `analysis` without keeping any, and returns the rule and the span of each finding
-/// whose fix passes verification. `check` uses this to avoid offering a fix that `--fix` would then reject.
+/// Tries the fixes of the findings in `analysis` without keeping any, and returns the rule and the span of each finding
+/// whose fix passes verification. `check` uses this to avoid offering a fix that `--fix` would then reject. The number
+/// of tries is limited, and a fix that remains untried is left out too.
 ///
 /// `analysis` is that of `sources`, and only `files` may be edited. `analyze` checks each edited version. Fixes are
 /// tried together, and in halves only if that fails. [`is_sound`] does the same for one finding.
@@ -182,7 +183,8 @@ pub(crate) fn verified_fixes(
     files: &[SourceId],
     analyze: &mut dyn FnMut(&mut Sources) -> Analysis,
 ) -> BTreeSet<(&'static str, Span)> {
-    // Each try analyzes the whole stack again, so large files get fewer tries.
+    // Each try analyzes the whole stack again, so large files get fewer tries: as many as it takes to analyze
+    // `SEARCHED_BYTES`, but at least four.
     let bytes: usize = files.iter().map(|it| sources.get(*it).text.len()).sum();
     let mut fixer =
         Fixer { files, analyze, tries: (SEARCHED_BYTES / bytes.max(1)).clamp(4, MAX_TRIES) };
@@ -291,6 +293,7 @@ impl Fixer<'_> {
             }
             (Err(reason), [one]) => refused.push((one.at, reason)),
             (Err(_), _) => {
+                // Free this analysis before the recursion makes further ones.
                 drop(state);
                 let (first_half, second_half) = batch.split_at(batch.len() / 2);
                 self.accept_valid(round, first_half, refused);

@@ -97,6 +97,7 @@ pub(crate) fn require_same_specs(
     description: &str,
     deploy: &mut dyn FnMut(&Sources) -> DeployResult,
 ) {
+    // The other fixes already need `--unsafe-fixes`.
     findings.retain(|it| has_safe_fix(it));
     if findings.is_empty() {
         return;

@@ -31,7 +31,8 @@ use crate::rules::{self, id};
 /// The most problems of one file for which a shift is searched.
 const MAX_SEARCHES: usize = 3;
 
-/// Replaces the findings that follow from wrong indentation with one error for each mistake.
+/// Replaces the findings that follow from wrong indentation with one error for each mistake. Each search parses the
+/// file again, so a file gets at most `MAX_SEARCHES` of them.
 ///
 /// For example, if `deploy:` is indented like the name of its service, Docker sees a service called `deploy` without an
 /// image. Such a *symptom* misleads the user, so this searches for the shift of lines that removes it, and reports that
@@ -106,6 +107,7 @@ fn suspect_rows(file: &SuspectFile, findings: &[JudgedFinding], stack: &Stack) -
             // The word is probably an unfinished key, but any mapping of free names would accept it as a value.
             false
         } else {
+            // A typo explains the unknown key better than its indentation does.
             !rules::is_misspelled_key(finding.span, stack)
         };
         // The YAML structure must also have a fault, on this line or the next.

@@ -90,11 +90,13 @@ pub(super) fn rows<'t>(lines: &[&'t str]) -> Option<Vec<Row<'t>>> {
         if let Some((row, starts_scalar)) =
             Row::parse(line, indent, content).filter(|_| !is_in_scalar)
         {
+            // The text of `- command: |` is indented relative to the key, and that of `- |` relative to the dash.
             let column = if row.key.is_some() { row.column() } else { row.indent };
             scalar_parent_column = starts_scalar.then_some(column);
             rows.push(row);
         } else if let Some(previous_row) = rows.last_mut() {
             previous_row.last_line = line;
+            // This line is the row's value, so the row cannot take children any more.
             previous_row.is_open = false;
         }
     }
@@ -155,6 +157,7 @@ impl Alignment {
                         *first_child = Some(level);
                         let steps =
                             if level.is_item() { &mut list_steps } else { &mut mapping_steps };
+                        // Below a list item, the distance usually comes from the width of `- `, so it is not counted.
                         steps.extend((!parent.is_item()).then_some(level.indent - parent.indent));
                         parent.is_open
                     }

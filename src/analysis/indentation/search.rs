@@ -157,6 +157,7 @@ impl<'a> SuspectFile<'a> {
 
         // Keys such as `environment` accept any children, so moving an unknown key there would always remove its error.
         let path = path_to(&moved, shift.first);
+        // A section such as `services` takes any name too, but the schema still checks what is below that name.
         let is_section = matches!(path[..], [section] if !section.starts_with("x-"));
         let has_free_keys = !is_section && known(&path, NEWEST).is_empty();
         let is_first_child = parent(&moved, shift.first).is_some_and(|it| it + 1 == shift.first);

@@ -113,6 +113,7 @@ impl Shift {
     /// `self` moves the rows from `first` to `last`, so that the first is indented by `width`. Returns `None` if the
     /// move is better described in spaces, as for a list item.
     pub(super) fn describe_in_keys(self, rows: &[Row]) -> Option<(String, String)> {
+        // "Indent it under `deploy`" only describes a move by one level.
         if self.is_to_the_right(rows) && !self.is_one_level_deeper(rows) {
             return None;
         }

@@ -67,6 +67,7 @@ struct PolicyTable {
 pub(crate) fn declarations(text: &str) -> Result<Vec<PolicyDeclaration>, PolicyError> {
     let file: SettingsFile = toml::from_str(text).map_err(|error| PolicyError {
         range: error.span().unwrap_or_default(),
+        // Serde speaks of fields, but TOML has keys.
         message: error.message().replace(" field ", " key "),
         help: None,
     })?;
@@ -86,12 +87,14 @@ pub(crate) fn declarations(text: &str) -> Result<Vec<PolicyDeclaration>, PolicyE
             return Err(invalid(&table.id, "is the id of another rule", "choose another id"));
         }
 
+        // A message can be written on several lines, but a finding shows it on one.
         let message = table.message.map(|it| it.split_whitespace().collect::<Vec<_>>().join(" "));
         policies.push(PolicyDeclaration {
             id: intern(id),
             schema_range: table.schema.span(),
             schema: table.schema.into_inner(),
             message: message.filter(|it| !it.is_empty()),
+            // A violation is an error by default. `None` stands for `level = "off"`.
             level: table.level.as_ref().map_or(Ok(Some(Severity::Error)), level)?,
         });
     }

@@ -153,6 +153,8 @@ impl CompiledPolicy {
         stack: &Stack,
         budget: &mut PolicyBudget,
     ) -> Result<Vec<Diagnostic>, TooMuchWork> {
+        // This finds the results that depend on unknown values. It fails if the schema needs more work than `budget`
+        // has left.
         let doubts = survey::survey(&self.schema, view, budget)?;
 
         let mut findings: IndexMap<Span, (Diagnostic, usize)> = IndexMap::new();
@@ -214,8 +216,9 @@ impl CompiledPolicy {
     }
 }
 
-/// Checks every service of the stack against the policies. Skips services that Docker refuses, since
-/// their refused values would count as missing.
+/// Checks every service of the stack against the policies. Skips services that Docker refuses, since their refused
+/// values would count as missing. All policies share one budget of work. A policy that exceeds it gets a finding that
+/// says so, and skips the remaining services.
 pub(crate) fn check(
     policies: &[&CompiledPolicy],
     stack: &Stack,
@@ -238,6 +241,7 @@ pub(crate) fn check(
             };
             found.listed.extend(findings.into_iter().map(Finding::new));
         }
+        // As for a built-in rule, only a limited number of the findings are listed, and the rest are counted.
         found.settle(first);
     }
     found.into_vec()

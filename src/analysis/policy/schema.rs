@@ -180,6 +180,7 @@ impl PolicySchema {
                 self.resolve(value)
                     .try_for_each(|it| self.check_expansion(it, ancestors, count))?;
             } else if !DEFINITIONS.contains(&keyword.as_str()) {
+                // The schemas under `$defs` are skipped here, because they count wherever a reference uses them.
                 for (_, child) in children(keyword, value) {
                     self.check_expansion(child, ancestors, count)?;
                 }

@@ -88,6 +88,8 @@ impl PolicyVisibility<'_> {
 
         self.hide_variables(service, &mut view);
 
+        // Docker expands the short syntax of these lists, as in `"${PORT}:80"`, so an unknown item has no reliable
+        // path. It is removed, and the list counts as incomplete.
         let lists: [(_, Vec<_>); 4] = [
             ("configs", service.configs.iter().map(|it| it.place).collect()),
             ("ports", service.ports.iter().map(|it| it.place).collect()),

@@ -208,6 +208,7 @@ fn through_traefik(
     };
 
     Some(RequestPath::Traefik {
+        // The interval is in milliseconds. If it is unknown, Traefik's default applies.
         refresh: proxy.and_then(TraefikProxy::refresh).unwrap_or(REFRESH),
         edit,
     })

@@ -52,6 +52,7 @@ impl InboundRoutes {
             let mut edits = match &entrance.way {
                 // Traefik learns of new tasks late, which its own `edit` corrects.
                 RequestPath::Traefik { edit, .. } if entrance.lag().is_some() => vec![edit.clone()],
+                // The routing needs no edit. The missing health check is added below.
                 RequestPath::Traefik { .. } | RequestPath::VirtualAddress
                     if lacks_only_health_check =>
                 {
@@ -64,6 +65,8 @@ impl InboundRoutes {
             if has_gap && !can_overlap(spec) {
                 remedy.is_partial = true;
             } else {
+                // Without a health check, a task gets requests as soon as it starts, so suggest one unless it is known
+                // to exist.
                 if entrance.has_health_check != Some(true) {
                     edits.push(OutageEdit::HealthCheck);
                 }

@@ -84,6 +84,7 @@ fn parse_settings(source: SourceId, text: &str) -> (Settings, Reader) {
     if let Some(error) = errors.first() {
         let error_range = error.span().unwrap_or(0..0);
         let message = error.message().lines().next().unwrap_or_default().to_owned();
+        // For a duplicate key, the error points at the key, which the help then names.
         let repeated_key =
             text.get(error_range.clone()).filter(|_| message.starts_with("duplicate key"));
         reader.mistake(error_range, message, repeated_key.map(help_for_duplicate));

@@ -53,8 +53,9 @@ pub(crate) struct SwarmMember {
 impl SwarmMember {
     /// Extracts what the simulation needs from a deploy that was prepared with these `sources`.
     ///
-    /// Services that Docker refuses or that have unparsable lines are left out, because their specs are unreliable.
-    /// One that only lacks a secret or config stays, since that does not affect where its tasks fit.
+    /// Services that Docker refuses or that have unparsable lines are left out, because their specs are unreliable. One
+    /// that only lacks a secret or config stays, since that does not affect where its tasks fit. In a comparison with
+    /// an earlier state, so does one that only the manager refuses and that reserves nothing.
     pub(crate) fn of(prepared: &PreparedDeploy, sources: &Sources) -> Self {
         let PreparedDeploy { stack, context, .. } = prepared;
         let unparsed = UnparsedLines::new(stack, sources);
