@@ -105,6 +105,7 @@ impl Scale {
 
         let mut findings = Vec::new();
         for StatusFinding { finding, status } in self.candidates(outcome) {
+            // A finding that an existing outage explains is not the fault of the change, even if it is marked as new.
             let blame = match (outage.explains(finding), finding.is_new()) {
                 (true, _) => Blame::Past,
                 (false, true) => Blame::Change,

@@ -164,6 +164,7 @@ impl ChangeBase {
         let is_renamed = old.other_inferred_name(new).is_some();
         let loses_script = old.script().is_some() && new.script().is_none();
         let changes_swarm = destination::between(old, new).is_some();
+        // Even with the same inputs, the deploy can now reach another stack or swarm, or no longer be run by a script.
         if inputs == InputComparison::Different || is_renamed || loses_script || changes_swarm {
             return ChangeProximity::Touched;
         }

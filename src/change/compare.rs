@@ -358,10 +358,12 @@ pub(crate) fn judge_unchanged<T>(
     // Of the rules that are still on, run those that decide a deploy's status.
     let scope = JudgmentScope { rules: RulesToRun::Verdict, simulation };
     let mut outcome = analysis::judge(&prepared, &sources, scope);
+    // The old side has the same files, so today's specs stand in for what runs.
     let assumed_swarm = running(old_name, &prepared.specs);
     outcome.diff = Some(diff::unchanged(&inputs.name, &prepared.specs, &assumed_swarm));
 
     let has_nodes = inputs.cluster.is_some();
+    // The shortcut has not placed the old tasks on the nodes, so it cannot judge a finding that depends on them.
     if has_nodes && outcome.status_findings().iter().any(|it| depends_on_old_tasks(it.finding)) {
         return None;
     }

@@ -103,6 +103,7 @@ pub(crate) fn consequences(
     let request = PlanRequest { is_brief: true, ..PlanRequest::default() };
     let simulation = places_tasks.then_some(request);
     let scope = JudgmentScope { rules: RulesToRun::AssumedChange, simulation };
+    // `None` skips the step that marks the findings as new or existing.
     let min_compared_severity = None;
     let judged = judge_after(inputs, parsed, old, scope, min_compared_severity, |_, outcome, _| {
         Consequences::of(outcome, inputs.cluster.is_some())

@@ -70,6 +70,7 @@ impl RepositoryChange {
 
         let mut drafts = Vec::new();
         for (removed, is_name_possibly_in_use) in self.removed() {
+            // The finding is about the whole stack, so it goes on the first line of its last file.
             let Some(reported_file) = removed.source.files.last() else { continue };
             if removed.source.files.iter().any(is_named_by_broken_command) {
                 continue;
@@ -186,6 +187,7 @@ impl Draft {
         let mut sources = Sources::default();
         let id = sources.add(shown_path, text);
         let source = sources.get(id);
+        // `self.line` counts from 1. A removed file reads as empty, so the line can be past its end.
         let line_index = self.line.min(source.lines()).saturating_sub(1);
         let range = source.line_range(line_index);
         self.finding.span = Span::new(id, range.start, range.end);

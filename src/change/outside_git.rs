@@ -136,6 +136,7 @@ impl DeployInputs {
             let mode = mode.map_or("replicated", |it| it.value.as_str());
             let is_other_mode =
                 running.services.get(&name).is_some_and(|it| it.spec.mode.kind().as_str() != mode);
+            // With `mode: ${MODE}`, it is unknown whether the mode differs.
             if is_other_mode && !mode.contains('$') {
                 running.services.remove(&name);
             }

@@ -259,7 +259,8 @@ impl ChangedPaths {
         };
         // A stack from a pipe cannot be read again to find its inputs, so it counts as touched.
         if changed_stack_files.peek().is_some() || is_script_changed || !deploy.is_repeatable() {
-            // `pre-commit run --all-files` passes unchanged files, and expects all their findings.
+            // `pre-commit run --all-files` passes unchanged files, and expects all their findings. A merge is exempt,
+            // because `differs` compares with only one of its parents.
             let names_unchanged_file =
                 !self.is_merge && changed_stack_files.any(|it| !self.differs(it));
             return if names_unchanged_file {

@@ -21,6 +21,7 @@ pub(super) fn add_warnings_after_rejected_base(
 ) {
     let Some(rejected) = old.stack.as_ref().filter(|it| it.is_refused) else { return };
     let mut assumed_state = rejected.as_if_accepted(&old.running.name);
+    // Keep what is known about the rest of the change, such as the services that leave other stacks.
     assumed_state.impact =
         Some(StackImpact { context: old.change_context().clone(), ..StackImpact::default() });
 
@@ -31,6 +32,7 @@ pub(super) fn add_warnings_after_rejected_base(
             |warning: &TrackedFinding| points_at_old_text(warning, new_sources, &rejected.sources);
         let is_already_reported =
             |warning: &TrackedFinding| findings.iter().any(|known| known.is_at_place_of(warning));
+        // Only the rules about changes need the assumed state. The others have already run on the new files.
         warnings.retain(|warning| {
             warning.origin == FindingOrigin::Change
                 && warning.severity >= Severity::Warning

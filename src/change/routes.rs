@@ -149,7 +149,9 @@ impl ChangeBase {
             let reporter = if let Some(causing) = causing {
                 causing
             } else {
-                // The cause is outside this comparison, as when an edit of `proxy` breaks a route of `shop`.
+                // The cause is outside this comparison, as when an edit of `proxy` breaks a route of `shop`. The owner
+                // of the route reports the change only if the causing stack is not still to be compared, and no change
+                // with this cause has been reported.
                 let will_be_reported = pending.iter().any(|it| it.name == *causing_name);
                 let was_reported = changes_by_stack
                     .values()

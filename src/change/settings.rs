@@ -116,6 +116,7 @@ impl Setting {
                 SettingValue::Map(items.iter().filter_map(named_item).collect())
             }
             Value::List(items) => {
+                // The key `-` keeps an item from being treated like the setting that has the list.
                 SettingValue::List(items.iter().map(|it| child(it, "-")).collect())
             }
             Value::Map(map) => {
@@ -244,6 +245,7 @@ pub(crate) fn edits<'a>(
     old: Option<&'a Setting>,
     new: Option<&'a Setting>,
 ) -> Vec<SettingEdit<'a>> {
+    // A key without a value counts as absent.
     let [old, new] = [old, new].map(|it| it.filter(|it| it.value != SettingValue::Empty));
     let edit = |name, old, new| SettingEdit { key: key.to_owned(), name, old, new };
     if old == new {
@@ -264,6 +266,7 @@ pub(crate) fn edits<'a>(
         return entry_edits;
     }
 
+    // Anything but a list, and any command, is shown as one edit of the whole value.
     let (Some(before), Some(after), false) = (items(old), items(new), is_command(key)) else {
         return vec![edit(None, old, new)];
     };

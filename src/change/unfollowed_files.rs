@@ -99,6 +99,8 @@ impl ChangedDeploy<'_> {
                 }
 
                 let shown_path = self.shown_path(path.clone());
+                // This says whether the running program notices the edit by itself, keeps the old content, or might do
+                // either.
                 let uptake = file.uptake(stack);
                 let name = &service.name.value;
                 let applies_edit = |reload| match reload {

@@ -34,6 +34,7 @@ impl DeployInputs {
 
         let mut unshown = Vec::new();
         for (before, after) in self.versions_of_files(old) {
+            // These variables can cause edits of the second kind.
             let optional_variables = self.changed_optional_variables(before.text, after.text);
             let may_have_unshown_edits = is_preprocessed || !optional_variables.is_empty();
             if !may_have_unshown_edits {

@@ -87,6 +87,7 @@ impl YamlText<'_> {
             let shows_value =
                 is_in_harmless_setting(&keys) && !self.text[line.content.clone()].starts_with("{%");
             if !shows_value {
+                // In a script, any text before a colon looks like a key, so the deeper keys are hidden too.
                 keep_known_keys(&mut keys);
             }
             let written = WrittenLine {

@@ -24,6 +24,7 @@ pub(in crate::change) fn set_ages(
     inputs: &DeployInputs,
     least: Severity,
 ) {
+    // Without a diff, as when Docker refuses the files, the findings keep the ages that they have.
     let DeployAnalysis { diff: Some(diff), report, .. } = outcome else { return };
     let findings = &mut report.findings;
 
@@ -44,6 +45,7 @@ pub(in crate::change) fn set_ages(
     } else {
         let edits = SwarmEdits::new(diff, sources, inputs);
         for finding in findings.iter_mut().filter(|it| it.highest_level() >= least) {
+            // A finding of a rule about changes is new from the start, and stays so.
             let age = if finding.is_new() { finding.age } else { edits.age_of(finding) };
             finding.settle_age(age);
         }
@@ -115,6 +117,8 @@ fn adopt_new_findings(
             it.is_at_place_of(new_finding) && it.subjects == new_finding.subjects
         };
         match findings.iter_mut().filter(is_same).min_by_key(|it| it.is_new()) {
+            // Keep the finding of the deploy unless it is milder, but take over what the comparison of the files has
+            // found.
             Some(same) if same.highest_level() >= new_finding.severity => {
                 same.settle_age(new_finding.age);
                 same.outages.clone_from(&new_finding.outages);

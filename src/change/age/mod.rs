@@ -54,8 +54,8 @@ impl RepositoryChange {
 
     /// Returns the age of a finding before the base is checked. `relation` says how the change affects its stack.
     ///
-    /// `AbsentFromBase` is provisional: a later step takes it back if the base has the finding too. In an unedited
-    /// stack, a finding below the severity `least` is not worth that comparison.
+    /// `AbsentFromBase` is provisional: a later step takes it back if the base has the finding too. In a bystander,
+    /// that comparison is skipped for a finding that a baseline accepts or that is below the severity `least`.
     ///
     /// A *bystander* is an unedited stack that the rest of the change can still affect. `only_neighbors_differ` means
     /// that this can only happen through other stacks, and not through its own scripts or settings.

@@ -60,12 +60,15 @@ impl<'a> SwarmEdits<'a> {
     /// After the obvious cases, the best evidence comes from exporting the services to stack files and checking those.
     /// If that gives no answer, a finding is new if the deploy edits the setting that it points at.
     pub(super) fn age_of(&self, finding: &TrackedFinding) -> Age {
+        // Any restart of the running service would bring this finding, so the edit is not its cause.
         if finding.origin == FindingOrigin::Restart {
             return Age::Existing(WhyExisting::CausedByAnyRestart);
         }
+        // An error that stops the deploy, or the tasks of a working service, cannot apply to what runs now.
         if self.breaks_what_works(finding) {
             return Age::New(WhyNew::BreaksRunningService);
         }
+        // The deploy neither edits nor creates anything, so the slow export is not needed.
         if self.edited_fields.is_empty() && self.created.is_empty() {
             return Age::Existing(WhyExisting::NotAtEditedSetting);
         }

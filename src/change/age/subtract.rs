@@ -190,7 +190,8 @@ impl ChangeBase {
                     Predecessor::SameStack(_) => {
                         may_have_lost_services || finding.conflict().is_some()
                     }
-                    // A new `staging` stack that shares a file with `prod` is compared with it, but `prod` keeps its findings.
+                    // A new `staging` stack that shares a file with `prod` is compared with it, but `prod` keeps its
+                    // findings.
                     Predecessor::SharedFile(_) | Predecessor::None => false,
                 };
                 all.add(new_index as u64, finding, can_move);

@@ -41,6 +41,8 @@ impl StackImpact {
         // The timeline lists the versions of the stack backward: `NEW`, then `BASE`, then those of earlier commits.
         let mut timeline = VersionTimeline::new(&new, &history, filter)?;
 
+        // The history only gives a guess at what runs, which a real swarm makes needless. If Docker rejects the new
+        // files, this change deploys none of the earlier problems.
         let knows_what_is_deployed = new.context().running().is_some();
         let deploys_nothing = timeline.versions[NEW].acceptance() == Acceptance::Rejected;
         if knows_what_is_deployed || deploys_nothing {

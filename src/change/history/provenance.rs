@@ -115,7 +115,7 @@ impl BestMatch {
     ///
     /// It keeps the newest commit with the running image in `with_image`, and a commit that matches in all fields in
     /// `exact`. `keep_closest` tracks the fewest fields that any plausible commit leaves unexplained, which suggest a
-    /// change by hand.
+    /// change by hand. The caller adds no more commits once `exact` is set.
     fn add_commit(&mut self, comparison: CommitComparison, commit: &CommitLabel) {
         let CommitComparison {
             other_fields,
@@ -125,6 +125,7 @@ impl BestMatch {
             committed_values,
         } = comparison;
         self.committed_values.extend(committed_values);
+        // `has_image` says whether the commit has the running image, and is `None` if the commit does not determine it.
         self.has_unknown_image |= has_image.is_none();
         if has_image == Some(true) {
             self.with_image.get_or_insert_with(|| commit.clone());
@@ -137,8 +138,10 @@ impl BestMatch {
             self.differs_outside_git = differs_outside_git;
         }
 
-        // A service that was scaled to 1 is not explained by an old release that also had one replica. Newer commits
-        // do count, because an undo restores the image and keeps their other settings.
+        // A commit is *superseded* if it has another image than the last deploy, and is older than a commit that may be
+        // that deploy. It does not count as a near match: a service that was scaled to 1 is not explained by an old
+        // release that also had one replica. Newer commits do count, because an undo restores the image and keeps their
+        // other settings.
         let is_superseded = self.has_reached_deployed_image && !may_be_last_deploy;
         self.has_reached_deployed_image |= may_be_last_deploy;
         if is_exact || !is_superseded {

@@ -87,6 +87,7 @@ impl RecentVersions {
     pub(super) fn of(deploy: &StackDeploy) -> Option<Self> {
         // Standard input and `<(envsubst < stack.yml)` can be read only once.
         let is_from_pipe = !deploy.is_repeatable();
+        // A file that was exported from the swarm has no history.
         let is_from_running_swarm = deploy.source.exported.is_some();
         if is_from_pipe || is_from_running_swarm {
             return None;

@@ -76,6 +76,7 @@ impl Acceptance {
             }
 
             let Some(refusal) = &problem.refusal else { continue };
+            // No certain error reports this refusal, so the real deploy may have avoided it.
             if !is_confirmed(problem, refusal.step, &certain_errors) {
                 continue;
             }

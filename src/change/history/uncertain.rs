@@ -106,6 +106,7 @@ impl UncertainBase {
     ) {
         let filter = FailureFilter::from_level(Severity::Warning);
         let Some(mut timeline) = VersionTimeline::new(new, history, filter) else { return };
+        // Only a change that Docker accepts in full is judged after both versions.
         let change_fixes_deploy = timeline.versions[NEW].acceptance() == Acceptance::Accepted;
         if !change_fixes_deploy {
             return;

@@ -242,6 +242,7 @@ impl ChangeReach {
             let crosses_stack_folders = self.stack_folder(file) != self.stack_folder(script);
             usage.is_shared |= crosses_stack_folders;
 
+            // Application code and documents join the chain, but are not searched for further calls.
             let may_be_run = !is_application_file(file)
                 && detect_script_format(file) != Some(ScriptFormat::Document);
             if may_be_run {

@@ -140,7 +140,8 @@ fn reload_kind(command: &ParsedCommand, statement: &Statement) -> Option<ReloadK
         return Some(ReloadKind::Restart);
     }
 
-    // The container of a task has a random name, so `docker restart shop_web` finds none, and neither does Compose.
+    // The remaining commands act on a container. That of a task has a random name, so the command must look it up, as
+    // with `$(docker ps -q …)` or `xargs`. `docker restart shop_web` finds none, and neither does Compose.
     let looks_up_container = statement.text.contains(['$', '`']) || statement.runs("xargs");
     if !looks_up_container || has(&["compose"]) || command.program() == "docker-compose" {
         return None;
@@ -152,5 +153,6 @@ fn reload_kind(command: &ParsedCommand, statement: &Statement) -> Option<ReloadK
     if has(&["kill"]) && names_signal || has(&["exec"]) && has(&["kill", "reload", "graceful"]) {
         return Some(ReloadKind::Signal);
     }
+    // A plain `docker kill` counts as a restart, because Swarm normally replaces the task.
     has(&["kill", "restart"]).then_some(ReloadKind::Restart)
 }

@@ -326,6 +326,8 @@ impl<'a> Trace<'a> {
                 is_set_in_chain |= self.trace_in_file(&dependency, file, usage, chain_files);
             }
 
+            // The chain gives this variable at most a default, so its value can come from the environment, and from a
+            // settings file outside the chain.
             if !is_set_in_chain && let TracedDependency::Variable(name) = dependency {
                 self.record_inherited_variable(name, stack_variables);
             }

@@ -89,7 +89,7 @@ fn is_assigned(before: &str, name: &str, after: &str) -> bool {
     // `$TAG` and `${TAG:-1}` only read the variable, whereas `${TAG:=1}` assigns it.
     let is_reference =
         before.ends_with('$') || (before.ends_with("${") && !suffix.starts_with(":="));
-    // `grep '^TAG=' .env`
+    // `grep '^TAG=' .env` only searches for an assignment.
     let is_search_pattern = before.ends_with('^');
     if is_reference || is_search_pattern {
         return false;

@@ -194,7 +194,8 @@ impl ScriptOutline {
             self.add_block(condition, &scope);
             let tests = &mut self.statements[first_test..];
 
-            // `if [ ! -f .env ]; then exit 1; fi` makes `.env` required.
+            // `if [ ! -f .env ]; then exit 1; fi` makes `.env` required. With an `elif`, no single test decides whether
+            // the script exits, so none is marked.
             let is_precondition =
                 has_single_condition && (exits_with_error(body) || exits_with_error(otherwise));
             for test in tests {
