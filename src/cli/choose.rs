@@ -178,6 +178,8 @@ pub(super) fn named(name: &Path, projects: &mut OpenProjects) -> Result<Vec<Stac
         });
     }
     if found.is_empty() && !name.exists() {
+        // A file or directory of this name wins over a match of only some words. The keywords come before the label,
+        // because scripts select stacks by them.
         found = stacks_where(&|index| is_in_label(word, &project.name_with_keywords(index)));
     }
     if found.is_empty() && !name.exists() {
@@ -328,6 +330,7 @@ pub(super) fn of_files(
         None => projects.deploy(&root, &StackDefinition { files, ..StackDefinition::default() })?,
     };
 
+    // `plan` and `ports` then do not assume that the stacks of the repository share its nodes.
     deploy.options.is_unrelated_to_repository = known_index.is_none();
     Ok(deploy.with_given_files(given))
 }

@@ -65,6 +65,7 @@ pub(super) fn run(
         ));
     }
 
+    // Prose is hard to read in lines that are narrower or wider than this many columns.
     let width = terminal.width().clamp(40, 100);
     let out = terminal.out();
     match args.format {

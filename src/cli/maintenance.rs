@@ -37,6 +37,7 @@ pub(super) fn simulate<'a>(
     } else {
         (None, false)
     };
+    // The plan identifies a node by its index.
     let leader = leader.and_then(|id| plan.cluster.node(&id)).map(|it| it as u32);
 
     let maintenance = plan.maintenance(facts, leader).ok_or_else(|| {

@@ -197,6 +197,7 @@ fn check(
 
     let verdict = Verdict::of_command(&entries(&all), Policy::of_check(fail_on));
     let format = ReportFormat::from(args.format);
+    // `--quiet` omits a passing report, but a program that reads a format such as JSON still needs its document.
     if !global.quiet || verdict.fails() || format.is_document() {
         write_all(&all, format, &folder, fail_on, global, terminal)?;
     }

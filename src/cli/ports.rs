@@ -245,6 +245,8 @@ impl Published {
             errors: &self.errors,
             objections,
         };
+        // If Docker rejects all stacks, the section has only their errors. A swarm without any stack still shows the
+        // ports that its nodes need.
         let is_rejected = self.planned.accepted.is_empty() && !self.rejections.is_empty();
         SwarmSection {
             name: self.name.clone(),
@@ -303,6 +305,7 @@ fn judge_published_ports(
 ) -> Result<Published, Error> {
     let (name, file) = (deploys.name(), deploys.telling_file());
     let (cluster, source) = swarm::nodes(&mut deploys, &args.stack, &args.live, projects, global)?;
+    // A running swarm, or an inventory that lists services, supplies published ports even without stack files.
     if deploys.all.is_empty() && cluster.services.is_none() && !global.quiet {
         terminal::complain("no stack found, so no published port is included; add `-c FILE`");
     }
@@ -310,6 +313,7 @@ fn judge_published_ports(
     // Only the chosen stacks matter here, and the slow search of Git for manual changes is not needed.
     deploys.all.retain(|(_, is_chosen)| *is_chosen);
     deploys.needs_history = false;
+    // A stack that only lacks an external object still has known ports, which a report shows together with the error.
     deploys.accepts_missing_objects = args.prints_report();
     let mut exposed = Vec::new();
     let (planned, rejections) = swarm::judge(deploys, cluster, &source, &args.stack, |it| {
@@ -410,6 +414,7 @@ fn write_rules(
     };
 
     let specs = joint_specs(&published)?;
+    // The rules are attributed to a stack only if there is exactly one.
     let stack = if published.len() == 1 { first.only_stack() } else { None };
     // The stacks have at most one inventory between them, so the first has the nodes of all.
     let cluster = first.planned.swarm.whole().cluster();

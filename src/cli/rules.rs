@@ -81,6 +81,7 @@ pub(super) fn run(
     let chosen: Vec<&Rule> = match (query, exact) {
         (_, Some(rule)) => vec![rule],
         (None, _) => rules::BUILT_IN.iter().collect(),
+        // A rule of an earlier release is no error: JSON gets an empty list, and the text says what became of it.
         _ if is_gone => Vec::new(),
         (Some(query), _) => {
             let group = rule_groups::members(query).filter(|_| is_browsing);

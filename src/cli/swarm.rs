@@ -73,6 +73,7 @@ pub(super) fn group(
     // The indexes in `swarms` count the chosen stacks first, and then the others.
     let chosen_count = chosen.len();
     let is_chosen = |index: &usize| *index < chosen_count;
+    // `ports` can run without any chosen stack, and then keeps every swarm.
     if chosen_count > 0 {
         swarms.retain(|swarm| swarm.iter().any(is_chosen));
     }
@@ -144,11 +145,13 @@ pub(super) fn nodes(
         deploys.all.retain(|(_, is_chosen)| *is_chosen);
     }
 
+    // At this point, only `--live` has no path.
     let Some(path) = path else { return Ok((cluster, NodeSource::Live)) };
     for (deploy, _) in &mut deploys.all {
         deploy.swarm.shared_paths.clone_from(&shared_paths);
     }
 
+    // An inventory can list only secrets and networks. Those are kept, and the nodes are assumed.
     if needs_assumed_nodes(&cluster, args) {
         return Ok(with_assumed_nodes(cluster, deploys));
     }

@@ -138,6 +138,7 @@ fn declared_objects(global: &GlobalArgs) -> Result<(Declared, usize), Error> {
 
     for deployment in &stacks {
         let deploy = projects.deploy(&root, deployment)?;
+        // The real deploy may set variables that are unset here, as in `name: site-${VERSION}`.
         let mut inputs = deploy.without_nodes().with_unknown_variables().read()?;
         let stack = inputs.load();
         declared.add(&inputs.name, &stack, &inputs.sources, &inputs.environment);

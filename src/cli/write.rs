@@ -140,6 +140,7 @@ fn atomically(
     readers: Readers,
     rename: impl FnOnce(NamedTempFile) -> io::Result<()>,
 ) -> io::Result<()> {
+    // The parent of a bare file name is empty, and stands for the current directory.
     let directory = path.parent().filter(|it| !it.as_os_str().is_empty());
     let mut options = fs::OpenOptions::new();
     options.write(true).create_new(true);

@@ -33,6 +33,7 @@ pub(super) fn apply(
         return Vec::new();
     }
 
+    // This only runs with `--unsafe-fixes`, so any fix is allowed.
     let fixed = fix::fix(sources, &inputs.files, Safety::Unsafe, &mut |sources| {
         let mut analysis = inputs.analyze(sources);
         // The first call analyzes the original text, and gets the findings to fix. Later calls get an empty list, so

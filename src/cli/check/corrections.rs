@@ -20,7 +20,8 @@ pub(super) fn suggest(
     args: &Arguments,
     global: &GlobalArgs,
 ) -> Corrections {
-    // A hook would repeat the guesses at every commit.
+    // The guesses are only listed in the full report, and not if `-s` names the stack. A hook would repeat them at
+    // every commit.
     let shows_guesses = args.shows(CheckSection::All, global)
         && !args.changed
         && args.new.is_none()
@@ -37,6 +38,7 @@ pub(super) fn suggest(
         for finding in stack.marks.iter().map(|it| &it.facts).filter(|it| is_repairable_refusal(it))
         {
             if [id::MISSING_FILE, id::ENV_FILE_MISSING].contains(&finding.rule) {
+                // The hint only helps if the files that Git ignores count as unknown for this stack.
                 corrections.suggests_ignoring |= questions.may_have_ignored_files;
             } else {
                 let source = &stack.report.sources.get(finding.span.source);

@@ -66,7 +66,8 @@ pub(super) fn judge(
     for error in &errors {
         terminal::complain(&error.to_string());
     }
-    // A baseline cannot accept an error for which Docker refuses the stack.
+    // A baseline cannot accept an error for which Docker refuses the stack, so say why such an error is still listed.
+    // That is needless if only new findings count.
     if novelty.is_none() && report.refused_in_baseline > 0 && !global.quiet {
         ineffective_overrides::warn_about_baseline(report.refused_in_baseline);
     }

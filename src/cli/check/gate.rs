@@ -92,7 +92,9 @@ impl<'a> CiGate<'a> {
         let comment = self.report.write(&checked, terminal.text())?;
         save(self.directory, "comment.md", &comment)?;
 
-        // An unreadable input gives exit code 2 instead of a verdict. `Told` means that its error is already printed.
+        // An unreadable input gives exit code 2 instead of a verdict. If `check` has read its inputs and only the
+        // comparison has failed, another reason for the verdict takes precedence. `Told` means that the error is
+        // already printed.
         let is_only_incomplete =
             checked.verdict.reason() == Some(&Reason::Objection(Objection::UnreadableInput));
         if findings.is_incomplete || is_only_incomplete {

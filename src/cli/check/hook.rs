@@ -49,6 +49,7 @@ pub(in crate::cli) fn enter(mut args: Arguments) -> Result<Option<Arguments>, Er
         return Ok(Some(args));
     }
     let root = root_of(&deploy::directory_of(None)?, &Disk);
+    // Outside a Git repository, there is no hook to adapt to.
     if !root.join(".git").exists() {
         return Ok(Some(args));
     }

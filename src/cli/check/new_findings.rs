@@ -43,6 +43,7 @@ pub(super) fn open(
     let has_paths = !args.paths.is_empty() || !args.stack.files.is_empty();
     // With `--changed`, the paths are the edited files rather than a choice of stacks.
     let names_stacks = has_paths && !args.changed;
+    // A named stack can be in another repository than the current directory, and its own one has the base.
     let stack_directory =
         if names_stacks { today.chosen.first().and_then(|it| it.directory().ok()) } else { None };
     let directory = stack_directory.unwrap_or_else(|| projects.current_dir.clone());
@@ -68,6 +69,7 @@ pub(super) fn open(
         apply_options,
     };
 
+    // Named stacks only need a search near them. Otherwise, the change can affect any stack.
     let search_depth = if names_stacks { SearchDepth::Near } else { SearchDepth::Whole };
     let project = projects.project_containing(&directory, search_depth)?;
     let error = match RepositoryChange::open(&request, today, project) {
@@ -80,7 +82,8 @@ pub(super) fn open(
     if is_base_named {
         return Err(error);
     }
-    // A repository without commits is expected to lack a base.
+    // Only `--new` promises to hide old findings, so only it gets a warning. A repository without commits is expected
+    // to lack a base.
     if args.new.is_some() && !global.quiet && !history::is_unborn(&root) {
         terminal::complain(&format!(
             "cannot compare with the last commit, so all findings are reported: {error}"

@@ -43,6 +43,7 @@ pub(super) fn keep_sound(
     // A trial takes as long as a check, so first drop the fixes that the report would not mention.
     let is_printed = |it: &Diagnostic| it.severity >= options.least;
     let with_findings = checked.iter().filter(|it| it.diagnostics.iter().any(is_printed));
+    // If many stacks have findings, the text report offers only the safe fixes, unless the user asks for everything.
     let offers_unsafe = options.shows_all || with_findings.count() <= MAX_STACKS_TO_REVIEW;
     for stack in &mut *checked {
         keep_fixes(&mut stack.diagnostics, |it| is_offered(it, format, options, offers_unsafe));
@@ -53,6 +54,7 @@ pub(super) fn keep_sound(
     let fixable =
         checked.iter_mut().filter(|stack| stack.diagnostics.iter().any(|it| it.fix.is_some()));
     in_parallel(fixable.collect(), |stack: &mut CheckedStack| {
+        // A fix that is not among these has failed its trial or was not tried, and is removed.
         let sound = try_offered_fixes(stack, stacks, &guard).unwrap_or_default();
         for finding in &mut stack.diagnostics {
             let safety = sound.get(&key(finding));

@@ -113,6 +113,7 @@ impl<'a> CheckPrinter<'a> {
                     terminal.finish()?;
                     write(&mut *terminal::errors(self.global.color))?;
                 }
+                // The fixer has printed the patch, which takes the place of the findings.
                 StdoutContent::Diff => {}
             }
         }

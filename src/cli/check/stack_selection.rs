@@ -59,7 +59,8 @@ struct StackSelection {
 
 /// Finds the stacks that the arguments select, and applies the options to each of them.
 ///
-/// Fails if there is no stack (except with `--changed`), or if the settings or a rule id are invalid.
+/// Fails if the settings or a rule id are invalid. It also fails if there is no stack, except with `--changed` or if
+/// the change removes one.
 pub(super) fn select(args: &Arguments, global: &GlobalArgs) -> Result<SelectedStacks, Error> {
     let _phase = Phase::start("choosing the stacks");
 
@@ -248,7 +249,8 @@ fn find_selected_stacks(
         return Err(Error::Told);
     }
 
-    // Without stack files, `--live` checks the stacks that run.
+    // Without stack files, `--live` checks the stacks that run. That cannot stand in for paths or a change that the
+    // user asks about, and leaves no file to fix.
     let only_reads = !args.changed && args.paths.is_empty() && !args.makes_fixes();
     if selection.deploys.is_empty() && args.live.live && only_reads {
         selection.deploys = running_stacks::deploys(name, &args.live.engine, projects, global)?;

@@ -118,6 +118,8 @@ impl JobClone {
         let before_push = || {
             (event.before.as_ref().and_then(|it| self.with_past(it)), "the commit before the push")
         };
+        // A push that creates the default branch has no `event.before`, and so gets no base. One that creates a
+        // protected branch is treated like a push to any other.
         let is_default = event.branch.is_some() && event.branch == event.default_branch;
         let is_long_lived = is_default || event.is_protected;
         let is_push_to_default = is_default && event.is_push;
@@ -126,8 +128,11 @@ impl JobClone {
             return before_push();
         }
 
+        // `fork` is the last commit shared with the default branch. On that branch, as in a scheduled job, it is the
+        // head.
         let fork = if is_default { Some(self.head.clone()) } else { self.fork(event) };
-        // A branch that only follows the default branch has no change of its own.
+        // A branch that only follows the default branch has no change of its own, so the push is the change. The same
+        // fallback applies if no shared commit is found.
         if event.before.is_some() && fork.as_ref().is_none_or(|it| self.has_same_files_as(it)) {
             before_push()
         } else if fork.as_ref() == Some(&self.head) {

@@ -48,6 +48,8 @@ pub(super) fn run(
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let deploy = choose::one(args.word.as_slice(), &args.stack, &mut OpenProjects::new(global)?)?;
+    // The output of `--only` is deployed. With `-c`, it takes its values only from the shell and `--env-file`, because
+    // a script that has the same files may deploy them to another environment.
     if !args.only.is_empty() {
         let deploy =
             if args.stack.files.is_empty() { deploy } else { as_given(deploy, &args.stack) };

@@ -32,6 +32,7 @@ pub(super) fn run(
     args: &Arguments,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
+    // The printed file does not depend on the nodes, or on which objects exist.
     let request = Request { existing: &Existing::default(), cluster: None, ..inputs.request() };
     let mut sources = inputs.sources.clone();
     let whole = prepare(
@@ -184,6 +185,7 @@ fn difference_after_reload(whole: &PreparedDeploy, text: &str, keys: &[&str]) ->
 
     let printed_specs = &part.specs;
     let original_specs = &whole.specs;
+    // The printed file may have fewer networks, but those that it has must be the same.
     let has_same_objects = (&printed_specs.secrets, &printed_specs.configs)
         == (&original_specs.secrets, &original_specs.configs)
         && printed_specs

@@ -39,6 +39,7 @@ pub(super) fn check(draft: &DraftStackFile) -> Vec<DraftFinding> {
     };
     let analysis = analysis::analyze(&mut sources, &request);
 
+    // These are the places at which Docker would refuse the draft.
     let refused_spans = analysis.stack.problems.iter().filter(|it| it.refusal.is_some());
     let refused_spans: Vec<_> = refused_spans.map(|it| it.span).collect();
 

@@ -132,7 +132,9 @@ impl<'a> Comparer<'a> {
         let NewSide { inputs, workspace, .. } = new;
         let mut options = options(self.args, self.global)?;
 
-        // A stack that the change does not touch can often be reviewed without reading its old side.
+        // A stack that the change does not touch can often be reviewed without reading its old side. `IfSame::Compare`,
+        // which applies to a named stack and to saved changes, asks for the full comparison, unless `--changed` is
+        // given.
         let may_skip_old_side = self.if_same != IfSame::Compare || self.args.changed;
         if may_skip_old_side
             && let OldSideSource::Revision { name, .. } = &old
@@ -183,7 +185,8 @@ impl<'a> Comparer<'a> {
             )))
         };
 
-        // An overview only counts its unchanged stacks, unless they have a problem. `--changed` ignores even that.
+        // An overview only counts its unchanged stacks, unless they have a problem. `--changed` ignores even that. A
+        // stack that gets past this is judged without a simulation.
         let is_shown = self.if_same != IfSame::Count;
         if !is_shown {
             // A running swarm can differ from the files even if they are unchanged.
@@ -194,6 +197,7 @@ impl<'a> Comparer<'a> {
             options.simulation = None;
         }
 
+        // The overview needs no details, unless `--verbose` or `--show` asks for them.
         let is_brief = !is_shown && !self.global.verbose && self.args.show.is_empty();
         let unchanged_options = UnchangedStackOptions {
             old_name,

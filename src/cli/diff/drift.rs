@@ -75,6 +75,7 @@ impl SwarmOverview {
             let deploy = deploy.with_unknown_variables();
             let mut differences = DriftedKeys::default();
             let pair = StackPair::new(old, Some(deploy.clone()));
+            // A swarm has the values of its last deploy, so the report needs no caveat about assumed ones.
             let mut stack = comparer.compare(pair, false, &mut |reviewed, stack| {
                 differences = self.inspect(reviewed, stack);
             })?;

@@ -189,6 +189,7 @@ impl HistoryReview<'_> {
             if let OldSideSource::Revision { deploy: Some(old), files, .. } = &pair.old {
                 let has_other_script =
                     pair.new.as_ref().is_some_and(|it| it.script() != old.script());
+                // Otherwise, the old version has the inputs that the search already follows.
                 if pair.is_touched() || has_other_script {
                     self.search.follow(old, files);
                 }

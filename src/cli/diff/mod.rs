@@ -72,7 +72,8 @@ pub(super) fn for_gate(
     args.format = args::PlanFormatArg::Markdown;
     let mut sides = sides(&args, &mut OpenProjects::new(global)?, global)?;
 
-    // The job passes `--images=false` by default, which is not the user's choice. So treat the option as not given.
+    // The job passes `--images=false` by default, which is not the user's choice. So treat the option as not given,
+    // which lets the report list the images under "Not checked".
     for deploy in sides.pairs.iter_mut().flat_map(|it| &mut it.new) {
         deploy.options.images.take_if(|is_on| !*is_on);
     }
@@ -87,6 +88,7 @@ pub(super) fn for_gate(
         report.old_errors = old.filter(|it| *it == Severity::Error).collect();
     }
 
+    // Whether the change touches a stack, or a file whose effect on a deploy is unknown.
     report.has_edit =
         sides.rest.gaps.iter().next().is_some() || sides.pairs.iter().any(StackPair::is_touched);
 

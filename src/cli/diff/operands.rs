@@ -36,7 +36,7 @@ enum Word {
 ///
 /// # Errors
 ///
-/// If an argument names nothing, or if `--changed` has no revision.
+/// If an argument names nothing, or if `--changed` or `--new` lacks the old side that it needs.
 pub(super) fn resolve<'a>(
     args: &mut Arguments,
     global: &'a GlobalArgs,
@@ -47,6 +47,7 @@ pub(super) fn resolve<'a>(
     let has_old = args.git.is_some() || args.snapshot.is_some() || args.live.live;
 
     let mut new_tree = None;
+    // If an option names the old side, the arguments only choose stacks.
     if !has_old && names_sides(args, &root, &mut projects, global)? {
         new_tree = take_sides(args, &root, &mut projects)?;
     }
@@ -86,6 +87,7 @@ fn names_sides(
 
     let is_valid_name = revision != "HEAD"
         && revision.chars().all(|it| it.is_ascii_alphanumeric() || "-_".contains(it));
+    // With `-s`, the stack already has a name.
     let has_other_name = args.stack.name.as_ref().is_some_and(|name| *name != revision);
     if !is_valid_name || has_other_name || args.changed || args.new {
         return Ok(true);
@@ -122,7 +124,6 @@ pub(super) fn open<'a>(
 ///
 /// Returns the tree that replaces the work tree as the new side, such as `v2` for `diff v1 v2`, or `None` if the new
 /// side is read from the disk.
-// args.sides = typed => Other forms, such as `diff old.yml new.yml`, are left to `split_words`.
 fn take_sides(
     args: &mut Arguments,
     root: &Path,
@@ -202,6 +203,7 @@ fn take_sides(
             args.path_side = Some(old_directory(old, &here));
             args.sides.push(stack.clone());
         }
+        // Other forms, such as `diff old.yml new.yml`, are left to `split_words`.
         _ => args.sides = typed,
     }
     Ok(None)
@@ -272,6 +274,8 @@ impl Word {
 
         // `main..topic` is a range, but `../shop` is a path.
         let is_range = name.contains("..") && !name.contains("../");
+        // A word such as `HEAD~9` or a range counts even if Git cannot resolve it, so that the error is about the
+        // revision. A clone may have a branch only under `origin`.
         let is_revision = name.starts_with("HEAD")
             || is_range
             || is_known(&name)

@@ -49,6 +49,7 @@ pub(super) fn sides(
     let (old, mut deploys) = choose_stacks(old_file, words, args, projects, global)?;
     lookups::enable(&mut deploys, &workspace.files, args.deploy.images, None, global.quiet);
 
+    // A single file is compared, so there is exactly one deploy.
     if let Some(old) = old {
         let pair = StackPair { workspace, ..StackPair::new(old, deploys.pop()) };
         return Ok(Sides { pairs: vec![pair], one: true, rest: UnattributedChange::default() });

@@ -82,6 +82,7 @@ pub(super) fn run(
 
     let out = terminal.out();
     let has_new_settings = create_or_keep(&args.folder.join("swarm-plan.toml"), &settings, out)?;
+    // An existing settings file is kept, so the user has to add the list by hand.
     if has_guesses && !has_new_settings {
         writeln!(
             out,

@@ -57,8 +57,9 @@ impl<'p> SimulatedSwarm<'p> {
         }
         let (plan, is_simulation_certain) = simulate(prepared, args, global)?;
 
-        // A failure is certain only if the nodes are fully known. Nor is it if only *doubted* services fail: those
-        // whose placement rests on a default or a placeholder, such as `${ZONE:-a}`.
+        // Without `is_certain`, a failure in the simulation only counts as a risk. It is certain only if the nodes are
+        // fully known, and not if only *doubted* services fail: those whose placement rests on a default or a
+        // placeholder, such as `${ZONE:-a}`.
         let status_findings = planned.status_findings();
         let doubted = status_findings.iter().filter_map(|it| it.doubted_service.as_deref());
         let knows_nodes = source.assumed().is_none() && source.half_read().is_none();
@@ -72,14 +73,18 @@ impl<'p> SimulatedSwarm<'p> {
         let basis = PlanBasis {
             lacks_node_sizes: not_checked.iter().any(|(kind, _)| kind == GapKind::NodeSizes),
             stacks: planned.accepted.iter().map(|it| it.status).max().unwrap_or_default(),
+            // This works the other way round from `is_certain`: it makes even a plan without a failure a risk. The
+            // first three reasons leave open how many tasks run, or where.
             has_unknown: !unknown_placement.is_empty()
                 || source.half_read().is_some()
                 || recovery_varies
-                // A global service that matches no node has no task, and so nothing pending.
+                // This one is a known fact, but needs the same status. A global service that matches no node has no
+                // pending task, so the plan alone would seem to work.
                 || plan.without_node().next().is_some(),
             is_certain,
         };
 
+        // The verdict weighs one entry for each finding that affects the status, and one for the simulation as a whole.
         let mut entries: Vec<_> = status_findings.iter().map(|it| it.entry(plan.stack)).collect();
         entries.push(simulation_entry(plan.stack, outcome::status_of_plan(&plan, basis)));
         let verdict = Verdict::of(&entries, Policy::DEPLOY);
@@ -121,6 +126,7 @@ impl<'p> SimulatedSwarm<'p> {
         SwarmPlan {
             plan: &self.plan,
             selection,
+            // The list is only filled if the plan covers several stacks.
             stacks: if self.stacks.len() == 1 { &[] } else { &self.stacks },
             labels: &self.labels,
             network_users: &self.network_users,

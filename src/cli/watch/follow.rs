@@ -94,6 +94,8 @@ pub(super) fn follow(
                     return Ok((WatchEnd::Failed(latest), now));
                 }
 
+                // Without a timeout, a stalled deploy would be followed forever. With one, the user has said how long
+                // to wait.
                 if timeout.is_none() && is_hopeless(&reports) {
                     printer.notice(
                         "the deploy is making no progress; to wait longer, set `--timeout`",
@@ -101,6 +103,7 @@ pub(super) fn follow(
                     return Ok((WatchEnd::TimedOut(latest), now));
                 }
             }
+            // No poll has succeeded, so there is no state to report.
             Err(error) if has_timed_out && latest.is_empty() => return Err(error),
             // A manager can be silent for a moment, for example during a leader election.
             Err(error) => silence.tolerate(error, has_timed_out, printer)?,
@@ -282,6 +285,7 @@ impl<'a> ManagerSession<'a> {
 
         // A filter that names a removed service makes the whole request fail.
         let existing_ids: Vec<String> = services.iter().map(|it| it.id.clone()).collect();
+        // All followed services have been removed, so there are no tasks to ask for.
         if existing_ids.is_empty() {
             return Ok(Answers::default());
         }
@@ -291,6 +295,7 @@ impl<'a> ManagerSession<'a> {
         swarm_plan_core::cluster::hide::in_task_errors(&raw_services, &mut tasks, |_| {
             "***".to_owned()
         });
+        // These tasks have the current spec of their service, which tells the new ones from the old.
         let current = self.session.need(List::CurrentTasksOf(&existing_ids))?;
 
         // A task's log can show a secret from any version of its service, so all are kept for masking.

@@ -140,6 +140,8 @@ pub(super) fn remarks(
 ) -> Vec<WatchNote> {
     let mut notes = Vec::new();
     if end.is_good() {
+        // A task that starts with an empty volume can converge, so the success alone would hide that its data stayed
+        // behind.
         notes.extend(manager.moved_data(&evidence.state).into_iter().map(WatchNote::Moved));
     }
 
@@ -168,6 +170,7 @@ pub(super) fn remarks(
 
     notes.extend(owners(&scope.foreign).map(WatchNote::Foreign));
     if !end.unconverged().is_empty() {
+        // These services are followed too, so the failure may come from someone else's deploy.
         notes.extend(owners(&scope.unattributed).map(WatchNote::Unattributed));
     }
     notes

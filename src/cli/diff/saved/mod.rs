@@ -97,6 +97,7 @@ fn differences_from_saved(
     let saved: Value = read_json(&text).map_err(|it| not_a_saved_diff(&format!(": {it}")))?;
     let masked: Value = serde_json::from_str(&document.masked).unwrap_or_default();
     let unmasked: Value = serde_json::from_str(&document.unmasked).unwrap_or_default();
+    // `schema` names the kind and the version of the document, so this rejects other JSON files.
     if saved["schema"] != masked["schema"] {
         return Err(not_a_saved_diff(""));
     }
