@@ -301,6 +301,8 @@ impl From<&StackProblemDetails> for Kind {
 
 /// Fills the deprecated `Problem::kind`. Typed reasons become strings, and details that `Kind` lacks are dropped.
 impl From<StackProblemDetails> for Kind {
+    /// Converts a problem to the deprecated `Kind`, which users of earlier releases still match on. Each variant keeps
+    /// its name. Typed reasons become strings, and details that `Kind` lacks are dropped.
     fn from(fact: StackProblemDetails) -> Self {
         match fact {
             StackProblemDetails::Syntax { message, help, related, .. } => Self::Syntax {
@@ -401,11 +403,14 @@ impl From<StackProblemDetails> for Kind {
 /// A `Kind` has strings where a `StackProblemDetails` has typed reasons. Such a kind becomes
 /// [`StackProblemDetails::Syntax`], the only fact with a free-form message.
 impl From<Kind> for StackProblemDetails {
+    /// Converts the deprecated `Kind` to the current type, for users of earlier releases. Details that it lacks, such
+    /// as `bits`, get fixed stand-ins. A kind whose typed reason can't be rebuilt becomes a free-form message.
     fn from(kind: Kind) -> Self {
         let free_form =
             |message: String, help: Option<String>, related: Option<(Span, String)>| Self::Syntax {
                 docker: message.as_str().into(),
                 message: message.into(),
+                // Nothing is known about the message, so assume that it may contain a secret.
                 repeats_value: true,
                 help: help.map(Into::into),
                 related: related.map(|(span, text)| (span, text.into())),
@@ -495,6 +500,8 @@ impl From<&Misread> for Grammar {
 
 /// Reduces the exact reason for a refusal to the released type, which only names the refused part of the spec.
 impl From<&refused::Refused> for Refused {
+    /// Reduces the exact reason for a refusal to the type of earlier releases, which only names the refused part of the
+    /// spec. For example, a negative `replicas` becomes `Mode`.
     fn from(it: &refused::Refused) -> Self {
         use refused::Refused as Reason;
         match it {
@@ -520,6 +527,7 @@ impl From<&refused::Refused> for Refused {
             Reason::Negative(Amount::HealthRetries) | Reason::HealthTime(_) => Self::Healthcheck,
             Reason::Image { .. } => Self::Image,
             Reason::Template { of: Templated::Env(_) | Templated::Hostname, .. } => Self::Template,
+            // The remaining templates are those in the fields of a mount.
             Reason::Word(Choice::MountType | Choice::Propagation, _)
             | Reason::MountTaken { .. }
             | Reason::Template { .. } => Self::Mount,

@@ -195,8 +195,9 @@ impl MaskingClues {
         let mut spans: Vec<Span> = stack.exposures.iter().map(|it| it.span).collect();
         spans.extend_from_slice(&stack.tool.hidden);
 
-        // After an error, a secret may be missing from the model although a report quotes its line. These
-        // flags turn on further searches of the raw text.
+        // After an error, a secret may be missing from the model although a report quotes its line. These flags turn on
+        // further searches of the raw text: `is_misread` for secrets in values, and `is_unread` for those in commands
+        // that may not have been parsed.
         let has_load_errors =
             !stack.incomplete.is_empty() || stack.problems.iter().any(|it| !is_harmless(&it.fact));
         let has_bad_interpolation = stack
@@ -212,6 +213,7 @@ impl MaskingClues {
                 source: file.source,
                 is_misread: has_load_errors || has_errors,
                 is_unread: has_bad_interpolation || has_errors,
+                // If a report can only show the text around one error, the rest of the file need not be searched.
                 shown: around_only_error(&file.document),
             });
         }
@@ -248,6 +250,7 @@ impl MaskingClues {
             add(file.source, file.search(&sources.get(file.source).text));
         }
         for &file in &self.env_files {
+            // Stacks can share an env file, so the result is cached by its text.
             static SUSPECTS: Memo<Vec<Range<usize>>> = Memo::new();
             let text = &sources.get(file).text;
             add(file, SUSPECTS.of(text.as_bytes(), || secret::suspects(text)));
@@ -268,6 +271,7 @@ impl MaskingClues {
         if let Some(inventory) = self.possible_inventory(sources) {
             spans.extend(in_inventory(inventory, sources).spans);
         }
+        // Names stay readable: those of objects, and a value such as that of `DB_PASSWORD: DB_PASSWORD`.
         spans.retain(|it| {
             let text = &sources.get(it.source).text;
             !self.naming.has_span(*it, text) && !is_name_of_variable(it.range(), text)
@@ -430,6 +434,7 @@ fn inline_secrets_by_line(text: &str) -> Vec<Range<usize>> {
     for line in text.split_inclusive(['\n', '\r']) {
         let start = end;
         end += line.len();
+        // Outside the section, only a top-level key matters.
         if !is_in_secrets && line.starts_with(' ') {
             continue;
         }
@@ -451,6 +456,7 @@ fn inline_secrets_by_line(text: &str) -> Vec<Range<usize>> {
         }
 
         let Some((key, value)) = entry.split_once([':', '=']) else { continue };
+        // A property such as `file: ./password.txt` is a valid setting of a secret, and not its value.
         let is_property = is_secret_property(key.trim_matches(['"', '\'', ' ', '{']));
         property_depth = is_property.then_some(depth);
         if !is_property && let Some(value) = literal_value(value.trim_start()) {

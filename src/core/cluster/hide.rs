@@ -185,6 +185,7 @@ fn hide_in_value(value: &mut Value, key: &str, parent: &str, depth: usize, known
         return;
     };
 
+    // A service's current and previous specs each have their own variables, which replace `known` inside them.
     let is_spec = ["Spec", "PreviousSpec"].contains(&key);
     let of_this_spec = is_spec.then(|| secret_variables(value));
     let known = of_this_spec.as_deref().unwrap_or(known);
@@ -324,6 +325,7 @@ fn replace_with(
         copied_until = range.end;
     }
 
+    // If no range was usable, `out` is empty and the text stays as it is.
     if copied_until > 0 {
         out.push_str(&text[copied_until..]);
         *text = out;

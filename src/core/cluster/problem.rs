@@ -103,6 +103,7 @@ impl Problem {
 }
 
 impl std::fmt::Display for Kind {
+    /// Writes the one-line message for a mistake in an inventory, such as an unknown key in `nodes.yml`.
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
             Self::Syntax => write!(f, "invalid YAML"),

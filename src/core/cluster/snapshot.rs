@@ -133,6 +133,9 @@ impl Snapshot {
 
     /// Removes the times of tasks and services, except those that tell which task followed which, and whether a service
     /// was deployed while a task was pending.
+    ///
+    /// This is one step of reducing the Engine's answers to what a snapshot needs. A task's `CreatedAt` stays if its
+    /// service has a task that is not simply running, and a service's `UpdatedAt` if it has a pending one.
     fn keep_needed_times(&mut self) {
         let waiting = self.services_with_task(|it| it["Status"]["State"] == "pending");
         // The task of a dead node is still listed as running after Swarm has replaced it.

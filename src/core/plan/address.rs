@@ -128,6 +128,7 @@ impl AddressUsage {
         for spec in services {
             let Some(&tasks) = self.deployed.get(&spec.name) else { continue };
             let surge = match spec.update_config.as_ref().map_or(1, |it| it.parallelism) {
+                // A job has no rolling update.
                 _ if spec.mode.is_job() => 0,
                 0 => tasks,
                 at_once => at_once.min(tasks),

@@ -49,6 +49,7 @@ pub fn assume(
             rename(&mut config.name, &renamed_configs);
         }
 
+        // A new service has no values to take over, and one without unknown values needs none.
         let Some(old) = running.services.get(&spec.name) else { continue };
         let facts = facts.entry(spec);
         let Some(written) = facts.unknown.clone() else { continue };
@@ -99,6 +100,7 @@ fn name_versions(
         if let Some((running_name, _)) = same_version {
             name.clone_from(running_name);
         } else if !versions.is_empty() {
+            // The content differs from every running version. Without any such version, the written name stays.
             let new_name = names.renewed(name);
             let written_name = std::mem::replace(name, new_name.clone());
             renewed.insert(written_name, new_name);
@@ -172,6 +174,8 @@ fn assume_service(
     // A part stays unknown if the old spec has no known value for it.
     let mut still_unknown = Vec::new();
     for part in &written.parts {
+        // A part is either a field, such as `replicas`, or an item of a list, such as a port. The pointer of an item
+        // names its whole list, so an item must match as a whole.
         let was_field_unknown = !part.is_item && old_unknown.has(part.pointer);
         let was_unknown = was_field_unknown || old_unknown.parts.contains(part);
         if was_unknown || !assume_part(part, &old, &names, &mut json) {

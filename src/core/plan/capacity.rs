@@ -147,6 +147,7 @@ fn tightest_limit(demand: &Demand, node: &NodeState, own_tasks: u64) -> Option<(
     for resource in &demand.generic {
         let pool = node.generic.iter().find(|pool| pool.kind == resource.kind);
         let free = pool.map_or(0, |pool| pool.left.count());
+        // A request by name has no count, and no node satisfies it. The huge count leaves room for no task.
         let wanted = resource.count.unwrap_or(i64::MAX);
         if wanted > 0 {
             keep_if_tighter(room(wanted, free), Limit::Generic(resource.kind.to_owned()));

@@ -85,6 +85,7 @@ fn complete_partial_spec(partial: &ServiceSpec, new: &ServiceSpec) -> ServiceSpe
     }
 
     let reserved = given.resources.as_ref().and_then(|it| it.reservations.clone());
+    // The short form has no limits, so those of the new spec stay.
     if reserved.is_some() {
         let limits = task.resources.take().and_then(|it| it.limits);
         task.resources = Some(Resources { limits, reservations: reserved, ..Resources::default() });

@@ -346,6 +346,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
             let Some(from) = task.node else { continue };
             let successor = task.slot.and_then(|slot| successors.get(&(index, slot)));
             let is_down = down.contains(&from);
+            // `None` means that the task keeps running, as that of a replicated job does on a drained node.
             let Some(mut outcome) =
                 outcome(&service.spec.mode, failure.has_quorum, is_down, successor)
             else {
@@ -354,6 +355,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
             // The scheduler found a node only because it can't see a constraint such as `node.hostname ==
             // ${DB_NODE}`.
             if *is_pinned && matches!(outcome, Outcome::To(_)) {
+                // `false` says that the cause is not a lack of room on eligible nodes.
                 outcome = Outcome::Pending("no suitable node".to_owned(), false);
             }
             // The task is pending because of `max_replicas_per_node`.
@@ -379,7 +381,8 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
             });
         }
 
-        // Sum up how many tasks run right after the loss, and how many once the others have moved.
+        // Sum up how many tasks run right after the loss, and how many once the others have moved. `back_after` is the
+        // time until then, in milliseconds.
         if lost_count > 0 {
             let at_once = before - lost_count;
             let back_after =

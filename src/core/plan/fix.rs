@@ -283,6 +283,7 @@ impl<'a> PendingFixes<'a> {
             |reason: &&Reason| reason.refusals.iter().all(|it| FILTERS[it.filter].changes);
         let nodes = reasons.iter().filter(is_full).flat_map(|it| &it.nodes);
         let like = largest_node(self.empty.cluster, nodes.copied())?;
+        // The simulation would miss a CPU limit above the node's size, or a constraint with an unknown host name.
         if !can_use_copy_of(&self.empty.cluster.nodes[like as usize], service.spec, self.conditions)
         {
             return None;
@@ -290,6 +291,7 @@ impl<'a> PendingFixes<'a> {
 
         let mut cluster = self.empty.cluster.clone();
         let mut best: Option<Remedy> = None;
+        // More nodes than pending tasks can't help.
         for count in 1..=service.waiting().min(MAX_NODES) {
             cluster.nodes.push(copy_of_node(&self.empty.cluster.nodes[like as usize], count));
             let leaves =

@@ -59,6 +59,7 @@ impl Plan<'_> {
     /// large.
     #[doc(hidden)]
     pub fn maintenance(&self, facts: &SpecFacts, leader: Option<u32>) -> Option<Maintenance> {
+        // Each node is one step, and each step visits all nodes and tasks.
         let size = budget::size(self.cluster, &self.services);
         if size.saturating_mul(self.cluster.nodes.len()) > MAX_WORK {
             return None;
@@ -73,7 +74,8 @@ impl Plan<'_> {
         };
         let conditions = TaskConditions::new(self.assumptions, facts);
 
-        // An interrupted maintenance continues with the node that it has drained.
+        // An interrupted maintenance continues with the node that it has drained. `activated` is `Some` for a drained
+        // node that a service waits for, so such nodes come first.
         let mut nodes = order(self.cluster, leader);
         nodes.sort_by_cached_key(|node| swarm.activated(*node).is_none());
 
@@ -221,11 +223,13 @@ impl Swarm<'_> {
             let restarts = self.restarts.entry((task.service, task.slot)).or_default();
             *restarts += 1;
             let has_window = policy.and_then(|it| it.window).is_some_and(|window| window > 0);
+            // With a `window`, earlier attempts may have expired, so the move is assumed to succeed.
             if *restarts <= attempt_limit || has_window {
                 continue;
             }
 
-            // The task no longer counts among those of its service that come back.
+            // The task no longer counts among those of its service that come back. If none does, `after` has fallen to
+            // `at_once`, the number right after the drain, and there is no time of recovery.
             if matches!(task.outcome, Outcome::To(_))
                 && let Some(hit) = drain.hits.iter_mut().find(|it| it.service == task.service)
             {

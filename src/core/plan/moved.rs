@@ -21,7 +21,8 @@ pub struct MovedTask {
     pub to: String,
 }
 
-/// Returns the tasks that an update has moved, given the timestamp at which it `started`. `tasks` includes the ended ones.
+/// Returns the tasks that an update has moved, given the timestamp at which it `started`. `tasks` includes the ended
+/// ones.
 ///
 /// Only moves that separate a task from its local volume count: Docker creates an empty volume on the new node,
 /// so a database starts there without its data.
@@ -47,6 +48,8 @@ pub fn moved_tasks(
     let mut moved = Vec::new();
     for task in new.into_iter().filter(|it| it.state == TaskState::Running) {
         let Some(&old_node) = data_nodes.get(&task.slot) else { continue };
+        // Replicas on one node share its volume, so the node of any old slot has data. So does a node that the service
+        // has left earlier, and is now pinned to again.
         let has_data = data_nodes.values().any(|it| **it == task.node)
             || is_return(service, &service.spec, &task.node, cluster);
         if !has_data {

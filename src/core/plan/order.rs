@@ -88,6 +88,7 @@ pub(super) fn remedies(
 ) -> Vec<Remedy> {
     let fixes = OrderFixes { wanted, positions, cluster, options };
     let schedule = scheduler::schedule(wanted, cluster, options);
+    // Each remedy repeats the search of orders, which is too slow above `MAX_SIZE` nodes and tasks.
     let size =
         cluster.nodes.len() + schedule.services.iter().map(|it| it.tasks.len()).sum::<usize>();
 
@@ -99,6 +100,7 @@ pub(super) fn remedies(
 
     let mut remedies = Vec::new();
     let mut add_remedy = |fix: Option<Fix>| {
+        // `leaves` is the number of tasks that stay pending with the remedy.
         remedies.extend(fix.map(|fix| Remedy { fix, leaves: 0 }));
     };
     // First, try to keep another service off a node that the affected one needs.

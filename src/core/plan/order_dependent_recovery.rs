@@ -28,6 +28,7 @@ impl Plan<'_> {
             .filter(|it| matches!(it.outcome, Outcome::To(_) | Outcome::Pending(..)))
             .map(|it| it.service)
             .collect();
+        // The order of the services only matters if at least two of them need a new node.
         if competing.len() < 2 {
             return Vec::new();
         }
@@ -41,6 +42,7 @@ impl Plan<'_> {
 
         let size = budget::size(&settled, &self.services);
         let random_orders = (MAX_WORK / size.max(1)).min(MAX_ORDERS);
+        // Each has its number of rounds. A fixed order needs one, while the random one differs in every round.
         let orders = [
             (TieBreaker::ByName, 1),
             (TieBreaker::Reverse, 1),

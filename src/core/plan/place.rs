@@ -337,6 +337,7 @@ fn settled_tasks(services: &[Service], cluster: &Cluster) -> Vec<Task> {
                 _ if is_running(task) => TaskState::Running,
                 // Record it as shut down, so that its slot does not look unused.
                 TaskDisposition::Leaving => TaskState::Shutdown,
+                // Removed and replaced tasks are gone, and the ended ones were copied above.
                 _ => continue,
             };
             tasks.push(Task {

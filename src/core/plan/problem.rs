@@ -77,6 +77,7 @@ impl Plan<'_> {
 
         for (index, update) in self.updates.iter().enumerate() {
             if self.is_stuck(update) {
+                // An update that is not part of this deploy is the simulated next one, as for a new image.
                 let cause =
                     if update.is_deploy { Cause::UpdateStuck } else { Cause::NextUpdateStuck };
                 add(cause, index);

@@ -83,6 +83,7 @@ pub(super) fn search(
     // A service whose update the manager refuses keeps its old spec.
     let (wanted, existing) = place::accepted_specs(wanted, cluster, conditions);
     let deploy = DeployInput { wanted: &wanted, existing: &existing, cluster, options, conditions };
+    // This is also empty if the deploy is too large to simulate its updates.
     let updated = deploy.simulated_updates();
     if updated.is_empty() && !space.removes_tasks() {
         return space.search();

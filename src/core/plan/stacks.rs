@@ -79,6 +79,7 @@ impl Plan<'_> {
         self.jobs.retain(|it| !hidden[it.service]);
         self.capacities.retain(|it| !hidden[it.service]);
 
+        // A failure that only affected hidden services can count as survived now, and is then no breach.
         let failures = &self.failures;
         self.breaches.retain(|it| match it {
             Breach::Failure { failure, .. } => !failures[*failure].is_survived(),
@@ -87,6 +88,7 @@ impl Plan<'_> {
 
         self.drop_unused_networks();
 
+        // Drop the warning about the order of the deploy if it only puts hidden services at risk.
         if let Some(order) = &self.order
             && order.waiting.iter().all(|(service, _)| hidden[*service])
         {

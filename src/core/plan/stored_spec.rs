@@ -27,10 +27,12 @@ pub(super) fn as_stored(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
     let wanted = &new.task_template;
     // A deploy preserves the `ForceUpdate` counter.
     task.force_update = wanted.force_update;
+    // An empty runtime means `container`, so both sides get the same spelling.
     "container".clone_into(&mut task.runtime);
 
     let image = &mut task.container_spec.image;
     let new_image = &wanted.container_spec.image;
+    // The Engine adds a digest to the tag that it resolves, which is no change by the user.
     if is_same_image(image, new_image) {
         image.clone_from(new_image);
     }
@@ -50,6 +52,7 @@ pub(super) fn as_stored(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
     spec.rollback_config.iter_mut().for_each(update);
     let endpoint_spec = spec.endpoint_spec.get_or_insert_default();
     fill_endpoint_defaults(endpoint_spec);
+    // The order of ports with the same published number is not always known, and then doesn't count as a change.
     tied_ports(&mut endpoint_spec.ports, new.endpoint_spec.as_ref());
     spec
 }
@@ -111,6 +114,7 @@ fn remove_inspect_defaults(spec: &mut ServiceSpec, new: &ServiceSpec) {
     );
     clear_default(&mut container.dns_config, next.dns_config.as_ref(), &DnsConfig::default());
     clear_default(&mut task.restart_policy, wanted.restart_policy.as_ref(), &default_policy);
+    // A policy that the user wrote without a `delay` gets the default one inserted too.
     if let (Some(old_policy), Some(next)) = (&mut task.restart_policy, &wanted.restart_policy) {
         clear_default(&mut old_policy.delay, next.delay.as_ref(), &RESTART_DELAY);
     }

@@ -87,6 +87,8 @@ impl<'a> UndoTarget<'a> {
             has_served,
         };
 
+        // No task shows a working version that a release has replaced, so only the previous spec is left. Without one,
+        // the result is `None`. `has_served` says whether tasks prove that the chosen version works.
         let Some(working_version) = replaced_version(service) else {
             let versions = service.versions();
             let serves = versions.state(&previous?.task_template) == VersionState::Serves;
@@ -97,6 +99,7 @@ impl<'a> UndoTarget<'a> {
         let mut spec =
             ServiceSpec { task_template: working_version.clone(), ..service.spec.clone() };
         let working_nodes = service.versions().nodes_of(working_version);
+        // Whether `other` has the constraints of the working version, or at least allows all nodes on which it ran.
         let is_placed_alike = |other: &ServiceSpec| {
             constraints(other) == constraints(&spec)
                 || working_nodes.is_subset(&allowed_nodes(other, cluster))

@@ -53,6 +53,7 @@ impl Update {
         crash: Crash,
     ) -> Option<Self> {
         let course = timeline.course(&spec.name)?.clone();
+        // The service can be in the timeline without an update, as when it is only scaled.
         course.update.as_ref()?;
 
         let config = spec.update_config.as_ref();

@@ -39,6 +39,7 @@ pub(super) fn remedies(service: &Service, stuck: &Update, deploy: &DeployInput) 
         found.extend(fixes.one_at_a_time());
     }
 
+    // This records that a smaller reservation was tried in vain, as opposed to not tried.
     let mut less_is_no_help = false;
     if is_stuck_on(DeadEndKind::StartFirstNoRoom) {
         let smaller_reservation = fixes.smaller_reservation(&stuck.reasons);
@@ -53,6 +54,7 @@ pub(super) fn remedies(service: &Service, stuck: &Update, deploy: &DeployInput) 
     found.extend(fixes.fewer_replicas_of_others());
     found.extend(fixes.another_node());
 
+    // `leaves` is the number of tasks that stay pending with the remedy.
     let remedies = found.into_iter().map(|fix| Remedy { fix, leaves: 0 }).collect();
     UpdateRemedies { remedies, less_is_no_help }
 }
@@ -194,6 +196,7 @@ impl UpdateFixes<'_, '_> {
             return None;
         }
 
+        // A *course* is the history of one service in a simulation. Its `done_at` is `None` if the update never ends.
         let course = placed.timeline.as_ref().and_then(|it| it.course(name));
         if let Some(course) = course.filter(|it| it.update.is_some()) {
             return course.done_at.map(|_| course.min_running);

@@ -172,6 +172,7 @@ impl UpdateSimulator<'_> {
             let has_other_image =
                 |it: &&ServiceSpec| it.task_template.container_spec.image != *image;
             let old_specs: Vec<&ServiceSpec> = outdated.filter(has_other_image).collect();
+            // Crashes are assigned by image, so old tasks with the same image would crash too.
             if old_specs.is_empty() {
                 return Crash::default();
             }

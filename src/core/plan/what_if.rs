@@ -93,6 +93,7 @@ fn parse_nodes(text: &str, cluster: &Cluster) -> Result<(usize, Node), String> {
     for part in parts {
         match part.split_once('=') {
             Some((name, value)) if !name.is_empty() => {
+                // Besides being a label, `zone` groups the nodes for simulating the loss of a zone.
                 if name == "zone" {
                     node.zone = Some(unspanned(value.to_owned()));
                 }

@@ -47,6 +47,7 @@ impl RolloutRun<'_> {
             return;
         }
         if !self.is_reachable(task) {
+            // The node can't be reached, so the task waits for it. `is_due` is false because no step has started yet.
             let is_due = false;
             self.block(task, is_due);
             return;
@@ -64,6 +65,7 @@ impl RolloutRun<'_> {
                 self.wait(task, behaviour.start);
             }
         } else {
+            // Decide now whether this task will fail, since a rejection already happens while it is prepared.
             self.assign_fault(task);
             self.state.set(task, TaskState::Preparing, "");
             self.wait(task, behaviour.prepare);
@@ -98,6 +100,7 @@ impl RolloutRun<'_> {
             return;
         }
         if !self.is_reachable(task) {
+            // The node can't report the result now. `is_due` records that the step is over, for when it is back.
             let is_due = true;
             self.block(task, is_due);
             return;

@@ -27,6 +27,7 @@ impl CrashLoop {
     pub(super) fn has_begun(&mut self, run: &RolloutRun) -> bool {
         let service = &run.state.services[self.service as usize];
         let state = service.status.as_ref().map(|it| it.state);
+        // While an updater is at work, it can still replace old tasks or roll the service back.
         let has_update_ended = matches!(state, Some(UpdateState::Paused | UpdateState::Completed));
         if !has_update_ended || run.updaters.contains_key(&self.service) {
             return false;

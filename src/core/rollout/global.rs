@@ -29,7 +29,7 @@ impl RolloutRun<'_> {
         let describe =
             |node: u32| (node, self.standing(service, node), self.occupants(service, node));
         let mut nodes: Vec<_> = (0..self.state.nodes.len() as u32).map(describe).collect();
-        // Lost nodes come last.
+        // Lost nodes come last, so the timeline shows the new tasks of the other nodes before these are shut down.
         nodes.sort_by_key(|(_, standing, _)| *standing == Standing::Lost);
 
         let mut slots = Vec::new();

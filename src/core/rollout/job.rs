@@ -26,7 +26,8 @@ impl RolloutRun<'_> {
         let has_failed = |id: &u32| task(id).is_wanted() && task(id).state > TaskState::Complete;
         let failed: Vec<u32> = current.iter().copied().filter(has_failed).collect();
 
-        // Only a replicated job removes the unfinished tasks of its earlier runs.
+        // Only a replicated job removes the unfinished tasks of its earlier runs. From here on, `earlier` has the tasks
+        // to remove.
         let is_replicated = matches!(spec.mode, Mode::ReplicatedJob(_));
         let is_unfinished = |id: &u32| {
             task(id).state <= TaskState::Running && task(id).desired != TaskState::Remove

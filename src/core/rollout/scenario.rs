@@ -74,6 +74,7 @@ impl<'a> Scenario<'a> {
         networks: &'a NetworkDrivers,
         containers: Containers,
     ) -> Self {
+        // This has an entry for each running service, so it also tells which services exist.
         let is_job_by_name: FxHashMap<&str, bool> =
             running.iter().map(|it| (it.name.as_str(), it.mode.is_job())).collect();
         let is_job = |name: &str| is_job_by_name.get(name) == Some(&true);
@@ -84,6 +85,7 @@ impl<'a> Scenario<'a> {
 
         // Tasks of services without a known spec are not simulated, but add to the load of their nodes.
         let others = others.iter().filter(|it| is_live(it)).map(|it| it.node).collect();
+        // The simulated time at which to stop if the deploy has not come to rest by then.
         let until = longest_horizon(wanted, &tasks, &containers);
 
         let step = |spec: &&'a ServiceSpec| {

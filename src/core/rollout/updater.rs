@@ -125,6 +125,7 @@ impl RolloutRun<'_> {
         });
 
         let state = self.update_state(service);
+        // No slot needs work, so an update or a rollback that was in progress is complete.
         if slots.is_empty() {
             if matches!(state, UpdateState::Updating | UpdateState::RollbackStarted) {
                 self.conclude(service, Outcome::Completed, None);
@@ -136,6 +137,7 @@ impl RolloutRun<'_> {
             return;
         }
 
+        // Any other status stays, such as that of a rollback that has started.
         if state == UpdateState::None {
             let status = Status::new(UpdateState::Updating, "update in progress", None);
             self.state.report(service, Some(status));
@@ -400,6 +402,7 @@ impl RolloutRun<'_> {
     pub(super) fn assign_slot(&mut self, updater: &mut Updater, worker: usize, slot: UpdateSlot) {
         let up_to_date = self.current_task(updater, &slot);
         let is_old = |task: &TaskSnapshot| up_to_date.is_none_or(|it| it.id != task.id);
+        // `start-first` only applies to a new task. If the slot already has an up-to-date one, the rest stop at once.
         let stops_first = up_to_date.is_some() || !updater.is_start_first;
         // The tasks that must stop before the up-to-date one starts.
         let blockers: Vec<_> =
@@ -407,6 +410,8 @@ impl RolloutRun<'_> {
 
         let is_removed = self.state.services[updater.service as usize].is_removed;
         let cannot_get_task = up_to_date.is_none() && is_removed;
+        // Give up on the slot if its service is gone, or if something else has stopped its tasks since the update
+        // began. `pause_worker` frees the worker for the next slot, after `update_config.delay`.
         if cannot_get_task || self.are_stopped_by_others(&blockers) {
             return self.pause_worker(updater, worker);
         }

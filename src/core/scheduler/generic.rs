@@ -75,6 +75,7 @@ pub(super) fn take<'a>(pools: &mut Vec<Pool<'a>>, wants: &[GenericDemand]) -> Ve
         let is_used_up = match &mut pools[index].left {
             Left::Count(left) => {
                 *left = left.saturating_sub(count);
+                // A request for nothing leaves even an empty pool in place.
                 *left <= 0 && count > 0
             }
             Left::Names(names) => {

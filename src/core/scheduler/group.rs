@@ -117,7 +117,7 @@ pub(crate) fn place<'a>(
     let failures = failures.iter().map(|(&node, &count)| (node, count));
     let failing_nodes: Vec<(u32, u32)> =
         failures.filter(|&(_, count)| count >= MANY_FAILURES).collect();
-    // Fast path: a single task needs only the best node, not a ranking of all.
+    // Fast path: a single task needs only the best node, not a ranking of all. Counting ties does need the ranking.
     if count == 1
         && !counts_ties
         && let Some(node) = state.best_node(demand, live, choice, &failing_nodes)
@@ -179,6 +179,7 @@ impl<'g, 'a> TaskGroup<'g, 'a> {
             own[node as usize] = count;
         }
 
+        // Usually no node is failing, and the list then stays empty instead of being filled with zeros.
         let mut failures = if failing_nodes.is_empty() { Vec::new() } else { vec![0; own.len()] };
         for &(node, count) in failing_nodes {
             if let Some(slot) = failures.get_mut(node as usize) {

@@ -116,6 +116,7 @@ impl PreferenceLeaf {
         }
 
         // A rank includes the node's position, so this order decides between equally good nodes.
+        // An *enumerated* choice is that of the exhaustive search, which tries the ways to break ties in turn.
         if group.choice.is_enumerated() {
             arrange_ties(&mut self.nodes, group);
         } else {

@@ -100,6 +100,7 @@ impl<'a> NodeLossSimulator<'a> {
         for &service in affected {
             if self.unsettled.contains(&service) {
                 self.run.reconcile(service);
+                // `nodes` has the nodes that lack a task of a global service. Reconciling doesn't know which are lost.
                 let nodes = &mut self.run.services[service].nodes;
                 nodes.retain(|it| !self.run.state.lost[*it as usize]);
             } else {

@@ -35,9 +35,12 @@ pub(super) fn work(
     match &spec.mode {
         Mode::Replicated(mode) => replicated(spec, old, mode.replicas.unwrap_or(1), room),
         Mode::ReplicatedJob(mode) => {
+            // Without `total_completions`, a job runs as many tasks as it may run at once.
             let at_once = mode.max_concurrent.unwrap_or(1);
             job(old, at_once, mode.total_completions.unwrap_or(at_once), room)
         }
+        // A global service also gets a task for a node whose state is unknown or disconnected. A global job gets one
+        // only for a node that is ready.
         Mode::Global(_) => TaskChanges {
             nodes: nodes_lacking_task(spec, demand, old, cluster, |node| {
                 node.availability.value == Availability::Active

@@ -158,6 +158,7 @@ impl Rejections<'_> {
             }
         }
 
+        // The next refresh needs only the changes that are logged after this point.
         self.applied_changes = state.rejection_cache.changed.len();
     }
 }

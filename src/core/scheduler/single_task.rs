@@ -33,7 +33,8 @@ impl<'a> State<'a> {
         choice: &TieBreaker,
         fails: &[(u32, u32)],
     ) -> Option<u32> {
-        // Attaching a cluster volume on one node can change the result for all other nodes.
+        // Attaching a cluster volume on one node can change the result for all other nodes. Random ties are left to the
+        // general algorithm too, because this search only knows fixed orders of the nodes.
         if !demand.volumes.is_empty() || matches!(choice, TieBreaker::Random(_)) {
             return None;
         }

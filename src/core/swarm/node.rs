@@ -70,6 +70,7 @@ pub fn rejection(spec: &ServiceSpec) -> Option<Rejection> {
     }
 
     let dir = &container.dir;
+    // A path such as `C:\app` is valid on a Windows node, so it is not reported.
     if !dir.is_empty() && !dir.starts_with('/') && !is_windows_absolute(dir) {
         return Some(Rejection::WorkingDirectory(dir.clone()));
     }
@@ -79,6 +80,7 @@ pub fn rejection(spec: &ServiceSpec) -> Option<Rejection> {
     if let Some((address, _)) = hosts.find(|(address, _)| !is_address(address)) {
         return Some(Rejection::Address(address.to_owned()));
     }
+    // A mount can't replace the container's whole file system at `/`.
     if container.mounts.iter().any(|it| is_root(&it.target)) {
         return Some(Rejection::MountTarget);
     }

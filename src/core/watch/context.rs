@@ -223,12 +223,14 @@ impl AllowedDelays {
     /// The sum says how long one task can take without anything being wrong. A service with a long
     /// `start_period`, for example, gets that much more time before it counts as stalled.
     fn read(service: &Value) -> Self {
+        // In a spec, 0 counts as not set.
         let number = |path: &str| service.pointer(path)?.as_u64().filter(|it| *it > 0);
         let millis = |path: &str| number(path).map(|nanoseconds| nanoseconds / 1_000_000);
         let container_millis =
             |key: &str| millis(&format!("/Spec/TaskTemplate/ContainerSpec/{key}"));
 
         let stop_grace_period = container_millis("StopGracePeriod").unwrap_or(STOP_GRACE_PERIOD);
+        // The interval and the timeout of a health check have the same default.
         let health_attempt = container_millis("Healthcheck/Interval").unwrap_or(HEALTH_INTERVAL)
             + container_millis("Healthcheck/Timeout").unwrap_or(HEALTH_INTERVAL);
         let retries = number("/Spec/TaskTemplate/ContainerSpec/Healthcheck/Retries");

@@ -111,6 +111,8 @@ impl ServiceObservations {
         // An earlier successful run of a scheduled script does not make up for its latest one.
         let is_done =
             |task: &Task| task.state == TaskState::Complete && !expectation.is_scheduled();
+        // A slot has been *retried* if it has a task that is wanted or done, and has not failed. The next run of a
+        // scheduled script doesn't count if it is too far off to wait for.
         let retried = tasks.iter().filter(|it| it.is_wanted() || is_done(it));
         let retried: BTreeSet<WatchedSlot> = retried
             .filter(|it| {
@@ -153,7 +155,8 @@ impl ServiceObservations {
             self.failed.entry(task.id.clone()).or_insert_with(|| (slot(service, task), now));
         }
 
-        // The cause is the task that Swarm blames, or else the newest one that failed.
+        // The cause is the task that Swarm blames, or else the newest one that failed. The ID is remembered, because it
+        // comes from the message of the update, which a later one replaces.
         if !service.culprit.is_empty() {
             self.culprit.clone_from(&service.culprit);
         }

@@ -203,6 +203,7 @@ impl<'a> ServiceView<'a> {
         let mut completed = BTreeSet::new();
         // Exiting with 0 is a success for a migration, but leaves a server without one of its tasks.
         if expectation.lifetime == Lifetime::Server {
+            // No task is missing if its slot was scaled down, or its node is down or drained.
             let is_missing =
                 |it: &&Task| it.desired != TaskState::Remove && !context.is_lost(&it.node);
             ended.retain(|it| is_missing(it) && answers.is_up_to_date(service, it));
@@ -398,8 +399,8 @@ impl<'a> ServiceView<'a> {
         };
 
         let earlier = context.earlier(service);
-        // After a new deploy, the scheduler tries an already pending task only once more, so its message can be
-        // stale.
+        // After a new deploy, the scheduler tries an already pending task only once more and then *forgets* it, so its
+        // message can be stale. `Absent` means that there was no such deploy, or that Swarm has rolled it back.
         let was_pending = |task: &Task| task.node.is_empty() && context.predates_deploy(task);
         let may_be_forgotten =
             earlier != PreviousSpecState::Absent && self.unschedulable().is_some_and(was_pending);
@@ -472,6 +473,7 @@ impl<'a> ServiceView<'a> {
             "paused" => return State::Paused,
             "rollback_completed" => return State::RolledBack,
             "rollback_paused" => return State::RollbackPaused,
+            // A rollback whose task finds no node can wait forever, so report the wait instead.
             "rollback_started" if is_pending => return State::Pending,
             "rollback_started" => return State::RollingBack,
             _ => {}
@@ -488,8 +490,8 @@ impl<'a> ServiceView<'a> {
             return State::NoNetwork;
         }
 
-        // A task can crash soon after it has started, so the service must stay settled for the monitoring
-        // period.
+        // A task can crash soon after it has started, so the service must stay settled for the monitoring period. A
+        // task that follows crashes must also outlive them, or it may just be the next one of a crash loop.
         if history.settled.is_some() {
             let is_over = !is_updating
                 && has_lasted(history.settled, self.monitor(), now)
@@ -500,7 +502,7 @@ impl<'a> ServiceView<'a> {
             return State::Restarting;
         }
 
-        // A new or scaled service only gains tasks.
+        // A new or scaled service only gains tasks. A job starts a new run instead of a rolling update.
         let replaces = is_updating || !self.old.is_empty() || self.stopping().next().is_some();
         if !replaces || self.service.is_job() { State::Starting } else { State::Updating }
     }
@@ -511,7 +513,10 @@ impl<'a> ServiceView<'a> {
     /// Swarm has stopped restarting, or the tasks keep crashing. `None` means that there is no such verdict
     /// yet.
     fn failure(&self, history: &ServiceObservations, is_updating: bool, now: u64) -> Option<State> {
-        // During an update, Swarm's `failure_action` gives the verdict.
+        // Swarm answers a failed task of an update with its `failure_action`, unless that is `continue`, and `state`
+        // reports the pause or rollback. The first three checks need only one ended task, so they wait for that answer.
+        // The checks for used-up attempts and for a crash loop don't wait: an update goes on if its failures come after
+        // the monitoring period, or stay within `max_failure_ratio`.
         let swarm_decides = is_updating && self.service.reacts;
         if !swarm_decides && self.ended_task(history).is_some() {
             return Some(State::Failed);
@@ -522,6 +527,8 @@ impl<'a> ServiceView<'a> {
             is_failed_pull(task.state, &task.error) && history.failed.contains_key(&task.id)
         };
         if !swarm_decides && self.tasks.iter().any(lacks_image) {
+            // Without a failing slot, a later task has succeeded or the slot is no longer needed. The checks below
+            // concern failing slots too, so they would find nothing.
             return (!failing.is_empty()).then_some(State::NoImage);
         }
 
@@ -533,13 +540,15 @@ impl<'a> ServiceView<'a> {
             return Some(State::Failed);
         }
 
+        // `max` is the number of tasks that the restart policy allows in one slot.
         if let Some(max) = max_tasks(self.service) {
             // A successor shows that Swarm is still trying, for example because of `window`.
             let has_successor =
                 |own: &WatchedSlot| self.fresh.iter().any(|it| slot(self.service, it) == *own);
             let is_used_up =
                 failing.iter().any(|(slot, count)| count.total >= max && !has_successor(slot));
-            // Swarm lists only the last few tasks of a slot, so the count can be too low.
+            // Swarm lists only the last few tasks of a slot, so the count can be too low. A slot that has long been
+            // without a successor, or *abandoned*, therefore counts as used up too.
             if is_used_up || has_lasted(history.abandoned, MAX_ABANDONED, now) {
                 return Some(State::Failed);
             }

@@ -77,7 +77,7 @@ fn node_lines(node: &Node, name: &str, address: &str) -> Vec<String> {
     add_unless_default("id", &node.id.value, name);
     add_unless_default("hostname", &node.hostname.value, name);
     let role = if node.role.value == Role::Manager { "manager" } else { "worker" };
-    // No role is empty, so it is always written.
+    // With an empty default, the role is always written, even for a worker.
     add_unless_default("role", role, "");
     add_unless_default(
         "availability",

@@ -116,6 +116,7 @@ impl InventoryDocuments {
             let name = entry.key.text.as_str();
             let span = entry.key.span;
             let first_span = *self.keys.entry(qualified_key(&entry.key)).or_insert(span);
+            // `self.keys` has the first location of each key, so a key is new if that is its own.
             let is_new_key = first_span == span;
             if is_new_key {
                 map.entries.push(entry);

@@ -45,7 +45,8 @@ fn record(keys: &'static [InventoryKey]) -> Value {
     })
 }
 
-/// Returns the JSON Schema for a value of this shape.
+/// Returns the JSON Schema for a value of this shape, with which an editor can check and complete `nodes.yml`. Most
+/// shapes allow null, which is what a key without a value has.
 fn shape(shape: &'static InventoryShape) -> Value {
     let texts = json!({ "type": ["array", "null"], "items": { "type": "string" } });
     let map = |value: Value| json!({ "type": ["object", "null"], "additionalProperties": value });
@@ -75,6 +76,7 @@ fn shape(shape: &'static InventoryShape) -> Value {
         InventoryShape::Record(keys) => record(keys),
         InventoryShape::List(keys) => json!({ "type": ["array", "null"], "items": record(keys) }),
         InventoryShape::Nodes => {
+            // A node can also be a plain string, as in `web1: manager` or `- web1`.
             let node = json!({ "anyOf": [{ "$ref": "#/definitions/node" }, { "type": "string" }] });
             json!({ "type": ["object", "array", "null"], "additionalProperties": node, "items": node })
         }
@@ -87,6 +89,8 @@ fn shape(shape: &'static InventoryShape) -> Value {
         InventoryShape::Ports => json!({ "type": ["array", "null"], "items": port }),
         InventoryShape::MapOrTexts(keys) => json!({ "anyOf": [map(record(keys)), texts] }),
         InventoryShape::Services(keys) => {
+            // Besides the short form, a service can be a whole item of `docker service inspect`, or only its spec. A
+            // list needs whole items, as that command prints them.
             let full = json!({ "type": "object", "required": ["Spec"] });
             let spec = json!({ "type": "object", "required": ["TaskTemplate"] });
             let listed = json!({ "type": "array", "items": full });

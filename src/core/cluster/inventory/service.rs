@@ -76,6 +76,9 @@ fn json(node: &Node) -> serde_json::Value {
 }
 
 /// Reads a service in the short form, such as `{image: nginx, replicas: 2}`, as a partial spec.
+///
+/// The short form describes another service of the swarm well enough to place tasks around it. `is_short` records that
+/// the omitted fields are unknown, and not unset. The spec gets no name here, and `name` only appears in errors.
 fn short(reader: &mut InventoryReader, name: &str, node: &Node) -> Service {
     let record = reader.record(name, node, &SERVICE);
     let mut task_template = TaskSpec {

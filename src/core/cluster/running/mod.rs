@@ -404,7 +404,7 @@ fn tasks_by_service(
         .filter_map(|it| Some((text(it, "ID"), times::deployed_at(it)?)))
         .collect();
 
-    // Without times, a failure counts as older than the other tasks.
+    // Among tasks with equal times or none, one with an error counts as older than the others.
     let mut values: Vec<&Value> = snapshot.tasks.as_ref()?.iter().collect();
     values.sort_by_key(|it| (it["CreatedAt"].as_str(), it["Status"]["Err"].is_null()));
 

@@ -60,7 +60,8 @@ impl RunningService {
         let mut tasks_by_slot = versions.by_slot(&self.tasks.as_ref()?.all);
 
         let desired = match &self.spec.mode {
-            // Swarm has not created the first task yet.
+            // Swarm has not created the first task yet. For a global service, having no task can instead mean that no
+            // node matches, which is reported below.
             Mode::Replicated(_) | Mode::GlobalJob(_) if tasks_by_slot.is_empty() => return None,
             Mode::Replicated(mode) => mode.replicas.unwrap_or(1),
             Mode::ReplicatedJob(mode) => {
@@ -118,6 +119,7 @@ impl RunningService {
         }
 
         let waits = |task: &&RunningTask| task.is_wanted() && task.state == TaskState::Pending;
+        // The shortfall is *pending* if each slot without a working task has one that waits for a node.
         let is_pending = !missing.is_empty() && missing.iter().all(|it| it.iter().any(waits));
         let error = if has_ended { Some(self.why_ended()) } else { error.map(str::to_owned) };
         // After `max_attempts`, Swarm leaves a failed slot without a task that is meant to run.

@@ -169,7 +169,9 @@ pub(super) fn read(
     // marks are not Docker's. We add them to a snapshot, for what only the times of its tasks show.
     let (state, error) =
         match TaskActivity::new(reported, desired, down_nodes.contains(text("/NodeID"))) {
+            // Swarm still wants this task, but its node is down.
             TaskActivity::Stranded => (TaskState::Orphaned, NODE_DOWN),
+            // This one was asked to stop, and its node is down, so it can't report the end.
             TaskActivity::Ended if reported <= TaskState::Running => (TaskState::Orphaned, ""),
             _ if value["Status"][INTERRUPTED_MARK] == true => (TaskState::Shutdown, ""),
             _ if value["Status"][BETWEEN_CRASHES_MARK] == true => (reported, BETWEEN_CRASHES),
@@ -177,6 +179,7 @@ pub(super) fn read(
         };
 
     RunningTask {
+        // The task of a global service has no slot. A slot of 0 is treated like an absent one.
         slot: value.get("Slot").and_then(Value::as_u64).filter(|it| *it > 0),
         node: text("/NodeID").to_owned(),
         state,

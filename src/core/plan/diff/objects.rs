@@ -67,6 +67,7 @@ pub(super) fn networks(request: &Request) -> Vec<Change> {
             // Without that label, as after `docker network create`, Docker tries to create it again.
             (Some(_), _) => failed(format!("network with name {name} already exists")),
             (None, Some(refusal)) => failed(refusal.to_string()),
+            // The list of networks could not be read, so this one may exist after all.
             (None, None) if request.running.unseen.networks => {
                 Change { remarks: vec![Remark::UnseenNetwork], ..change(Outcome::Unknown) }
             }
@@ -172,7 +173,8 @@ fn object_change(
         return Change { outcome: Outcome::Fails, ..base }.with_message(message);
     };
 
-    // The object exists, and Swarm refuses to update its content.
+    // The object exists. Its outcome is the worst one among the changed fields: Swarm updates labels, and refuses other
+    // changes.
     let mut change =
         Change { fields: object_fields(old, sent, base.span), ..base }.with_worst_outcome();
     // `Unknown` gets the message too: it is what Docker prints if the content turns out to differ.
@@ -182,6 +184,7 @@ fn object_change(
         change.remarks.extend(users_remark(request, &change));
     }
 
+    // Docker finds the object by name alone, so the update gives one from elsewhere this stack's label.
     if !belongs_to_stack(&old.labels, request.name) {
         change.remarks.push(Remark::TakenOver);
     }

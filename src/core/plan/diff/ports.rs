@@ -79,11 +79,13 @@ pub(super) fn taken(
     let mut first_error = None;
     let mut conflicting_services = BTreeSet::new();
     let ports = new.endpoint_spec.iter().flat_map(|it| &it.ports);
+    // With a published port of 0, Docker chooses a free one.
     for port in ports.filter(|it| it.published_port != 0) {
         let publishers = context.ports.get(&(port.published_port, port.transport()));
         for other in publishers.into_iter().flatten().filter(|it| it.name != new.name) {
             let name = other.name.as_str();
             let Some(held) = conflicting_port(other, port) else { continue };
+            // Each other service is judged once, by its first conflicting port.
             let is_first_conflict = conflicting_services.insert(name);
             // `--prune` removes services before any is created or updated, so their ports are free in time.
             let is_pruned = request.prune && context.removed_services.contains(&name);

@@ -58,6 +58,7 @@ impl Change {
 /// `pair` has the running service (`old`) and the spec that the deploy sends (`new`). `is_deployed` asks whether that
 /// spec has a given version, whatever the tag of its image is.
 pub(super) fn note(pair: &ServicePair, change: &Change) -> Option<ServiceNote> {
+    // A deploy that replaces no task, or scales to zero, can't repeat a failure.
     if change.outcome != Outcome::Restart || tasks::wanted(pair.new) == Some(0) {
         return None;
     }
@@ -68,7 +69,8 @@ pub(super) fn note(pair: &ServicePair, change: &Change) -> Option<ServiceNote> {
         return Some(ServiceNote::Retry(Retry { error: task.error.clone(), kind }));
     }
 
-    // No failed task has this version. A rollback can still show that it was given up.
+    // No failed task has this version. A rollback can still show that it was given up. The remaining notes concern a
+    // version other than the service's current one, so they don't apply to a resumed update or a mere new tag.
     let is_new_spec = change.fields.iter().any(|it| it.outcome == Outcome::Restart);
     if !is_new_spec || is_deployed(pair, &pair.old.spec.task_template) {
         return None;
@@ -83,6 +85,7 @@ pub(super) fn note(pair: &ServicePair, change: &Change) -> Option<ServiceNote> {
             ServiceNote::RolledBack
         });
     }
+    // Someone has replaced the image with `docker service update`, and this deploy sends it again under a new tag.
     if brings_back_replaced_image(pair) {
         let kind = RetryKind::ReplacedByHand;
         return Some(ServiceNote::Retry(Retry { error: String::new(), kind }));
@@ -132,6 +135,8 @@ fn retry_kind(
     // Whether the deploy sends the version that the running service already has in its spec.
     let is_current = is_deployed(pair, &pair.old.spec.task_template);
     if !is_current {
+        // The service has moved on to another version, so there is no unfinished update to resume. `Other` means a
+        // retry without a more specific risk.
         return if was_rolled_back(pair) { RetryKind::RolledBack } else { RetryKind::Other };
     }
 
@@ -146,6 +151,7 @@ fn retry_kind(
         return RetryKind::Other;
     }
 
+    // The old tasks stop either way. The question is whether the new ones are sure to fail, or may work this time.
     if fails_again(pair, versions, failure) {
         RetryKind::StopsServing
     } else {

@@ -286,6 +286,7 @@ pub(super) fn name(row: &Row, difference: &Difference) -> String {
     }
 
     words.retain(|word| !word.is_empty());
+    // The key of an item can contain dots, as that of a label does, so spaces separate the words if there is one.
     let has_keys = keys_in_row > 0 || !difference.keys.is_empty();
     words.join(if has_keys { " " } else { "." })
 }

@@ -135,10 +135,13 @@ pub(super) fn replaced(pair: &ServicePair) -> Option<u64> {
     let after = normal::service(pair.new, pair.new);
     let effect_on_service = effect(pair, None, &after);
     let Some(tasks) = current_tasks(pair) else {
+        // The tasks are not listed, so estimate from `replicas`.
         return replaced_by_replicas(pair, effect_on_service);
     };
 
     let constraints = pair.constraints();
+    // With `KeepWhereAllowed`, only the tasks on nodes that no longer match are replaced. If their nodes come from a
+    // simulation instead of a real swarm, that number would be a guess.
     if effect_on_service == Effect::KeepWhereAllowed && depends_on_guessed_nodes(pair, &constraints)
     {
         return None;
@@ -156,6 +159,7 @@ pub(super) fn replaced(pair: &ServicePair) -> Option<u64> {
     };
 
     let mut replaced: u64 = 0;
+    // Tasks that scaling down removes are not replaced.
     for task in after_scaling(tasks, wanted(pair.new)) {
         if is_replaced(pair, task.node, effect_on(task.template), &constraints)? {
             replaced = replaced.saturating_add(task.count);

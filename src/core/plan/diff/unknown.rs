@@ -35,6 +35,8 @@ pub(super) fn differences(
     before: &ServiceSpec,
     after: &ServiceSpec,
 ) -> SpecDifferences {
+    // Equal specs prove that nothing changes only if neither has unknown values. `written` is set if some were filled
+    // in from the running spec, which can make the two look equal.
     let is_known = [pair.earlier, pair.facts].iter().all(|it| it.unknown.is_none());
     if is_known && pair.facts.written.is_none() && before == after {
         return SpecDifferences::default();
@@ -57,6 +59,7 @@ pub(super) fn differences(
         let written = unknown.complete(&normal::service(spec, spec));
         assumed.extend(compare(&after, &written, &effect::keyed));
     }
+    // `assumed` has the differences that these two assumptions have hidden. They stay open.
     let mut open = with_unknown_values(assumed, &names);
 
     let remaining = compare(&before, &after, &effect::keyed).into_iter();

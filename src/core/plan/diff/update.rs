@@ -188,6 +188,7 @@ fn with_update_effects(pair: &ServicePair, mut change: Change) -> Change {
     change.tasks = tasks::count(pair);
     (change.fields, change.depends_on) = pair.fields();
     add_unpinned_image(pair, &mut change);
+    // Dropping the digest is only worth a note if the running image has one.
     let had_digest = pair.old.spec.task_template.container_spec.image.contains('@');
     if facts.drops_digest && had_digest {
         change.service_notes.push(ServiceNote::WithoutDigest);
@@ -195,6 +196,7 @@ fn with_update_effects(pair: &ServicePair, mut change: Change) -> Change {
 
     drop_misleading_default_notes(&mut change.fields);
     drop_notes_of_replaced_volumes(&mut change.fields);
+    // The manager refuses a change of mode, so the special cases for global services and jobs don't apply to one.
     if matches!(new.mode, Mode::Global(_)) && !pair.changes_mode() {
         apply_global_constraints(pair, &mut change);
     }
@@ -204,6 +206,7 @@ fn with_update_effects(pair: &ServicePair, mut change: Change) -> Change {
         // Every deploy runs a job again, even if its spec is unchanged.
         change.outcome = change.outcome.max(Outcome::Restart);
         change.remarks.push(Remark::RunsAgain);
+        // No field gives the job a new version, so say if the present one has not worked.
         if !change.fields.iter().any(|it| it.outcome == Outcome::Restart) {
             change.remarks.extend(not_running(pair));
         }
@@ -262,6 +265,7 @@ fn apply_global_constraints(pair: &ServicePair, change: &mut Change) {
 
     let mut has_certain_change = false;
     for field in change.fields.iter_mut().filter(|it| it.path.contains("Placement.Constraints")) {
+        // A constraint with an unknown value may not change at all, so it alone earns the service no note.
         let has_unknown_value = field.outcome == Outcome::Unknown && field.note.is_none();
         has_certain_change |= !has_unknown_value;
 
@@ -359,6 +363,7 @@ fn corrected_by_tasks(pair: &ServicePair, mut change: Change) -> Change {
             change.outcome = Outcome::Unknown;
             change.remarks.push(Remark::MayResume);
         }
+        // A new update follows a paused one. Tasks that already have the new version stay.
         _ if is_paused && change.outcome >= Outcome::Unknown => {
             change.remarks.push(Remark::WasPaused);
             if knows_task_versions {
@@ -368,6 +373,7 @@ fn corrected_by_tasks(pair: &ServicePair, mut change: Change) -> Change {
         _ => {}
     }
 
+    // Tasks that are down may stay down after this deploy, so the report mentions them.
     if !has_restarting_field {
         change.remarks.extend(not_running(pair));
     }

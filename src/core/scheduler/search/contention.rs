@@ -78,6 +78,7 @@ pub(super) fn has_room<'s, 'a: 's>(
     if competitors.len() < 2 {
         return true;
     }
+    // The proofs below only cover CPU and memory, not host ports, generic resources or cluster volumes.
     if may_share_exclusive_resource(&competitors) {
         return false;
     }

@@ -115,12 +115,16 @@ impl<'a> SearchSpace<'a> {
     /// possibilities were tried, in case a better one was missed.
     pub(crate) fn search(&self) -> PlacementSearch {
         if contention::has_room(&self.state, self.active_services(), TaskScope::Missing) {
+            // The default result has no trials, and means that the order can't matter.
             return PlacementSearch::default();
         }
+        // This proves that some tasks stay pending in any order, but not how many or whose. It only replaces the trials
+        // if the deploy is too large for an exhaustive search.
         if !self.is_small() && contention::exceeds_capacity(&self.state, self.active_services()) {
             return PlacementSearch::without_room();
         }
 
+        // The budget and the cost are both measured in placed tasks.
         let affordable_trials = SAMPLE_BUDGET / self.trial_cost();
         let fast_paths: Vec<_> =
             self.services.iter().map(|service| RoundRobin::new(service, &self.state)).collect();
@@ -133,6 +137,8 @@ impl<'a> SearchSpace<'a> {
             self.trials_by_name(affordable_trials.clamp(MIN_ORDERS, MAX_ORDERS)).map(run_trial),
         );
 
+        // The search can stop if it has a placement that can't be improved, and enough worse ones to warn about the
+        // order: one in all, or on a small swarm one for each stack that might not fit.
         let has_both_outcomes = self.is_optimal(&search) && self.has_enough_failures(&search);
         if !has_both_outcomes {
             // Try every possibility if there are few enough, or else a sample.
@@ -160,6 +166,8 @@ impl<'a> SearchSpace<'a> {
     /// tasks that stay pending in it. The aim is to find a good and a bad trial, which shows that the deploy
     /// depends on luck. Two cheap proofs come first: that no order can fit, and that every order does.
     /// `self.active` has the services whose order is varied.
+    ///
+    /// The default `PlacementSearch` has no trials, and means that the order is taken not to matter.
     pub(crate) fn search_with_updates(
         mut self,
         updated: &[usize],
@@ -168,11 +176,13 @@ impl<'a> SearchSpace<'a> {
         // Removed tasks and smaller reservations free room, so a lack of capacity is a proof only without them.
         let keeps_requirements = !self.removes_tasks()
             && updated.iter().all(|&it| self.services[it].keeps_requirements());
+        // So far, `self.active` has only the services that gain tasks.
         let only_replaces = keeps_requirements && self.active.is_empty();
         if keeps_requirements && contention::exceeds_capacity(&self.state, self.active_services()) {
             return PlacementSearch::without_room();
         }
 
+        // Replaced tasks need room too, so the order of their services is also varied.
         self.active.extend(updated);
         self.active.sort_unstable();
         self.active.dedup();
@@ -201,6 +211,7 @@ impl<'a> SearchSpace<'a> {
             // On a large swarm, add only the order that is most likely to end differently.
             let pending = default_pending.clone();
             search.extend([TrialResult { trial: SchedulingTrial::default(), pending }]);
+            // If the default order fails, look for one that fits, and vice versa.
             let should_fit = !default_pending.is_empty();
             std::iter::once(self.extreme_trial(should_fit))
                 .chain(self.random_trials(affordable_rollouts))
@@ -214,7 +225,8 @@ impl<'a> SearchSpace<'a> {
             }
         }
 
-        // A trial delays each service a little, which would show in the times of the plan.
+        // A trial delays each service a little, which would show in the times of the plan. The default order doesn't,
+        // so it is preferred if it is as good as the best trial.
         search.is_default_best = default_pending == search.best_pending();
         search
     }

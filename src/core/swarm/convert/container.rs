@@ -200,19 +200,24 @@ impl SpecConverter<'_> {
             FieldValue::of(declared.external.as_ref()).is_unknown() && has_name(declared)
         };
 
-        // Without a list of what the swarm has, everything exists that is not known to be missing.
-        // The list has a pattern such as `site_*` if the deploy script creates `site_$VERSION`.
+        // `in_swarm` lists what the swarm has, and without that list every name counts as listed. It has a pattern such
+        // as `site_*` if the deploy script creates `site_$VERSION`.
         let is_in = |names: &Vec<String>| names.iter().any(|it| may_equal(it, name));
         let is_listed = in_swarm.is_none_or(is_in) || in_stack.iter().any(is_created);
         let may_exist = if is_listed {
+            // A caller of the library can declare that a name is not found, which overrides both the swarm's list and
+            // the stack. The commands leave `missing` empty.
             !missing.iter().any(|it| it == name)
         } else {
+            // The swarm lacks it, but with `external: ${SHARED}` the stack may create it. That is a case of doubt, so
+            // it counts as existing without a look at `missing`.
             in_stack.iter().any(may_be_created)
         };
         if may_exist {
             return true;
         }
 
+        // These names are suggested in the report, for which a pattern is of no use.
         let known =
             in_swarm.into_iter().flatten().filter(|it| !it.contains('*')).cloned().collect();
         // Point at the top-level declaration if there is one, and else at the service's reference.

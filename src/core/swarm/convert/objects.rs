@@ -64,6 +64,9 @@ impl SpecConverter<'_> {
     ///
     /// Without `self.read_data`, the content is empty, and only the file's size is recorded, for checking it
     /// against Swarm's limits. `step` is the stage of the deploy at which Docker fails if it can't read the file.
+    ///
+    /// `is_strict` means that this is the machine that deploys, so a file that is encrypted, or that Git ignores, is
+    /// not assumed to be readable elsewhere.
     fn data(&mut self, declared: &Named<FileObject>, object: Object, step: Step) -> Option<Data> {
         let file = owned(declared.file.as_ref());
         let place = match &declared.file {

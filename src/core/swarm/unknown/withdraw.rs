@@ -205,7 +205,8 @@ impl<'a> Withdrawal<'a> {
             sent.remove(position);
         }
 
-        // A short port has one text, so each unknown number is named after its variables.
+        // In the short syntax, as in `${PORT}:80`, all fields come from one text. An unknown field is therefore
+        // recorded as just the variables of that text, here `${PORT}`.
         let only_variables = |value: Value| match value.as_str() {
             Some(text) if port.short && self.names.occur_in(text) => {
                 let variables = self.names.names_in(text).map(|name| ["${", name, "}"].concat());
@@ -234,6 +235,7 @@ impl<'a> Withdrawal<'a> {
         // The type of `./${DIR}:/data` is certain, although it is derived from a source with a variable.
         let is_short_bind = mount.short && !is_volume;
         let target = text(mount.target.as_ref());
+        // This is the `driver` of the top-level volume, if only the deploy knows it.
         let unknown_driver = self.drivers.get(source).copied();
 
         let has_unknown_flag = self.unknown(at(mount.read_only.as_ref())).is_some();
@@ -244,7 +246,8 @@ impl<'a> Withdrawal<'a> {
             return false;
         }
 
-        // The part names the source only if it is unknown. A volume's name gets the stack's prefix.
+        // The part names the source only if it is unknown. A volume such as `data_${STAGE}` gets the stack's prefix. A
+        // source that starts with a variable stays as it is, because it may turn out to be a path.
         let source = if !self.names.occur_in(source) {
             String::new()
         } else if is_volume && !source.starts_with('$') {

@@ -116,6 +116,7 @@ impl<'a> Reader<'a> {
             _ => "",
         };
 
+        // Calling an undefined template fails only when it runs, so a call that may be skipped is accepted.
         if keyword == "template" && self.is_reached() {
             self.check_defined(words);
         }
@@ -221,6 +222,7 @@ impl<'a> Reader<'a> {
             expect_end(next, "else")?;
         }
 
+        // Errors are located at the closing `}}`, or at the `else` itself if another keyword follows it.
         let refuse = |message: &str| {
             TemplateStop::syntax(if is_chained { &words[0] } else { next }, message)
         };

@@ -47,6 +47,7 @@ pub(super) fn outcome<'w>(
     let ExpressionResult { value, place } = head.outcome.clone();
 
     match head.words {
+        // Go accepts `nil` as an argument, but not as a command of its own.
         [only] if is_alone && only.class == TemplateWordKind::Nil => {
             refuse(ExpressionError::Nil, place)
         }
@@ -61,6 +62,8 @@ pub(super) fn outcome<'w>(
             };
             call(only.text, command, arguments, piped, scope)
         }
+        // A field with arguments would have to be a method. That can't be ruled out for an unknown value, and an
+        // earlier error takes precedence.
         [.., last] if last.class == TemplateWordKind::Field => match value {
             Ok(TemplateValue::Unknown) | Err(_) => ExpressionResult { value, place },
             Ok(_) => refuse(ExpressionError::NotMethod(&last.text[1..]), place),

@@ -49,6 +49,8 @@ pub(super) fn read<'w, 'a>(
                 return Err(TemplateStop::syntax(word, "max expression depth exceeded"));
             }
             TemplateWordKind::Open if is_apart => {
+                // Whether the inner pipeline is certain to be evaluated, so that its assignments count. That is not so
+                // for an argument of `and` or `or`, which may stop before it.
                 let is_used =
                     draft.is_used && draft.terms.first().is_none_or(TemplateTerm::uses_arguments);
                 let inner = Draft::start(&mut words, "parenthesized pipeline", is_used, scope)?;
@@ -256,6 +258,7 @@ fn simple_term<'w>(
     };
 
     let term = TemplateTerm { words, outcome: outcome.select(fields) };
+    // A literal has no fields, so `"a".Name` is a syntax error.
     if term.is_literal()
         && let Some(last) = fields.last()
     {
