@@ -27,6 +27,7 @@ impl DeployMethod {
         let unknown_env_file =
             if self.generated_env_file.is_none() { behavior.generated_env_file } else { None };
 
+        // The tool puts a hash of the content into names, unless it is configured to keep them.
         if behavior.object_name.is_some() && !self.keeps_names {
             keep_encrypted_names(specs, running);
         }

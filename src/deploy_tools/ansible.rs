@@ -65,6 +65,7 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
     let environment = input.environment.with(given);
     let input = Input { environment: &environment, ..*input };
     let mut stack = stack::load_documents(sources, &input, documents, None);
+    // The documents differ from the text of the files, so a fix can't derive its edits from them.
     stack.tool.is_rewritten = true;
     stack
 }

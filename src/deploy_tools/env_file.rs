@@ -147,6 +147,7 @@ fn expand(
             InterpolationPart::Variable(it) => it,
         };
 
+        // Once the budget is used up, every variable counts as unknown.
         let has_budget = *budget > 0;
         let value = if has_budget { known(variable.name) } else { None };
         let is_absent = has_budget && value.is_none() && is_unset(variable);
@@ -199,6 +200,7 @@ impl Parser {
             return Err("this line does not start with the name of a variable");
         }
 
+        // The name starts after any `export`.
         let start = start + text.len() - rest.len();
         let mut assignment = EnvAssignment {
             name: name.to_owned(),

@@ -54,6 +54,7 @@ impl FreshValue {
         let has_option = |start: &str| arguments.iter().any(|it| it.starts_with(start));
 
         if program == "date" {
+            // A format must include the minute or something finer, because two releases can share a day or an hour.
             let prints_time = matches!(arguments[..], [] | ["-u"])
                 || TIME_FORMATS.iter().any(|it| command.contains(it));
             // These options print a given date, or that of a file.
@@ -71,6 +72,7 @@ impl FreshValue {
             }
             ["describe", ..] => !has_option("--abbrev=0") && !has_option("--exact-match"),
             ["log", options @ ..] => {
+                // Allow only options, and the `1` of `-n 1`. Another word, or `--`, could select a path or a branch.
                 options.iter().all(|it| it.starts_with('-') && *it != "--" || *it == "1")
                     && (command.contains("%h") || command.contains("%H"))
             }

@@ -248,7 +248,7 @@ impl DeployMethod {
     }
 
     /// Combines the flags and variables of two commands that deploy the same stack, such as one in `deploy.sh` and one
-    /// in a CI job. Neither takes precedence.
+    /// in a CI job. The result describes both, since either may be the one that runs.
     fn merge_settings(&mut self, mut other: Self) {
         // A flag is on if either way sets it, and off only if both are known not to.
         let either = |a: Option<bool>, b: Option<bool>| match (a, b) {
@@ -270,6 +270,7 @@ impl DeployMethod {
                 own_flags.with_registry_auth,
                 other_flags.with_registry_auth,
             ),
+            // This is no on/off flag, so if both commands set it, the value of `self` wins.
             resolve_image: own_flags.resolve_image.or(other_flags.resolve_image),
         };
 

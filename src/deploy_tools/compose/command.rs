@@ -20,6 +20,7 @@ pub(super) fn as_compose_splits(line: &str) -> (String, bool) {
                 length += closing_brace(&rest[1..]).map_or(0, |it| it + 1);
             }
             ('\\', None | Some('"')) => {
+                // Variables are replaced before the line is split, so a backslash doesn't protect a `$`.
                 let escaped = rest[1..].chars().next().filter(|it| *it != '$');
                 length += escaped.map_or(0, char::len_utf8);
             }

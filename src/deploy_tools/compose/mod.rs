@@ -63,12 +63,15 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
     let mut project = read_project(&pipeline, &loader.root, sources, input);
     let mut documents = std::mem::take(&mut project.documents);
 
+    // The project's name is *unknown* if it is empty or still has a variable, as in `-p $PROJECT`. Without a given
+    // name, the files' `name` decides, which `combine` checks after interpolation.
     let given_name = pipeline.project_name.as_ref().or(input.environment.get(template::PROJECT));
     let is_unknown = |name: &str| name.is_empty() || name.contains('$');
     let mut is_name_unknown =
         given_name.is_some_and(|it| is_unknown(it)) || project.name.is_empty();
     let environment = with_variables(input.environment, &project, is_name_unknown);
 
+    // If the documents no longer match the text of the files, a fix can't derive its edits from them.
     let mut is_rewritten = !project.renamed.is_empty();
     // Rewrite what only Compose can interpolate, such as nested defaults, into a form that Docker reads.
     for (_, document) in &mut documents {
@@ -101,6 +104,7 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
     printer.report(&mut stack);
 
     add_bind_options(&mut stack);
+    // Compose prints a `name` for each object, unless an option or a filter of the pipeline prevents that.
     if pipeline.names_objects() {
         // A name that only the deploy knows is most likely that of the stack.
         name_objects(&mut stack, if is_name_unknown { &loader.stack_name } else { &project.name });

@@ -45,7 +45,8 @@ impl<'a> ComposeConfigPrinter<'a> {
     /// Those are recorded for `report` instead of being put in the tree, so that the rest of the stack can still be
     /// checked.
     pub(super) fn print(&mut self, root: &mut Node) {
-        // Compose refuses a version that is no string, as Docker does.
+        // Compose doesn't print `version`. It refuses one that is no string, as Docker does, so that one stays for
+        // Docker's loader to report.
         if root.get("version").is_some_and(|it| it.as_text().is_some()) {
             tree::remove(root, "version");
         }
@@ -57,6 +58,7 @@ impl<'a> ComposeConfigPrinter<'a> {
         self.refused.push((ComposeForm::Name, span, "(root)".to_owned()));
 
         let Some(services) = tree::get_mut(root, &["services"]) else { return };
+        // Compose leaves out the services of inactive profiles.
         tree::retain(services, |service| self.is_active(&service.node));
 
         let mut used = BTreeSet::new();
@@ -159,6 +161,7 @@ impl<'a> ComposeConfigPrinter<'a> {
             }
         }
 
+        // Compose prints `cpus` as a number even if the file has a string, and Docker wants a string.
         for kind in ["limits", "reservations"] {
             if let Some(cpus) = tree::get_mut(service, &["deploy", "resources", kind, "cpus"]) {
                 let path = format!("{path}.deploy.resources.{kind}.cpus");

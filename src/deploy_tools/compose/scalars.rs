@@ -55,6 +55,7 @@ fn convert_scalar(node: &mut Node, path: &[&str]) {
     let shapes = keys::shapes(path, NEWEST);
     let takes = |wanted| shapes.iter().any(|it| it.types().contains(&wanted));
     let Some(text) = node.as_text() else {
+        // The value is not a string. Where the schema takes both strings and numbers, Compose usually prints a string.
         if takes(Type::Text) && takes(Type::Number) && becomes_string(node, path) {
             to_string(node);
         }
@@ -69,6 +70,7 @@ fn convert_scalar(node: &mut Node, path: &[&str]) {
         return;
     }
 
+    // A string is only converted if the schema doesn't take strings there.
     let casts =
         [(Type::Bool, Cast::Boolean), (Type::Integer, Cast::Integer), (Type::Number, Cast::Float)];
     let cast = casts.into_iter().find(|(kind, _)| takes(*kind) && !takes(Type::Text));

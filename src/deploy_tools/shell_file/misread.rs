@@ -40,6 +40,7 @@ impl MisreadFile {
             let (name, text) = read(&loading.path)?;
             // The mark is a byte order mark, which a shell takes for a part of the first word.
             let has_mark = loading.is_sourced() && text.starts_with('\u{feff}');
+            // A shortcut for the usual case, in which a shell reads the file as it is meant. Its answer is cached.
             if loading.syntax == EnvFileSyntax::Shell && !has_mark && is_plain_for_shell(&text) {
                 return None;
             }
@@ -84,6 +85,8 @@ impl MisreadFile {
 
         for (line, cause) in self.misread(text, environment) {
             let name = text[line.name.clone()].trim_end();
+            // The repair quotes the value or removes spaces around `=`. That only helps if a shell runs the file, and
+            // it doesn't remove a byte order mark.
             let can_repair_value =
                 self.syntax == EnvFileSyntax::Shell && cause != Misreading::ByteOrderMark;
             let edits = if can_repair_value { repair(&line, text) } else { Vec::new() };
@@ -91,6 +94,7 @@ impl MisreadFile {
                 name: name.to_owned(),
                 span: span(line.name.start..line.name.start + name.len()),
                 cause,
+                // A syntax error can cost the later lines too, and a wrong value spreads to those that refer to it.
                 affects_others: cause == Misreading::Syntax || referenced.contains(name),
                 edits: edits.into_iter().map(|(range, new)| (span(range), new)).collect(),
             });
@@ -117,6 +121,8 @@ impl MisreadFile {
                     // A byte order mark spoils only the first line.
                     Some(Misreading::ByteOrderMark)
                 }
+                // An indented line is taken for a part of a script, such as the body of a function, and not for a
+                // setting.
                 EnvFileSyntax::Shell if line.misreading.is_some() && is_indented(&line, text) => {
                     None
                 }
@@ -132,6 +138,7 @@ impl MisreadFile {
                         received.trim_end_matches('\r'),
                     )
                 }
+                // These are read by parsers for env files, which handle spaces and quotes, so nothing is reported.
                 EnvFileSyntax::Dotenv | EnvFileSyntax::Compose => None,
             };
             Some((line, cause?))

@@ -107,6 +107,7 @@ impl<'t> Lines<'t> {
         let has_stray_quote = word_end > self.end
             && !word.starts_with(['"', '\'', '$', '(', '`'])
             && !line.trim_end().ends_with('\\');
+        // A Bash array such as `HOSTS=(a b)` is valid, despite its parentheses and spaces.
         let misreading = if array.is_some() && after.is_empty() {
             None
         } else if has_stray_quote || !quote::is_closed(word) {
@@ -118,7 +119,8 @@ impl<'t> Lines<'t> {
             misreading(word, after)
         };
 
-        // The author of a misread line meant all of it as the value.
+        // The author of a misread line meant all of it as the value. After a syntax error such as an open quote, the
+        // value ends with the current line, so that the next lines are still read on their own.
         let value_end = if misreading == Some(Misreading::Syntax) {
             from + without_comment(&text[from..self.end]).len()
         } else {
@@ -242,11 +244,13 @@ impl AssignmentLine {
         })?;
 
         let formula = match self.misreading {
-            // Unquoted backslashes, as in a Windows path or a pattern, are meant literally, so quote the value.
+            // Unquoted backslashes, as in a Windows path or a pattern, are meant literally, so quote the value. Double
+            // quotes still reduce `\\` to `\`, so each such pair is doubled.
             None if written.contains('\\') && !written.contains(['"', '\'']) => {
                 UnexpandedValue::of_word(&format!("\"{}\"", written.replace("\\\\", "\\\\\\\\")))
             }
             None => UnexpandedValue::of_word(written),
+            // Read a misread value as if it were in the quotes that would repair it.
             Some(_) => self
                 .quote(text)
                 .and_then(|it| UnexpandedValue::of_word(&format!("{it}{}{it}", unquoted(written)))),

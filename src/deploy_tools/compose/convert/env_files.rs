@@ -66,6 +66,7 @@ impl ComposeConverter<'_, '_> {
             let path = self.resolve(&self.value(Some(&path_node)));
             let is_optional =
                 item.get("required").is_some_and(|it| self.value(Some(it)) == "false");
+            // Docker has no `required: false`, and would fail on the missing file, so it is left out.
             if is_optional && !self.exists(&path) {
                 self.note_decision_needed(
                     "env_file",
@@ -202,6 +203,7 @@ impl ComposeConverter<'_, '_> {
             let text = match &line.text {
                 Some(text) if !is_exported => text,
                 _ => {
+                    // Docker takes the value of a bare `NAME` from the environment, so the deploy needs that variable.
                     self.used.insert(line.name.clone());
                     docker_lines.push(line.name);
                     continue;
@@ -213,13 +215,16 @@ impl ComposeConverter<'_, '_> {
             let has_variables = !template::names_in(text).is_empty();
             let must_move = has_variables || text.contains(['\n', '\r']);
             if is_ignored && self.expand(text).contains(['\n', '\r']) {
+                // Neither file can take this value, so it is left out.
                 self.note_decision_needed("env_file", line.span, &line.name, NOT_MOVED);
             } else if !is_ignored && must_move {
                 moved.push(line);
             } else {
+                // Only a line of an ignored file gets here with variables. Their present values are filled in.
                 if has_variables {
                     self.note_decision_needed("env_file", line.span, &line.name, FILLED_IN);
                 }
+                // Swarm would read `{{` in a variable as a template, so it is escaped.
                 docker_lines.push(format!(
                     "{}={}",
                     line.name,
@@ -234,6 +239,7 @@ impl ComposeConverter<'_, '_> {
             "an env file is copied in the syntax of Docker",
         );
         let name = path.file_name().unwrap_or_default().to_string_lossy();
+        // `true` marks the copy as private, because an env file can hold credentials.
         let copy = self.add_file(&name, docker_lines.join("\n") + "\n", true);
         // The copy has values that the user keeps out of Git, so Git must ignore it too.
         if is_ignored && !is_exported {
@@ -268,6 +274,7 @@ impl ComposeConverter<'_, '_> {
         }
 
         for (index, line) in lines.iter().enumerate() {
+            // The last line with a name wins, also across files.
             let is_overridden = lines[index + 1..].iter().any(|it| it.name == line.name);
             if !is_overridden {
                 let text = line.text.as_deref().unwrap_or_default();

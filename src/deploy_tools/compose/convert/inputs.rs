@@ -48,6 +48,7 @@ impl ComposeConverter<'_, '_> {
             environment: &Environment::from(self.request.variables.clone()),
             name: None,
             named_after: &self.project_directory,
+            // No repository limits which files may be read.
             root: None,
             shown: &|path| project::relative(path, &self.request.directory),
             disk: self.request.disk,
@@ -57,6 +58,7 @@ impl ComposeConverter<'_, '_> {
         for (source, document) in &project.documents {
             check_document(*source, document)?;
         }
+        // `given_up` has what the reader could not follow, such as a missing `include`.
         if let Some(first) = project.given_up.drain(..).next() {
             return Err(first.reason);
         }
@@ -84,8 +86,8 @@ impl ComposeConverter<'_, '_> {
         // The following notes are about the whole file, not about one service.
         self.enter(&[]);
         let mut roots = Vec::new();
-        // The merge takes one root for each document, so a file whose text must stay out of the stack file gets an
-        // empty one.
+        // The text of an override file that Git ignores must stay out of a stack file that Git tracks. The merge takes
+        // one root for each document, so such a file gets an empty one.
         let nothing = nodes::mapping([], Span::default());
         for (source, document) in &project.documents {
             let is_kept = self.may_copy(*source)?;
@@ -229,6 +231,7 @@ impl ComposeConverter<'_, '_> {
 /// Fails unless a file is one valid YAML document with the outline of a Compose file.
 fn check_document(source: SourceId, document: &Document) -> Result<(), InvalidProject> {
     if let Some(error) = document.errors.first() {
+        // The parser's own message could reveal a secret if it repeats a value.
         let message = if error.repeats_value { "invalid YAML" } else { &error.message };
         return Err(InvalidProject::at(error.span, message));
     }
@@ -246,10 +249,12 @@ fn check_document(source: SourceId, document: &Document) -> Result<(), InvalidPr
         return Err(InvalidProject::at(start, "a Compose file must be a mapping with `services`"));
     }
 
+    // Each section, such as `services`, and each object in it must be a mapping or empty.
     let sections = SECTIONS.iter().filter_map(|name| document.root.get(name));
     let objects_and_sections = sections
         .flat_map(|section| tree::entries(section).iter().map(|it| &it.node).chain([section]));
     for node in objects_and_sections {
+        // A tag keeps a scalar a string, so `web: !reset null` has the text `null`.
         let is_empty = node.is_null() || node.as_text() == Some("null");
         if !is_empty && node.as_map().is_none() {
             return Err(InvalidProject::at(node.span(), "this must be a mapping"));

@@ -152,6 +152,7 @@ impl ComposeConverter<'_, '_> {
             return Ok(false);
         }
 
+        // This key of a service stays, but the user is asked to review it.
         if matches!(path[..], [_, _, "oom_score_adj"]) {
             self.note_decision_needed(key, span, "", OOM_SCORE);
         }
@@ -215,6 +216,7 @@ impl ComposeConverter<'_, '_> {
         let key = self.locate(path);
         let is_duration = shapes.iter().any(|it| matches!(it, Shape::Duration { .. }));
 
+        // `None` leaves the value as it is. That includes one whose type Docker accepts, or whose schema names no type.
         let value = if is_duration && let Some(length) = read_long_duration(&self.value(Some(node)))
         {
             // `fixed` tells the user if a variable is replaced by its present value.
@@ -228,6 +230,7 @@ impl ComposeConverter<'_, '_> {
             // Docker wants another type than text here, such as a number.
             from_text(&self.fixed(key, node), path, shapes)
         } else if takes(shapes, Type::Text) {
+            // Docker wants text here. A value that has no text form of its own keeps its spelling in the file.
             let span = node.span();
             let written =
                 || self.sources.get(span.source).text.get(span.range()).map(str::to_owned);

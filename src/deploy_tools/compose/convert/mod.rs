@@ -196,6 +196,7 @@ impl ComposeConverter<'_, '_> {
             let service = &mut entry.node;
             self.limits(service);
             let is_awaited = awaited.contains(&name_span);
+            // Read this before `restart`, which can remove the key.
             let always_restarts =
                 matches!(&*self.value(service.get("restart")), "always" | "unless-stopped");
             self.restart(service, is_awaited);

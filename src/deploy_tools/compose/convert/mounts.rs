@@ -239,7 +239,9 @@ impl ComposeConverter<'_, '_> {
         let file = self.resolve(&source);
         let is_relative = !path::is_absolute(&source) && !source.starts_with('~');
         let is_of_project = is_relative || file.starts_with(&self.project_directory);
+        // Swarm refuses a config or secret that is empty or too large. `MAX_CONFIG` is in bytes.
         let is_small = self.request.disk.size(&file).is_ok_and(|it| (1..MAX_CONFIG).contains(&it));
+        // A config can't be written to. A file outside the project, such as `/etc/localtime`, belongs to the node.
         if !(mount.is_read_only && is_of_project && is_small) {
             return false;
         }
@@ -255,6 +257,7 @@ impl ComposeConverter<'_, '_> {
             &String::from_utf8_lossy(&content),
             Section::Config,
         );
+        // A mere placeholder for a password doesn't make the file a secret.
         let has_secret = leaks.iter().any(|it| it.leak.gravity > LeakSeverity::Placeholder);
         let (section, word) =
             if has_secret { ("secrets", "secret") } else { ("configs", "config") };
@@ -327,6 +330,7 @@ impl ComposeConverter<'_, '_> {
                 let name = option.key.text.as_str();
                 let is_subpath = group == "volume" && name == "subpath";
                 let is_kept = name == supported || is_subpath;
+                // This only gets a remark. Any other lost option needs a decision, unless it is empty or switched off.
                 if name == "selinux" {
                     self.remark("volumes", span, SELINUX);
                 } else if !is_kept && !nodes::is_blank(&option.node) {

@@ -168,6 +168,7 @@ impl ComposeConverter<'_, '_> {
         let text = tree::scalar_text(&entry.node).unwrap_or_default();
 
         let names = template::names_in(&text);
+        // `COMPOSE_PROJECT_NAME` doesn't count: its value is just the project's name, which may be written out.
         let is_set =
             |it: &&str| *it != template::PROJECT && self.request.variables.contains_key(*it);
         // The text needs no variable that has a value, so it can be written out. If defaults were filled in, the user
@@ -186,6 +187,7 @@ impl ComposeConverter<'_, '_> {
         let create = SuggestedCommand::create(SwarmSelection::DEFAULT, kind)
             .argument(&self.value(object.node.get("name")));
         if entry.key.text == "content" {
+            // The file keeps its `${…}` for the user to fill in, so it has none of their values.
             let file = self.add_file(&object.key.text, text.replace("$$", "$"), false);
             let file = self.shown(&self.resolve(&self.expand(&file)));
             self.steps.insert(SetupStep::Plain(create.argument(&file).into()));

@@ -70,6 +70,7 @@ impl ComposeConverter<'_, '_> {
             }
 
             let mut item = item.clone();
+            // The address is removed. If it came from a variable, another value could have kept the port private.
             if take_address(&mut item).is_some_and(|it| !template::names_in(&it).is_empty()) {
                 self.note_decision_needed("ports", span, &shown, ADDRESS_VARIABLE);
             }
@@ -82,7 +83,8 @@ impl ComposeConverter<'_, '_> {
                     span,
                     "a port on the network of the host bypasses the mesh",
                 );
-                // `mode: host` needs the long syntax, which has no ranges.
+                // `mode: host` needs the long syntax, which has no ranges. A range is left out, since the container
+                // listens on the host's network anyway.
                 let is_range = port.target.contains('-');
                 if is_range {
                     continue;
@@ -93,6 +95,7 @@ impl ComposeConverter<'_, '_> {
             kept.push(item);
         }
 
+        // One remark about the routing mesh is enough for the service.
         if let Some(port) = kept.iter().find(|it| self.value(it.get("mode")) != "host") {
             self.remark("ports", port.span(), MESH);
         }

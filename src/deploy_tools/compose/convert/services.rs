@@ -82,6 +82,7 @@ impl ComposeConverter<'_, '_> {
         let mut left_out = self.remove_inactive(&mut services)?;
         self.check_dependencies(&services)?;
 
+        // A `provider` is a plugin of Compose that supplies the service instead of a container. Swarm has none.
         tree::retain(&mut services, |service| {
             let Some(entry) = tree::remove(&mut service.node, "provider") else { return true };
             self.enter(&["services", &service.key.text]);
@@ -273,6 +274,8 @@ impl ComposeConverter<'_, '_> {
         let written_condition = self.value(nodes::get(service, &path));
         let is_job =
             ServiceMode::looks_like_job(&self.value(nodes::get(service, &["deploy", "mode"])));
+        // A job already ends, and a `condition` that the user wrote stays. The exception is `any` on an awaited
+        // service, which would keep it from completing.
         let would_never_end = is_awaited && written_condition == "any";
         let keeps_written_condition = !written_condition.is_empty() && !would_never_end;
         if is_job || keeps_written_condition {
@@ -289,7 +292,8 @@ impl ComposeConverter<'_, '_> {
             }
             Some("on-failure") => "on-failure",
             _ if is_awaited => "on-failure",
-            // `jobs` has the services whose command ends, according to the rules.
+            // Without `restart`, most services keep Swarm's default. `jobs` has those whose command ends, according to
+            // the rules.
             Some("") if self.jobs.contains(self.owner()) => "on-failure",
             _ => return,
         };

@@ -153,6 +153,7 @@ impl<'t> Writer<'_, 't> {
         }
 
         let nested_names = template::names(argument);
+        // Docker has `${A}` and `${A:?message}` too, so only the message needs care.
         if operator.is_empty() || operator.ends_with('?') {
             // Docker takes any `-` in the message for the start of a default.
             let words = argument.iter().map(|it| match it {
@@ -164,7 +165,9 @@ impl<'t> Writer<'_, 't> {
             return format!("${{{name}{operator}{}}}", words.collect::<String>());
         }
 
-        // Docker takes a default as it is, up to the first `}`. A value of `.env` must not get into it.
+        // Docker takes a default as it is, up to the first `}`, so nested variables are evaluated now. That is only
+        // done if they are unset: a value of `.env` may be a secret, and must not get into the stack file. Docker also
+        // looks for `:-` before `-`, so the default of `${A-…}` can't contain it.
         let has_no_outside_value =
             nested_names.iter().all(|it| *it == PROJECT || !self.variables.contains_key(*it));
         let is_valid_default = |default: &str| {
@@ -184,6 +187,7 @@ impl<'t> Writer<'_, 't> {
                 self.lost.push(name);
                 self.joined(argument, true)
             }
+            // `${A:+x}` is empty for the current value of `A`.
             _ if operator.ends_with('+') => {
                 self.lost.push(name);
                 String::new()

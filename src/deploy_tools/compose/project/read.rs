@@ -279,6 +279,7 @@ impl Reader<'_> {
             return Vec::new();
         };
 
+        // By default, the project's directory is that of its first file, and its env file is the `.env` there.
         let directory =
             item.get("project_directory").map_or_else(|| parent(&resolve(first)), resolve);
         let mut env_files: Vec<_> =
@@ -293,6 +294,7 @@ impl Reader<'_> {
         self.project.merges.push(MergePoint::Include(item.span()));
         let mut documents = Vec::new();
         for path in paths {
+            // `has_room` limits the total number of included files, and reports it if there are too many.
             self.included += 1;
             if self.has_room(self.included, path) {
                 let document = self.document(&resolve(path), path, &scope);

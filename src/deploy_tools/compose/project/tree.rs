@@ -146,6 +146,7 @@ impl PathStyle<'_> {
             return;
         }
 
+        // The value is one path, or a list whose items are paths or mappings with `path`.
         for key in ["env_file", "label_file"] {
             if let Some(single) = tree::get_mut(service, &[key]) {
                 self.rebase(single, directory);
@@ -159,6 +160,8 @@ impl PathStyle<'_> {
         }
 
         for mount in tree::items_mut(service, "volumes") {
+            // The long syntax names its type. In the short one, a relative bind mount has a source that starts with a
+            // dot. That source is the start of the text, so the whole text can be rebased.
             let is_bind = MountType::parse(&self.value(mount.get("type"))) == Some(MountType::Bind);
             if is_bind && let Some(source) = tree::get_mut(mount, &["source"]) {
                 self.rebase(source, directory);

@@ -38,8 +38,10 @@ pub(in crate::deploy_tools::compose) fn assign(
     is_open: bool,
 ) -> Result<(), InvalidProject> {
     for EnvAssignment { name, range, text, .. } in assignments(sources, source)? {
+        // A bare `NAME` assigns nothing.
         let Some(text) = text else { continue };
         let parts = template::parse(&text).unwrap_or_default();
+        // A variable with a default, as in `${HOST:-db}`, has a value either way.
         let is_lacking = |part: &template::InterpolationPart| match part {
             template::InterpolationPart::Variable(it) => {
                 !it.operator.ends_with('-') && !variables.contains_key(it.name)
@@ -92,7 +94,8 @@ pub(super) fn join(
     let used: Vec<_> =
         project.documents.iter_mut().map(|(_, document)| uses(&mut document.root)).collect();
 
-    // A name that is unset in one file must stay unset.
+    // `values` has the names that are taken. One that a file uses while it is unset there is taken with `None`: it must
+    // stay unset, so another project's variable of that name is renamed.
     let mut values: BTreeMap<String, Option<&String>> =
         outer.iter().map(|(name, value)| (name.clone(), Some(value))).collect();
     for (used, scope) in used.iter().zip(scopes) {
@@ -102,6 +105,7 @@ pub(super) fn join(
 
     for ((used, scope), (_, document)) in used.iter().zip(scopes).zip(&mut project.documents) {
         let mut new_names = ComposeVariables::new();
+        // The variables of the command apply to all documents, so they keep their names.
         for (old, span) in used.iter().filter(|(name, _)| !outer.contains_key(*name)) {
             let Some(value) = scope.get(old) else { continue };
             let new = claim_name(old, value, &mut values);

@@ -90,7 +90,8 @@ impl<'a> YamlEditor<'a> {
         let children = self.children(&written, column, region)?;
         let end = children.last()?.lines.end;
 
-        // A merge key can stay if all the keys that it brings in are still wanted.
+        // A merge key can stay if all the keys that it brings in are still wanted and need no new quotes, and if its
+        // alias is not one that must be written out (`has_inlined`).
         let mut merged = tree::entries(old).iter().filter(|it| it.key.via.is_some());
         let is_merge_kept = merged.all(|it| it.key.is_text && new.get(&it.key.text).is_some())
             && !children.iter().any(|it| it.entry.is_none() && self.has_inlined(&it.lines));

@@ -85,6 +85,7 @@ impl YamlEmitter<'_> {
             value if reads_as(written, value, in_flow) => written.to_owned(),
             Value::Text(text) => string(text, in_flow),
             Value::Uint(number) => number.to_string(),
+            // The debug format keeps the `.0` of a whole number, so that it is read as a float again.
             Value::Float(number) if number.is_finite() => format!("{number:?}"),
             Value::Float(_) | Value::Timestamp(_) => written.to_owned(),
             Value::Int(_) | Value::Bool(_) => tree::scalar_text(node).unwrap_or_default(),

@@ -36,6 +36,7 @@ pub(super) fn write(
 ) -> String {
     let sources = &*converter.sources;
     let (source, first) = &documents[0];
+    // Give the `x-` sections the translated values too, so that services can keep their aliases to them.
     anchors::translate_extensions(&first.root, &mut root);
 
     let original = without_tags(&sources.get(*source).text, &first.root);
@@ -75,6 +76,7 @@ fn edited(
     let mut spent = 0;
     loop {
         let document = yaml::parse(SourceId::default(), &text);
+        // The work is counted in parsed bytes. The minimum for a round also limits the rounds for a short text.
         spent += text.len().max(MIN_ROUND_COST);
         let is_broken = !document.errors.is_empty() || !document.duplicates.is_empty();
         if is_broken || spent > BUDGET {
