@@ -104,7 +104,8 @@ impl Divided {
 /// A *baseline* lists the findings that the user has accepted. Those of earlier releases identify them by fingerprint
 /// and location. The paths in the fingerprints are relative to `folder`.
 fn in_saved_form(stacks: &[StackReport], folder: &Path) -> Vec<SavedFinding> {
-    // The fingerprints must equal those in a saved report, so they come from the code that writes reports.
+    // The fingerprints must equal those in a saved report, so they come from the code that writes reports. It gets the
+    // findings that a report lists, and the `copies` that are shown under another stack.
     let parts: Vec<_> = stacks.iter().map(Divided::of).collect();
     let views = stacks.iter().zip(&parts).map(|(stack, part)| StackDiagnostics {
         hidden: stack.hidden(),
@@ -117,6 +118,7 @@ fn in_saved_form(stacks: &[StackReport], folder: &Path) -> Vec<SavedFinding> {
 
     let mut saved_findings = Vec::new();
     for ((stack, Divided { listed, marks, .. }), prints) in stacks.iter().zip(&parts).zip(prints) {
+        // `marks` and both lists in `prints` have one item for each listed finding, in the same order.
         let names = prints.diagnostics.into_iter().zip(prints.keys);
         for ((finding, mark), (fingerprint, key)) in listed.iter().zip(marks).zip(names) {
             let mut saved = SavedFinding {

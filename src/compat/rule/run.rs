@@ -23,6 +23,7 @@ impl Rule {
         options: &Options,
         out: &mut Found,
     ) {
+        // This caches which services call each other, so that the checks work it out at most once.
         let calls = OnceLock::new();
         let mut found = Findings::of(self, sources, options, out);
         found.inner = found.inner.with_files(&self.properties(), stack, &calls);
@@ -70,6 +71,7 @@ impl Rule {
             found.inner.simulation = simulation;
 
             for check in self.checks() {
+                // This says what the next findings are about, so it must not carry over from the previous check.
                 found.inner.service = None;
                 match (check, deployment.diff) {
                     (Check::Change(check), Some(diff)) => {
