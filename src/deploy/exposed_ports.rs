@@ -40,6 +40,7 @@ impl ExposedPort {
 /// as that of a database. Findings that settings or ignore comments turn off do not count.
 pub(crate) fn exposed_ports(judged: &JudgedStack) -> Vec<ExposedPort> {
     let stack = &judged.prepared.stack;
+    // Without any port the result is empty, so the cost of running the rules can be saved.
     if stack.services.iter().all(|service| service.ports.is_empty()) {
         return Vec::new();
     }

@@ -53,6 +53,9 @@ impl<'a> FixSafetyGuard<'a> {
             return;
         }
 
+        // `compare` tests fixes with the given variables, and its last argument is extra text for the note on an unsafe
+        // fix. Here it can skip the fixes that are declared to have no effect, and those for errors with which Docker
+        // rejects this stack. Both can still matter with other values, or in another stack.
         let own_stack = AffectedStack::new(inputs, inputs);
         let changing = findings.iter_mut().filter(|it| may_change_own_stack(it, stack));
         own_stack.compare(changing.collect(), texts, &inputs.environment, "");
@@ -72,6 +75,7 @@ impl<'a> FixSafetyGuard<'a> {
                     );
                     other_stack.compare_with_other_values(findings, texts, stack);
                 }
+                // A stack that cannot be read does not make a fix unsafe.
                 Err(error) => error.log("fixes are not compared for another stack"),
             }
             if !findings.iter().any(has_safe_fix) {
@@ -188,6 +192,7 @@ impl<'a> AffectedStack<'a> {
     /// variables which now override a default are unset, so that `${MODE:-global}` becomes `global`.
     fn other_environments(&self, texts: &Sources) -> Vec<Environment> {
         let mut sources = self.sources(texts);
+        // Without a `$`, nothing is interpolated, so the files need not be loaded.
         if !sources.all().any(|(_, it)| it.text.contains('$')) {
             return Vec::new();
         }
@@ -207,6 +212,7 @@ impl<'a> AffectedStack<'a> {
             environments.push(current.with_unknown_values(&used_names));
         }
         if !overridden_defaults.is_empty() {
+            // These variables count as set at deploy time. All other used ones are left to their defaults.
             let given =
                 DeployTimeVariables { names: &used_names - &overridden_defaults, others: false };
             environments.push(current.with_unknown_values(&used_names).with(given));

@@ -234,6 +234,8 @@ impl Footprint {
             return Default::default();
         }
 
+        // Both additions need the nodes. If those cannot be read now, as from a pipe, the footprint is made without
+        // them.
         let with_nodes = match purpose {
             LoadPurpose::FootprintOnly => None,
             LoadPurpose::Simulation | LoadPurpose::Check => read_with_nodes(deploy, workspace),

@@ -137,17 +137,21 @@ impl DeployInputs {
             flags: deploy.flags(),
             // Read the content of configs and secrets only if it is compared with something.
             contents: ContentLoading::IfCompared,
+            // Facts about the running services are known only if those come from earlier stack files, as in a `diff`.
             earlier: swarm_plan_core::swarm::facts::SpecFacts::NONE,
             in_swarm: deploy.swarm.in_swarm.as_ref(),
+            // This says that the nodes are those for which `in_swarm` was made. It does not hold for other nodes.
             can_reuse_simulation: true,
             // Whether a mistake in `nodes.yml` made us lose one of its values.
             is_inventory_half_read: self.inventory.iter().any(|it| it.kind.loses_value()),
+            // With `--live`, the nodes come from the running swarm, and not from this file.
             inventory_path: deploy.swarm.nodes.as_deref().filter(|_| deploy.swarm.live.is_none()),
             node_signs: deploy.source.node_signs,
             // No parsed stack is at hand, so `prepare` parses the files.
             loaded: None,
             history: Some(self),
             is_export: deploy.source.exported.is_some(),
+            // The greatest depth also finds the secrets that a report has to mask.
             depth: PreparationDepth::Secrets,
         }
     }

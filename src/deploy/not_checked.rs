@@ -52,6 +52,7 @@ impl DeployInputs {
             gaps.add(GapKind::StackName, [Gap::from(&self.name)]);
         } else if stack.unknown.name {
             let knows_services = self.cluster.as_ref().is_some_and(|it| it.services.is_some());
+            // A minor gap is unlikely to hide a failure, and sorts last.
             let is_minor = !knows_services && !depends_on_name(stack, sources);
             gaps.add(GapKind::StackName, [Gap { is_minor, ..Gap::from(&self.name) }]);
         }

@@ -66,6 +66,7 @@ impl StackDeploy {
             &mut sources,
             DeployContext {
                 loaded: Some(&stack),
+                // No rules run, so the search for the stack's other files and its secrets is skipped.
                 depth: PreparationDepth::Specs,
                 ..inputs.context_on(cluster)
             },
@@ -103,7 +104,8 @@ pub(super) fn join_swarm(
     let Some((chosen, _)) = deploys.iter().find(|(_, is_chosen)| *is_chosen) else {
         return no_places();
     };
-    // A pipe can be read only once, so it is left for the stack's own check.
+    // A single stack has no other to compete with. An inventory from a pipe can be read only once, so it is left for
+    // the stack's own check.
     if deploys.len() < 2 || chosen.has_piped_inventory() {
         return no_places();
     }

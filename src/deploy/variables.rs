@@ -52,8 +52,9 @@ pub(super) fn of_deploy(
         environment = without_truncated_secrets(&environment, &misread, workspace);
     }
 
-    // Without a deploy command, we only guess that the `.env` next to the stack is sourced. The variables that
-    // would be unset without it are marked as assumed.
+    // Without a deploy command (`Origin::Look`), we only guess that the `.env` next to the stack is sourced. The
+    // variables that would be unset without it are marked as assumed. Compose reads that file by itself, so nothing is
+    // assumed if it renders the stack.
     let has_no_deploy_command = deploy.source.origin == Some(Origin::Look);
     if has_no_deploy_command
         && !deploy.source.sourced_env_files.is_empty()

@@ -73,8 +73,12 @@ impl<'w> ServiceWriter<'w, '_> {
         }
     }
 
-    /// Adds the health check, the labels and the settings of the container runtime.
+    /// Adds the health check, the labels and the settings of the container runtime to `service`, which is the running
+    /// service's entry in the exported stack file.
     pub(super) fn add_runtime(&mut self, service: &mut SparseMapping) {
+        // Defaults are left out: `add` skips an empty or `false` value, and `text` a string that is empty or equals its
+        // last argument. `optional` keeps any value that is set, such as `init: false`. `variables.map` replaces
+        // passwords by variables.
         let container = self.container();
         service.optional(
             "healthcheck",

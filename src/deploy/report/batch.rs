@@ -91,10 +91,12 @@ pub(super) fn check(
         }
     }
 
+    // The stacks of a batch are in memory in parsed form together, so a large stack gets a batch of its own.
     for batch in readable.chunk_by_mut(are_small_together) {
         let analyses = analyze(batch);
         for (stack, analysis) in batch.iter_mut().zip(analyses) {
             let mut checked = finish_stack_report(stack, analysis, options);
+            // With many stacks, free each parsed one to make room for the findings of the next.
             if stacks.chosen.len() > MAX_STACKS_KEPT_AFTER_CHECK {
                 checked.analyzed = None;
             }

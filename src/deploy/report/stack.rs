@@ -93,7 +93,7 @@ impl StackReport {
         }
 
         let stack = &analysis.stack;
-        // `given` has the variables that are set only at deploy time, such as CI secrets.
+        // A variable that is set only at deploy time, such as a CI secret, counts as set although it has no value here.
         let is_set = |name: &String| {
             inputs.environment.get(name).is_some()
                 || inputs.deploy.source.deploy_time_variables.names.contains(name)
