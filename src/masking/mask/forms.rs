@@ -35,12 +35,14 @@ pub(super) fn add_forms(text: &str, forms: &mut BTreeSet<String>) {
     values.extend(interpolated.flat_map(|it| interpolated_forms(it)).collect::<Vec<_>>());
 
     for line in values.iter().flat_map(|it| it.lines()) {
+        // Trim the quotes and the YAML indicators, such as the `*` of an alias, which a message may leave out.
         let is_syntax = |c: char| c.is_whitespace() || "\"'*&@%!".contains(c);
         let line = line.trim_matches(is_syntax);
         // Docker's errors quote a value with Go's escapes.
         let quoted = go_quote(line);
 
-        // A YAML tag or a command-line option can precede the value, so long and unusual words count by themselves.
+        // A YAML tag or a command-line option can precede the value, so a word counts by itself if it has at least
+        // `BEGINNING` bytes, and not only lowercase letters as an ordinary word does.
         let is_distinctive_word = |it: &&str| it.len() >= BEGINNING && !it.bytes().all(is_plain);
         let words = line.split_whitespace().filter(is_distinctive_word);
         for variant in words.chain([line, quoted.trim_matches('"')]) {

@@ -168,6 +168,7 @@ impl SecretMatcher {
         hidden_word_indexes
             .into_iter()
             .map(range_of_word)
+            // Stars in place of a number would make a JSON report invalid.
             .filter(|it| !is_json_number(text, it))
             .collect()
     }
