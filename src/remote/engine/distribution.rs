@@ -100,6 +100,7 @@ impl<'a> ImageResolver<'a> {
 
         if answer.status == 200 {
             let Inspected { descriptor, platforms } = answer.json(&path, http)?;
+            // An invalid digest suggests that something other than a Docker Engine has answered.
             digest::verify(&descriptor.digest)
                 .map_err(|_| http.error(EngineErrorKind::Foreign(path)))?;
             let platforms = platforms.unwrap_or_default();

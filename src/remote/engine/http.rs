@@ -120,6 +120,7 @@ impl<'a> EngineHttpClient<'a> {
         if let Err(error) = stream.connection.write(request.as_bytes(), self.clock) {
             return Err(match error.kind() {
                 ErrorKind::TimedOut | ErrorKind::WouldBlock => RequestFailure::Slow,
+                // The connection closed before a response began. If it goes through the Docker CLI, that may say why.
                 _ => RequestFailure::Early(stream.connection.cli_error()),
             });
         }

@@ -99,6 +99,8 @@ pub fn read(target: &Target) -> Result<Found, Error> {
     let mut info = engine.with_new_deadline().info()?;
     let time = ManagerTime::take_from(&mut info);
 
+    // Each request gets the full time limit, so that a slow but healthy manager can be read. A list is `None` if access
+    // to it is denied. Constants such as `NODE` select the fields to keep.
     let mut snapshot = Snapshot {
         schema: SCHEMA.to_owned(),
         source: target.to_string(),
@@ -112,7 +114,9 @@ pub fn read(target: &Target) -> Result<Found, Error> {
         ..Snapshot::default()
     };
 
+    // Keep only what a snapshot needs of the tasks. Their times are compared with the manager's clock.
     snapshot.reduce_tasks(time.now());
+    // The list omits some networks that services use, such as `host`.
     engine.other_networks(&mut snapshot)?;
     snapshot.sort();
     Ok(Found { snapshot, unknown: engine.unknown })

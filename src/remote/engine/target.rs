@@ -155,6 +155,7 @@ impl Target {
             return match &around.host {
                 Some(host) => Self::of_host(host, around.tls),
                 None if cfg!(unix) => Self::of_host(DEFAULT_HOST, around.tls),
+                // Without Unix sockets, as on Windows, the Docker CLI connects to its own default.
                 None => Ok(Self::new(EngineTransport::Client(Vec::new()), "Docker".to_owned())),
             };
         }
@@ -172,6 +173,7 @@ impl Target {
 
         let endpoint = meta.endpoints.docker;
         let keys = around.folder.join("contexts/tls").join(&folder);
+        // A context uses TLS if it has stored keys, or if it turns off their verification.
         let is_tls = keys.is_dir() || endpoint.skip_tls_verify;
         let direct = Self::of_host(&endpoint.host, is_tls).map_err(|it| error(it.kind))?;
 

@@ -70,10 +70,11 @@ fn resolve(resolver: &mut ImageResolver, image: &Image, sends_login: bool) -> Im
             let platforms = real_platforms(platforms);
             ImageFacts { digest: Some(digest), platforms, ..only(Access::Readable) }
         }
-        // The deploy can run on another machine, with another login.
+        // The deploy can run on another machine, with another login, so this refusal proves nothing.
         Ok(ImageResolution::Denied) if sends_login => ImageFacts::unknown(
             "this machine has no login that the registry accepts; run `docker login`",
         ),
+        // An image that was built or loaded on the manager can run there without a pull.
         Ok(ImageResolution::Missing | ImageResolution::Denied)
             if resolver.has_locally(&reference) =>
         {
@@ -88,6 +89,7 @@ fn resolve(resolver: &mut ImageResolver, image: &Image, sends_login: bool) -> Im
             slow().insert(image.domain.clone());
             too_slow()
         }
+        // This status is taken to mean that the manager cannot reach the registry, so a deploy's lookup would fail too.
         Ok(ImageResolution::Failed(500)) => ImageFacts {
             is_unreachable: true,
             ..ImageFacts::unknown("the lookup of the manager failed with status 500")

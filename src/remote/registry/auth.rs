@@ -78,6 +78,7 @@ impl Challenge {
         let Self::Bearer { realm, service, .. } = self else {
             return login.map(RegistryCredentials::basic).ok_or(RegistryError::LoginRequired);
         };
+        // `realm` holds an error if the challenge has no usable URL.
         let realm = realm.clone()?;
 
         let scope = format!("repository:{repository}:pull");

@@ -65,6 +65,7 @@ pub(super) fn read(
 
     if entries.is_none() {
         facts.platforms = real_platforms([ImagePlatform { os, architecture }]);
+        // Swarm learns the platform of a single manifest only in Docker's format, and not in that of OCI.
         facts.hides_platforms = manifest.media_type != DOCKER_MANIFEST;
     }
     facts.config = Some(config.unwrap_or_default());

@@ -95,6 +95,8 @@ impl RegistryClient {
             return ImageFacts::unknown(RegistryError::Limited.to_string());
         }
 
+        // Only `Missing` and `LoginRequired` say something about the image. Any other failure leaves its access
+        // unknown.
         let mut repository = ImageRepository::new(self, image);
         let digest = match repository.find(image) {
             Ok(digest) => digest,

@@ -90,6 +90,7 @@ impl<'a> ImageRepository<'a> {
         // If only the pull limit called for the login, nothing shows that the image is private.
         self.is_private = anonymous_failure != RegistryError::Limited;
         with_login.map_err(|failure| match failure {
+            // Not even the login shows the repository, so it is taken not to exist.
             RegistryError::NoRepository => RegistryError::Missing,
             // The repository is public, so a login that does not work changes nothing.
             _ if anonymous_failure == RegistryError::Missing => RegistryError::Missing,
@@ -150,6 +151,8 @@ impl<'a> ImageRepository<'a> {
         kind: RegistryContent,
         digest: &str,
     ) -> Result<Vec<u8>, RegistryError> {
+        // The digest can come from the registry's answer, and is used for the cache and in a URL, so check its form
+        // first.
         digits(digest).ok_or(RegistryError::Invalid)?;
         if let Some(content) = self.client.cache.get(digest) {
             return Ok(content);
