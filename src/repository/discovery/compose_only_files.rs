@@ -32,7 +32,8 @@ pub(super) fn take(
     let has_clear_stack = !context.nothing_deployed || files().any(is_clearly_stack);
     let has_likely_stack = files().any(is_for_swarm);
 
-    // A guess is given up only if the repository has a more convincing stack.
+    // A guess is given up only if the repository has a more convincing stack: a clear one while this file is not clear,
+    // or one with a Swarm-only key while this file has none.
     let mut compose_only: BTreeSet<String> = stacks
         .iter()
         .filter_map(guessed_file)

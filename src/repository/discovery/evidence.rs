@@ -127,7 +127,6 @@ pub(super) fn add(
             let has_command = !candidate.facts.routes.is_empty();
             // A guessed file is worth checking even if another stack already has its name, so only the name is dropped.
             if !has_command {
-                // A file is worth checking for its own signs, even if it cannot have the name.
                 candidate.stack.name.take_if(|it| explained.names.contains(it));
             }
             if explained.covers(&candidate.stack) {
@@ -139,7 +138,7 @@ pub(super) fn add(
                 continue;
             }
 
-            // Only commands with the same evidence are merged.
+            // Only commands with the same evidence are merged. They follow the first `stronger_count` stacks.
             let peers = if has_command { &mut chosen[stronger_count..] } else { &mut [] };
             match peers.iter_mut().find(|old| is_same(world, old, &candidate)) {
                 Some(old) => merge(old, candidate),
@@ -212,6 +211,7 @@ fn merge(kept: &mut DiscoveredStack, other: DiscoveredStack) {
 
     kept_stack.given.names.extend(other_stack.given.names);
     kept_stack.given.others |= other_stack.given.others;
+    // A stack is attributed to the command that gives it its name.
     if kept_stack.name.is_none() {
         kept_stack.name = other_stack.name;
         kept_stack.from = other_stack.from;
@@ -223,6 +223,7 @@ fn merge(kept: &mut DiscoveredStack, other: DiscoveredStack) {
 
     kept.facts.method.merge(facts.method);
     kept.facts.routes.extend(facts.routes);
-    // If one command deploys just these files, they are a whole stack.
+    // `partial` says why the files are only a part of the stack. If one command deploys just these, they are a whole
+    // one.
     kept.facts.unknown.partial = facts.unknown.partial.and(kept.facts.unknown.partial.take());
 }

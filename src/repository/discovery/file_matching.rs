@@ -321,6 +321,7 @@ impl<'t> DiscoveryFiles<'t> {
         wanted: &str,
     ) -> Vec<PathMatch> {
         let mut found = self.find(folders, wanted, SearchAmong::Files);
+        // A path with a variable or a glob does not point to one directory, so any of its matches can be meant.
         if !placeholder::is_known(wanted) || has_glob(wanted) {
             return found;
         }
@@ -336,6 +337,8 @@ impl<'t> DiscoveryFiles<'t> {
             if is_exact {
                 return true;
             }
+            // The script runs in a directory of the repository, or Git ignores the path as it does an uncommitted
+            // `.env`. Either way, the path is meant as it is written.
             if is_in_repository && (self.has_folder(working_dir) || is_ignored()) {
                 return false;
             }
@@ -429,6 +432,8 @@ impl<'t> DiscoveryFiles<'t> {
         among: SearchAmong,
     ) -> Vec<PathMatch> {
         let joined = path::join(folders.first().map_or("", String::as_str), wanted);
+        // The file is committed at exactly this path, and only a sparse checkout lacks it. No other must stand in for
+        // it.
         if disk::is_left_out(&self.tree.path(&joined)) {
             return Vec::new();
         }

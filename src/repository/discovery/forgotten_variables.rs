@@ -70,7 +70,8 @@ fn compare_commands(world: &DiscoveryFiles, found: &mut DiscoveredStack) {
                 continue;
             }
 
-            // If another command loads variables that we can't see, this one might be among them.
+            // The loss is certain if an env file of another command assigns the variable. If a command loads variables
+            // that we can't see, this one might be among them, unless a command is known to export it by name.
             let is_certain = env_file.is_some();
             let may_be_unseen = loads_unseen_variables && !is_exported_by_name(name);
             if is_certain || may_be_unseen {
@@ -94,6 +95,7 @@ pub(super) fn record_environments(
     let mut groups: BTreeMap<_, Vec<usize>> = BTreeMap::new();
     for (index, (stack, facts)) in stacks.iter().zip(&*facts).enumerate() {
         let has_env_file = !(stack.env_files.is_empty() && facts.sourced.is_empty());
+        // Only deploys that a script really runs with an env file are compared. Each joins two groups.
         if has_env_file && facts.evidence == DeployEvidence::Deployed {
             let by_file = (stack.files.first(), None);
             let by_name = (None, stack.name.as_ref());

@@ -253,6 +253,7 @@ impl Guesser<'_, '_> {
         // A file that is named like a stack and has no base is a stack with a missing image, not an
         // overlay.
         let is_alone = sibling.is_none() && is_called_stack(file);
+        // The sibling counts as the base only if no service in this file has an image or a build.
         let base = if summary.is_some_and(|it| it.lacks_images) { sibling } else { None };
 
         // An override of a file that is run with Compose is for development too, unless it needs a swarm.
@@ -273,6 +274,8 @@ impl Guesser<'_, '_> {
                     let is_best_guess = has_signs && self.is_last_resort;
                     is_alone || adapts_base || is_best_guess
                 }
+                // Compose reads `deploy` too, so that key counts only as a last resort, or if the file shares an
+                // external network with a certain stack.
                 Reason::NoSign => has_deploy && (self.is_last_resort || self.joins_a_stack(file)),
                 _ => false,
             };

@@ -208,12 +208,14 @@ fn classify(path: PathBuf, files: &dyn Files) -> Nearest {
 ///
 /// `cluster` and `problems` are the result of reading `text` as an inventory.
 fn describes_swarm(text: &str, cluster: &Cluster, problems: &[Problem]) -> bool {
-    // No nodes are assumed for a snapshot, so one without any would leave each task pending.
+    // A snapshot of a swarm is used as it is, without assumed nodes. One that lists none would leave each task pending,
+    // so it is not used.
     if cluster.nodes.is_empty() && text.contains(snapshot::SCHEMA) {
         return false;
     }
 
-    // The file is ours if more is understood than not. Each node counts at least once.
+    // The file is ours if more is understood than not. A foreign key is unknown and no typo, such as `ip`. Each node
+    // counts once for each of its CPUs, memory and labels keys, and at least once.
     let foreign_key_count = problems.iter().filter(|it| is_foreign_key(it)).count();
     let facts_per_node = cluster.nodes.iter().map(|node| {
         let has = [node.nano_cpus.is_some(), node.memory_bytes.is_some(), !node.labels.is_empty()];
@@ -222,6 +224,7 @@ fn describes_swarm(text: &str, cluster: &Cluster, problems: &[Problem]) -> bool 
     if foreign_key_count < facts_per_node.sum() {
         return true;
     }
+    // A file without nodes is ours too if it is valid, and has another top-level key of an inventory.
     if problems.is_empty() && inventory::has_section(text) {
         return true;
     }
@@ -232,6 +235,7 @@ fn describes_swarm(text: &str, cluster: &Cluster, problems: &[Problem]) -> bool 
         return false;
     }
 
+    // A file that could hardly be read is still ours if it has only our keys, or mentions a role of Swarm.
     let has_our_keys =
         foreign_key_count == 0 && (words.first() == Some(&"nodes") || inventory::has_section(text));
     let is_role = |word: &&str| matches!(word.trim_end_matches('s'), "leader" | "manager");

@@ -78,6 +78,7 @@ pub(super) fn describe(
             found[*index].stack.name.is_none() || found[*index].stack.name == entry.stack.name
         };
         let candidates: Vec<usize> = with_same_files.iter().copied().filter(name_fits).collect();
+        // Only a deploy that a script really runs can remain a stack of its own. One from a README does not.
         namesakes.extend(
             candidates
                 .iter()
@@ -131,7 +132,8 @@ fn best_matches(
     for &index in candidates {
         let command = &found[index];
         let words = environment_words(command);
-        // For example, an entry with `staging.env` does not describe the command that loads `prod.env`.
+        // For example, an entry with `staging.env` does not describe the command that loads `prod.env`. This rules out
+        // only commands that a script runs. One with weaker evidence, as from a README, stays a candidate.
         let contradicts = || {
             name_other_environments(&entry_words, &words)
                 || has_rival_env_file(tree, entry, command)

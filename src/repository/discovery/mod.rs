@@ -151,7 +151,7 @@ struct Discovery {
 /// what is known and unknown about each deploy.
 ///
 /// `declarations` are the settings about stacks. They are *complete* in a directory with `discover = false`. There, the
-/// `declared` stacks replace all others, and if that holds at the root, no script is read.
+/// `declared` stacks replace all others, and if that holds at the root, no script is interpreted.
 fn discover(
     tree: &Tree,
     declarations: &StackDeclarations,
@@ -291,6 +291,7 @@ fn interpret_scripts(
     possible_callers: &[ScriptFile],
 ) -> std::rc::Rc<ScriptFacts> {
     let is_caller = |script: &&ScriptFile| {
+        // `.gitlab-ci.yml` may have no command itself, and only include the files with the deploy jobs.
         let includes_jobs =
             script.path == script::gitlab::PIPELINE && script.text.contains("include");
         script::may_call(world, script) || script::may_write(world, &script.text) || includes_jobs

@@ -110,7 +110,8 @@ impl DeployGap {
                 reads.extend(found.into_iter().map(|it| it.path));
             }
 
-            // Continue with the sources of the commands that write this file. A name like `$FILE` counts only in its script.
+            // Continue with the sources of the commands that write this file. A name like `$FILE` counts only in its
+            // own script. Until the loop ends, `products` has all visited names, which ends cycles.
             if products.insert(name.to_owned()) {
                 let made = made.get(path::name(&source.path)).into_iter().flatten();
                 let made = made.filter(|it| is_specific || it.by == deploy.path);

@@ -101,7 +101,6 @@ impl Project {
     ) -> Result<Self, Failure> {
         let _phase = Phase::start("discovery");
 
-        // The entries of a complete list replace discovery. The others describe stacks that it finds.
         let declarations =
             StackDeclarations::read(tree, &mut settings, later.map(|it| &it.declarations))?;
         // With `discover = false`, the entries are a complete list and replace discovery. Other entries only describe
@@ -166,7 +165,8 @@ impl Project {
         }
 
         for (index, DiscoveredStack { stack, facts, .. }) in found.into_iter().enumerate() {
-            // An entry hides no deploy of its files under another name.
+            // If a script deploys the files of an entry under a name that no entry has, that is another stack, and is
+            // kept.
             let has_unlisted_name = facts.evidence == DeployEvidence::Deployed
                 && stack.name.is_some()
                 && listed_stacks.iter().all(|it| it.stack.name != stack.name);

@@ -121,7 +121,8 @@ impl PathPurposes {
         let mut deploying = BTreeSet::new();
 
         for DiscoveredStack { stack, facts, .. } in stacks {
-            // The deploy in a fixture says nothing about the rest of the repository.
+            // The deploy in a fixture, such as `examples/deploy.sh`, says nothing about the rest of the repository.
+            // `test` is exempt because it can also name an environment.
             let directories = path::folder(deployed_by(&stack.from).unwrap_or_default());
             let is_fixture = directories
                 .split('/')

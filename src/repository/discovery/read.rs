@@ -42,8 +42,9 @@ pub(super) struct ClassifiedFiles {
 
 /// Reads the relevant files of `tree`, and sorts them into stack files, scripts, and files that are skipped.
 ///
-/// `needs_scripts` is false if the settings list all stacks. Only YAML files are then read, and no script is kept. A
-/// *possible caller* is a script that has no relevant command itself, but may run one that has.
+/// `needs_scripts` is false if the settings list all stacks. Files in other formats than YAML are then not read as
+/// scripts, and no script is kept. A *possible caller* is a script that has no relevant command itself, but may run one
+/// that has.
 pub(super) fn read(tree: &Tree, needs_scripts: bool) -> ClassifiedFiles {
     let mut files = ClassifiedFiles::default();
     let mut wanted: Vec<(&String, ScriptFormat)> = Vec::new();
@@ -54,6 +55,7 @@ pub(super) fn read(tree: &Tree, needs_scripts: bool) -> ClassifiedFiles {
                 wanted.push((path, kind));
             }
             Some(_) => {}
+            // A file of no known format can still be the template of a stack, which is listed as skipped.
             None => files.set_aside.extend(template(tree, path)),
         }
     }

@@ -136,7 +136,8 @@ impl Resolver<'_, '_> {
         // In `-c $APP/base.yml -c $APP/prod.yml`, the match for the first file has already decided `APP`.
         let wanted = placeholder::bind(&source.path, &reading.values);
 
-        // A script can replace a file with one that it made from it.
+        // A script can replace a file with one that it made from it, so this comes before the search for the file.
+        // `followed` keeps such a path from being replaced again when it comes up as its own source.
         let can_follow = depth < MAX_DEPTH && !reading.followed.contains(&wanted);
         if can_follow && let Some(made) = self.made_by_own_script(source, &wanted) {
             reading.followed.push(wanted);
@@ -145,6 +146,7 @@ impl Resolver<'_, '_> {
 
         let found = self.stack_files(source, &wanted);
         if !found.is_empty() {
+            // A temporary directory may hold the checkout of another repository, which makes this match weak evidence.
             if let Some(folder) = source.folders.first() {
                 reading.is_elsewhere |= path::is_temporary(&path::join(folder, &wanted));
             }
@@ -156,6 +158,8 @@ impl Resolver<'_, '_> {
             && let Some(made) = self.made_by_any_script(source, &wanted)
         {
             let readings = self.generated(&reading, made, depth + 1);
+            // Unless the sources add a file, or name a missing one, they explain nothing, and this file counts as
+            // missing.
             let has_known_source = readings
                 .iter()
                 .any(|it| it.files != reading.files || it.missing != reading.missing);
@@ -185,7 +189,8 @@ impl Resolver<'_, '_> {
     /// Returns the stack files that the path `wanted` in a deploy command can refer to, from the working directories of
     /// `source`. Each match has the values that the path's variables then have.
     ///
-    /// The most certain explanations are tried first. A file at exactly this path counts even if it is broken.
+    /// The most certain explanations are tried first. A file at exactly this path counts even if it is broken, unless
+    /// it seems to be disabled or only a stand-in for a generated one.
     fn stack_files(&self, source: &ScriptPath, wanted: &str) -> Vec<PathMatch> {
         // After `scp server/stack.yml server/up.sh host:/shop/`, the `stack.yml` in `up.sh` is the one sent with it.
         if let Some(path) = self.copied_with_script(source, wanted) {
@@ -214,13 +219,14 @@ impl Resolver<'_, '_> {
             return Vec::new();
         }
 
-        // A path that is all unknown matches any file, so it is no evidence for one that Swarm
-        // could not run.
+        // A path without a specific part, such as `$NAME.yml`, matches nearly any file. So it is no evidence for one
+        // that Swarm could not run, because a service has `build` but no `image`.
         if placeholder::settled(wanted).is_none() && !is_specific(wanted) {
             found.retain(|it| !self.world.stack_files.get(&it.path).is_some_and(|it| it.builds));
         }
 
-        // A variable in the path is unlikely to select a file that is retired, or only for development.
+        // Prefer the matches that are likely to be deployed, if there are any. That excludes a file that is only for
+        // development, and a retired one that a variable in the path has selected.
         let is_deployable = |file: &PathMatch| {
             !heuristics::is_only_local(self.world, &file.path)
                 && (file.values.is_empty() || !is_retired(&file.path))
@@ -229,6 +235,7 @@ impl Resolver<'_, '_> {
             found.retain(is_deployable);
         }
 
+        // As a last resort, look at the files that discovery did not read, such as those with an unusual extension.
         if found.is_empty() { self.unread_stack_files(source, wanted) } else { found }
     }
 
@@ -581,6 +588,7 @@ impl Resolver<'_, '_> {
         if !deploy.paths().all(names_a_file) {
             return None;
         }
+        // A documented command with a blank for the stack name, such as `<name>`, is only a pattern to follow.
         if deploy.evidence == DeployEvidence::Described
             && !reading.is_elsewhere
             && deploy.name.iter().all(is_literal)
@@ -630,7 +638,8 @@ impl Resolver<'_, '_> {
         remove_repeated(&mut stack.files);
 
         // `forgotten_variables` compares the environments of a stack's commands. That works only if Docker gets the
-        // files directly, since a filter such as `envsubst` may already have replaced the variables.
+        // files directly, since a filter such as `envsubst` may already have replaced the variables. The repository
+        // must also show the command's variables, which most CI systems other than GitHub add from their settings.
         let mut commands = Vec::new();
         let is_direct =
             facts.method.tool == Some(Tool::Docker) && reading.processing.filters.is_empty();

@@ -503,6 +503,7 @@ impl ScriptFacts {
         let ExportedEnvironment { values, loaded, given, others, env_files, absent_env_files } =
             ExportedEnvironment::of(state, place.is_document);
         method.variables = values;
+        // A fresh value, such as `$(date +%s)`, is new in each deploy. The values in a document are only examples.
         if !place.is_document {
             method.fresh_values = state.fresh_values();
         }
@@ -540,6 +541,7 @@ impl ScriptFacts {
             given,
             others,
             may_have_unknown_variables: state.may_have_unknown_variables,
+            // The command is in a loop over a list that we could not read.
             has_unread_list: self.unread_loops > 0,
             method,
             partial: None,

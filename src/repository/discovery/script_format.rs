@@ -78,6 +78,7 @@ pub(crate) fn detect_script_format(path: &str) -> Option<ScriptFormat> {
         // It is often the largest YAML file of a repository.
         "yaml" if stem == "pnpm-lock" => return None,
         "yml" | "yaml" => ScriptFormat::Yaml,
+        // The Jinja template of a YAML file, such as `stack.yml.j2`.
         "j2" | "jinja" | "jinja2"
             if matches!(
                 stem.rsplit('.').next(),
@@ -90,11 +91,14 @@ pub(crate) fn detect_script_format(path: &str) -> Option<ScriptFormat> {
         "mk" | "make" => ScriptFormat::Make,
         "just" => ScriptFormat::Just,
         "tf" => ScriptFormat::Terraform,
+        // The commands in a changelog may be outdated.
         "md" | "mdx" | "markdown" | "rst" | "adoc" | "org" if !is_history(stem) => {
             ScriptFormat::Document
         }
         "json" if name == "package.json" || name == "composer.json" => ScriptFormat::Code,
+        // A program is read only if its name or directory suggests a deploy, as in `scripts/release.py`.
         ending if CODE.contains(&ending) && may_deploy(path, name) => ScriptFormat::Code,
+        // These can be the configuration of a deploy tool, such as Komodo or Portainer.
         "toml" => ScriptFormat::Data,
         "json" if path.contains("template") || path.contains("portainer") => ScriptFormat::Data,
         "" => match name.to_ascii_lowercase().as_str() {
@@ -106,6 +110,7 @@ pub(crate) fn detect_script_format(path: &str) -> Option<ScriptFormat> {
             | "codeowners" | "changelog" | "version" | "vagrantfile" | "gemfile" | "pipfile"
             | "caddyfile" => return None,
             it if it.starts_with('.') => return None,
+            // Any other file without an extension may be a script, such as `bin/deploy`.
             _ => ScriptFormat::Shell,
         },
         _ => return None,

@@ -61,6 +61,7 @@ impl Search {
             std::mem::take(&mut self.stack_files),
             std::mem::take(&mut self.callable),
         );
+        // Nothing can be reused from the search of another directory.
         if self.root != world.tree.root {
             self.answers = AccessRecord::default();
             return FxHashMap::default();

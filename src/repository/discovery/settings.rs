@@ -146,6 +146,8 @@ impl SettingsFile {
             } else if is_in_stack(&self.path(&path.value)) {
                 ("no file matches", RELATIVE)
             } else {
+                // A pattern never exists as a file. This one is not among the files of a stack, so it is taken to have
+                // matched.
                 continue;
             };
             let message = format!("{message} `{}`", path.value);

@@ -130,7 +130,8 @@ impl StackFile {
         let scanned = if has_placeholder { None } else { scan(text) };
         let mut stack_file = scanned.or_else(|| Self::parsed(text))?;
 
-        // `signs` counts the hints of Swarm. A deploy command in a comment is strong evidence, and counts as two.
+        // `signs` counts the hints of Swarm. A mention of a deploy command, usually in a comment, is strong evidence,
+        // and counts as two.
         if script::mentions_deploy(text) {
             let lines = text.lines().zip(1..);
             stack_file.comments =

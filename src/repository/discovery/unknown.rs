@@ -74,11 +74,13 @@ pub(super) fn record(
 
         // Another file might define what this stack lacks, such as a network or a YAML anchor.
         if may_be_part {
+            // This roughly tests whether there is a candidate besides the stack's own files.
             if candidate_count > stack.files.len() {
                 unknown.candidates = Some(candidates.clone());
             }
             record_foreign_aliases(world, &anchors, stack, unknown);
         }
+        // Another deploy may merge these files with others, and a fix could break that one.
         unknown.shared =
             unknown.candidates.is_some() || stack.files.iter().any(|it| shared.contains(it));
     }
@@ -339,6 +341,7 @@ fn files_beside_copy(
     }
     let Some(first) = stack.files.first() else { return Vec::new() };
 
+    // If a command deploys the stack, only its own script counts. Otherwise any script does, but no document.
     let may_deploy = |script: &ScriptFile| match &stack.from {
         Origin::Deployed { path, .. } => *path == script.path,
         _ => script.kind != ScriptFormat::Document,

@@ -222,6 +222,8 @@ pub(crate) fn why_unknown(root: &Path, name: &str) -> String {
         return message;
     }
 
+    // The advice depends on the kind of name: `HEAD~3` and a hash need more history, and anything else is taken for a
+    // branch.
     let is_relative = name.contains(['~', '^']);
     let is_hash = name.len() >= SHORT_HASH && name.bytes().all(|it| it.is_ascii_hexdigit());
     if commit_of(root, "HEAD").is_none() {
@@ -234,6 +236,7 @@ pub(crate) fn why_unknown(root: &Path, name: &str) -> String {
     } else if is_relative || is_hash {
         format!("{start} in this shallow clone; {UNSHALLOW}")
     } else {
+        // A shallow clone usually fetches only one branch, so the command must name the missing one.
         let branch = name.trim_start_matches("origin/");
         let refs = format!("{branch}:refs/remotes/origin/{branch}");
         let refs = shell::argument(&refs);

@@ -491,7 +491,8 @@ impl Revision {
     /// Git stores a symbolic link as an entry of its own, so links are resolved here as the file system would, by
     /// starting again with the target. A path with too many links is missing.
     fn origin_in_listing(&self, mut path: PathBuf) -> io::Result<Origin<'_>> {
-        // A tree that cannot be listed must not look empty.
+        // A tree that cannot be listed must not look empty, so fail now. With a `descendant`, the entries are derived
+        // from that later commit, and need no listing of their own.
         if self.descendant.is_none() {
             self.entries()?;
         }
@@ -504,6 +505,7 @@ impl Revision {
 
             // Find the entry for the path itself, or for a link or submodule on the way to it.
             let Some((length, kind)) = self.listed_prefix(&text) else {
+                // On a disk that ignores letter case, as on macOS, `Stack.yml` can mean the listed `stack.yml`.
                 let Some(listed) = self.in_other_case(&text) else {
                     return Ok(self.origin_of_unlisted(path));
                 };
@@ -522,6 +524,7 @@ impl Revision {
                     );
                 }
                 EntryKind::Submodule => {
+                    // If the submodule's version at this revision is not available, its files are read from the disk.
                     return Ok(match self.submodules().get(prefix) {
                         Some(submodule) => Origin::Submodule(submodule, path),
                         None => Origin::Disk(path),
@@ -610,17 +613,19 @@ impl Revision {
 
     /// Returns the content that a checkout of this commit would give the file at `path`, which is relative to the root.
     ///
-    /// `today` is the file's content in the tree that this commit is compared with. It is used if the file is
-    /// unchanged, and for a file with a `.gitattributes` filter such as `git-crypt`, because we never run filter
-    /// programs.
+    /// `today` is the file's content in `self.later`, the tree that this commit is compared with, which is often the
+    /// work tree. It is used if the file is unchanged, and for a file with a `.gitattributes` filter such as
+    /// `git-crypt`, because we never run filter programs.
     fn check_out(&self, path: &str) -> io::Result<Vec<u8>> {
-        // Commits that have the same version of a file share the cache of the newest among them.
+        // When several commits are open, those with the same version of a file share one cache: that of the `newest`
+        // among them, which can be this one.
         let newest = self.newest_with(path);
         if let Some(content) = locked(&newest.unchanged).get(path).and_then(|it| it.content.clone())
         {
             return Ok(content);
         }
         let today = self.later.read(&self.root.join(path));
+        // If the later tree is in Git too, equal entries prove that the file is unchanged, without hashing it.
         if self.shares_blob(path) {
             return today;
         }
@@ -630,20 +635,25 @@ impl Revision {
             && has_hash(content, &entry.hash)
         {
             let size = content.len() as u64;
+            // The cache has a size limit. Beyond it, only the size of the file is remembered.
             let content = newest.can_keep(content).then(|| content.clone());
             locked(&newest.unchanged).insert(path.to_owned(), UnchangedFile { size, content });
             return today;
         }
+        // A file that is locked by `git-crypt`, or is outside a sparse checkout, cannot be read today although nobody
+        // deleted it. It fails here in the same way, so that the two trees do not seem to differ.
         if today.is_err() && git::is_withheld(&self.root.join(path)) {
             return today;
         }
 
         match self.stored(path) {
             Ok((blob, conversion)) => self.convert(path, blob, conversion, today),
+            // This is our own size limit, and no failure of Git, so the file does not count as `lost`.
             Err(error) if error.kind() == ErrorKind::FileTooLarge => Err(error),
             Err(_) => {
-                // Content that Git cannot give matters only if the file still exists, or has changed. The first such
-                // path is kept in `lost`.
+                // Git cannot give the content, as in a partial clone without its remote. Discovery skips an unreadable
+                // file, so its stack would seem to be absent. Callers therefore fail if `lost` has a path. It is set
+                // only if the file matters: it can be read today, or it has changed.
                 let is_changed =
                     || self.is_compared_by_git() && self.staged().changed.contains(path);
                 if today.is_ok() || is_changed() {
@@ -666,6 +676,7 @@ impl Revision {
         today: io::Result<Vec<u8>>,
     ) -> io::Result<Vec<u8>> {
         // A revision `is_shown` if it is checked in place of the work tree, instead of being the base of a comparison.
+        // Its stored content then counts, unless the file's attributes ask for a filter or a conversion.
         if self.is_shown && !conversion.is_filtered && !conversion.is_converted {
             return Ok(blob);
         }
@@ -681,6 +692,8 @@ impl Revision {
 
         // `core.autocrlf` converts without an attribute.
         let may_differ = conversion.is_converted || today.is_ok_and(|it| it.contains(&b'\r'));
+        // Ask Git only if a conversion is likely. If the attributes cannot be read, the file might have a filter, which
+        // the command below would run.
         if conversion.is_unknown || !may_differ {
             return Ok(blob);
         }

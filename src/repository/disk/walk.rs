@@ -32,6 +32,7 @@ pub fn files(folder: &Path) -> (Vec<String>, Vec<String>) {
     // Each round lists the directories of one depth.
     while !pending.is_empty() {
         let directories = std::mem::take(&mut pending);
+        // Threads pay off only for many directories.
         let contents = if directories.len() > MAX_IN_SEQUENCE {
             in_parallel(directories, |it| walk.list(&it))
         } else {
@@ -45,6 +46,7 @@ pub fn files(folder: &Path) -> (Vec<String>, Vec<String>) {
         }
     }
 
+    // The walk has skipped all ignored files. Add those that Git tracks anyway, which needs a sorted list.
     found.sort_unstable();
     found.extend(committed_but_ignored(folder, &found));
     found.sort_unstable();

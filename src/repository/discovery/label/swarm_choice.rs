@@ -26,6 +26,7 @@ pub(super) fn mark_ambiguous(stacks: &[StackDefinition], facts: &mut [DeployFact
         }
     }
 
+    // A deploy that already selects its swarm, as with `--context prod`, needs no placeholder.
     for (stack, facts) in stacks.iter().zip(facts).filter(|(_, it)| !selects_swarm(it)) {
         let variant = DeployVariant::of(stack, facts);
         let namesakes = stack.name.as_ref().and_then(|it| by_name.get(it)).into_iter().flatten();

@@ -150,7 +150,8 @@ pub(crate) fn related_stacks(
     let (stacks, traits) = load_members(&members, &Vec::from_iter(to_load), load);
     let bonds = number_bonds(groups, &stacks);
 
-    // A network of unknown name can join any two stacks, so rules may look at those without a bond.
+    // A network of unknown name can join any two stacks, so rules may look at those without a bond. They also need
+    // neighbors for a stack that uses an undeclared network, which another stack can show to be shared.
     let mut names = stacks.iter().flat_map(|it| &it.services).flat_map(|it| &it.names);
     let has_unknown_network = names.any(|(network, _)| network.is_empty());
     let needs_neighbors: Vec<bool> = (0..chosen)
@@ -323,7 +324,8 @@ impl Ties {
 
         let weaker_evidence = one.evidence.min(other.evidence);
         // Variants, such as a draft and its original, are alternatives if only one can be meant to run. That is assumed
-        // on known nodes, where they would take room from each other and cause an error.
+        // on known nodes, where they would take room from each other and cause an error. It requires that both have the
+        // `strongest` evidence of any member, because a stack with less counts only as a guess there.
         let compete_for_nodes = one.home.nodes.is_some() && weaker_evidence == self.strongest;
         let are_alternatives = || compete_for_nodes || is_other_environment() || replaces();
 
@@ -345,6 +347,7 @@ impl Ties {
             }
             // Entries with one name are parts of one stack, unless they have a service in common.
             None if one.is_declared && other.is_declared => !(replaces() || are_apart()),
+            // Otherwise they meet only if one run deploys different files under one name, and so adds to one stack.
             None => one.adds_to(other),
         }
     }

@@ -187,9 +187,11 @@ pub(super) fn record_write(
         from.sources.push(ScriptPath { path: source, folders: folders.collect::<Vec<_>>().into() });
     }
 
+    // Ansible renders the file on its way, which is recorded like a filter in a pipeline.
     if module == "template" {
         from.processing.filters.push(vec![module.to_owned()]);
     }
+    // A module with only `path`, such as `file` or `stat`, is not taken to write it.
     if raw_argument("dest").is_some() {
         facts.made(place, state.source(&target), from);
     }

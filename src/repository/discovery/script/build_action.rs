@@ -76,6 +76,7 @@ impl DockerBuildAction {
                 file: input("file", state),
                 target: input("target", state),
                 arguments: arguments.lines().map(|it| it.trim().to_owned()).collect(),
+                // An expression may be true, and `outputs` can push too, as with `type=registry`.
                 pushes: input("push", state).is_some_and(|it| it != "false")
                     || inputs.get("outputs").is_some(),
             };

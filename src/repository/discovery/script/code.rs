@@ -131,8 +131,9 @@ fn gathered(lines: &[&str]) -> (String, usize) {
     (filled(code), used)
 }
 
-/// Turns a list of arguments in a program, such as Python's `["docker", "stack", "deploy", "-c", file, name]`, into a
-/// shell command. Items that are not string literals become placeholders for unknown values.
+/// Turns a list of arguments in a program, such as Python's `["docker", "stack", "deploy", "-c", file, "shop"]`, into a
+/// shell command. An item that is not a string literal becomes a placeholder for an unknown value if a comma follows
+/// it, and is dropped otherwise.
 ///
 /// The first of `lines` must contain the quoted word `stack`. Returns the command, and the number of lines that the
 /// list takes.

@@ -115,7 +115,7 @@ fn deployments(world: &DiscoveryFiles, root: &Node, budget: &ScriptBudget) -> Ve
     let depth = discovery.and_then(|it| it.get("depth")).and_then(scalar);
     let depth = depth.and_then(|it| it.parse().ok()).filter(|it| *it > 0).unwrap_or(usize::MAX);
     let prefix = if directory.is_empty() { String::new() } else { format!("{directory}/") };
-    // The scan of all stack files counts towards the work limit.
+    // The scan of all stack files counts towards the work limit, roughly as 16 bytes for each path.
     if !budget.spend(world.stack_paths().len() * 16) {
         return Vec::new();
     }

@@ -9,8 +9,8 @@ use crate::repository::discovery::shell::{ShellInterpreter, ShellState};
 
 /// Records the deploy commands in the code blocks of a document, such as a README.
 ///
-/// The blocks are interpreted in order. Each starts in the same directory, whatever an earlier one has changed to, but
-/// keeps the variables that earlier blocks export.
+/// The blocks are interpreted in order. Each starts in the same directory, whatever an earlier one has changed to. The
+/// variables that earlier blocks export still count as exported, and their env files as loaded.
 pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
     let mut state = start(&script.path);
     let folders = state.folders.clone();
@@ -31,7 +31,8 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
         state.folders.clone_from(&folders);
         facts.begin_run(format!("{}:{}", script.path, place.lines[0]));
         let end_states = ShellInterpreter::new(world, &place, facts).script(state.clone(), &text);
-        // Stop once the work limit for the document is reached.
+        // Carrying the variables over counts towards the work limit, whose unit is about one copied byte. A quarter of
+        // the size of the states is a rough estimate. Stop once the limit is reached.
         if !facts.budget.spend(end_states.iter().map(ShellState::size).sum::<usize>() / 4) {
             return;
         }

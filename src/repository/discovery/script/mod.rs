@@ -173,6 +173,7 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
             }
             ScriptFormat::Terraform => terraform::find_deploys(world, script, facts),
             ScriptFormat::Code => code::find_deploys(world, script, facts),
+            // TOML and JSON have no commands, so only the reader of a deploy tool finds something in them.
             ScriptFormat::Data => {}
         }
     }
@@ -218,7 +219,8 @@ fn find_plain_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut S
         ShellInterpreter::new(world, &place, facts).script(state.clone(), line);
     }
 
-    // The first attempt knows more about the commands that it has reached.
+    // The first attempt knows more about the commands that it has reached, so only other lines are added, and only if
+    // they name their stack.
     let (found, from_single_lines) = facts.deploys.split_at(earlier_count);
     let is_new = |new: &&DeployCommand| {
         new.name.is_some() && !found.iter().any(|it| it.line == new.line && it.path == new.path)

@@ -50,9 +50,11 @@ pub(super) fn with_inputs(
 
     // `uses` names an action by its directory, and a workflow by its file.
     let uses_path = if is_action { path::folder(own_file) } else { *own_file };
+    // The callers are searched for in this directory.
     let directory = if is_action { ".github/workflows" } else { path::folder(own_file) };
     let mut states = Vec::new();
     for (file, text) in possible_callers(world, directory, uses_path, chain, budget) {
+        // Parsing a caller counts towards the work limit, by a rough estimate of 32 units for each byte.
         if states.len() >= MAX_CALLS || !budget.spend(32 * text.len()) {
             break;
         }
@@ -84,6 +86,7 @@ pub(super) fn with_inputs(
     if states.is_empty() {
         return vec![defaults];
     }
+    // With `workflow_dispatch`, a user can also start the workflow by hand, with the defaults declared there.
     states.extend(state_of_manual_run(root, &states[0]));
     states
 }

@@ -54,7 +54,9 @@ impl CommandScope {
         entries.sort_by_key(rank);
 
         for entry in entries {
-            // Setting a variable copies the shared tables of the state.
+            // The unit of the budget is about one copied byte, and these costs are rough estimates. Each entry counts
+            // as 32. Setting a variable also copies tables that the state shares with the enclosing scope, which counts
+            // as a quarter of the state's size.
             let sets_variables = ["vars", "dotenv", "env", "environment", "variables", "secrets"]
                 .contains(&&*entry.key.text);
             let copy_cost = if sets_variables { self.state.size() / 4 } else { 0 };
@@ -70,7 +72,9 @@ impl CommandScope {
                     map,
                 );
             }
-            // `has_final_values` holds in Taskfiles and playbooks, but not in CI pipelines.
+            // In a Taskfile, `dotenv` lists env files to load. In a CI pipeline, it can be GitLab's
+            // `artifacts:reports:dotenv`, which a job writes and does not load. `has_final_values` tells them apart,
+            // because it holds only in Taskfiles and playbooks.
             if entry.key.text == "dotenv" && self.has_final_values {
                 self.read_dotenv(&entry.node, world, budget);
             } else if entry.key.text == "with_fileglob" {
@@ -321,7 +325,8 @@ fn apply_scope_entry(key: &str, node: &Node, scope: &mut CommandScope, budget: &
         "runs-on" if node.as_text().is_some_and(|it| it.starts_with("windows")) => {
             scope.dialect = Dialect::PowerShell;
         }
-        // In a playbook, `shell` is a command.
+        // In a workflow, this names the shell, as in `shell: pwsh`. In a playbook, it is a command, so text with a
+        // space is ignored.
         "shell" => {
             if let Some(shell) = node.as_text().filter(|it| !it.contains(' ')) {
                 scope.dialect = Dialect::from_name(shell);

@@ -52,12 +52,14 @@ fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptF
             let values_file = locate(values_file).map_or(values_file.to_owned(), |it| it.path);
             let template = text_or_empty(world, &file);
             let values = text_or_empty(world, &values_file);
+            // Rendering counts towards the work limit, by a rough estimate of 8 units for each byte.
             if !facts.budget.spend(8 * (template.len() + values.len())) {
                 return;
             }
 
             let rendered = template::render(&template, &values);
-            // If the text is invalid because of what we could not evaluate, the file is left out.
+            // If the text is invalid and we could not evaluate all of it, the mistake may be ours. The deploy is then
+            // recorded as if it had no `values_file`.
             if rendered.is_complete || is_valid_yaml(&rendered.text) {
                 partial = (!rendered.is_complete)
                     .then(|| format!("`{file}` is a template that cannot be evaluated completely"));

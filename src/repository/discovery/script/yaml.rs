@@ -75,6 +75,7 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
     // The tasks of an Ansible role are in `ROLE/tasks/`.
     if let Some((role, _)) = script.path.rsplit_once("/tasks/") {
         state.variables.insert("role_path", &path::rooted(role));
+        // Finding the role's hosts means reading the playbooks, which is worth it only if the role deploys.
         if mentions_deploy(&script.text) || script.text.contains("docker_stack") {
             state.run_state.host = ansible::group_of_role(world, role, &facts.budget);
         }
@@ -575,7 +576,8 @@ impl<'r, 't> Reader<'r, 't> {
             return false;
         }
 
-        // An input with the generic name `file` counts only if it may be a YAML file.
+        // An input with the generic name `file` counts only if it may be a YAML file. `KEYS` are the usual inputs for a
+        // stack's files, such as `compose_file`, and `NAMES` those for its name.
         let is_file = |it: &String| it.contains(".y") || !placeholder::is_known(it);
         let Some(files) = input(inputs, &["file"]).filter(is_file).or_else(|| input(inputs, &KEYS))
         else {
@@ -591,7 +593,7 @@ impl<'r, 't> Reader<'r, 't> {
         let mut name = input(inputs, &NAMES);
         if is_portainer {
             method.tool = Some(Tool::Portainer);
-            // Portainer does not see the variables of the workflow.
+            // Portainer does not see the variables of the workflow, and may have others that we do not know.
             scope.state.others = true;
             scope.state.forget_literals();
             if let Some(name) = &mut name
@@ -601,6 +603,7 @@ impl<'r, 't> Reader<'r, 't> {
             }
         }
 
+        // This node gives the deploy its line.
         let node = KEYS.iter().find_map(|it| inputs.get(it)).unwrap_or(inputs);
         self.record_deploy(node, &scope, name.as_deref(), &files, &method);
         true

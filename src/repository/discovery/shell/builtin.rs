@@ -30,6 +30,7 @@ impl ShellInterpreter<'_, '_> {
         name: &str,
         words: &[String],
     ) -> Option<Vec<ShellState>> {
+        // `NAMES` lists the commands that are modeled here or in `known_output`. Others need no copy of the state.
         if !NAMES.contains(&name) {
             return None;
         }

@@ -34,7 +34,7 @@ impl ShellInterpreter<'_, '_> {
     ) -> bool {
         let (wrappers, unwrapped) = words.split_at(command.start);
         let Some((program, arguments)) = unwrapped.split_first() else { return false };
-        // Without arguments, an example adds nothing to the script.
+        // A call without arguments in a document adds nothing, because the script is also interpreted by itself.
         let is_bare_example = self.place.is_document && arguments.is_empty();
         if is_bare_example || !self.repository_files.is_command(path::name(program)) {
             return false;
@@ -67,6 +67,7 @@ impl ShellInterpreter<'_, '_> {
             log_skipped("that file does not seem to lead to a deploy");
             return false;
         };
+        // A script such as `render.sh stack.yml > out.yml` is left to the caller, which traces its input to its output.
         if !is_make && self.is_used_as_filter(text, arguments) {
             log_skipped("that script only renders files");
             return false;
@@ -79,6 +80,7 @@ impl ShellInterpreter<'_, '_> {
             log_skipped("it is recursive or nested too deeply");
             return true;
         }
+        // The unit of the budget is about one byte. This is a rough cost for copying the state and parsing the text.
         if !self.facts.budget.spend(state.size() + 8 * text.len()) {
             log_skipped("the scripts have reached the limit on the work to interpret them");
             return true;

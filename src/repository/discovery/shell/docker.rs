@@ -177,7 +177,8 @@ impl ShellInterpreter<'_, '_> {
                 && placeholder::settled(word).is_some_and(|it| it.starts_with('-'))
         };
         let arguments = DeployArguments::read(argument_words.iter().map(String::as_str));
-        // The reason why Docker would refuse these arguments, such as an unknown option.
+        // The reason why Docker would refuse these arguments, such as an unknown option. It counts only if they
+        // certainly reach Docker, since an unknown wrapper might accept them.
         let refusal =
             arguments.refusal(placeholder::is_known).filter(|_| runs_docker(command_words));
 
@@ -227,6 +228,7 @@ impl ShellInterpreter<'_, '_> {
             self.facts.deploy(self.place, self.at, &docker_state, name, files, method)
         {
             deploy.refusal = refusal;
+            // A client can forward only the credentials of its own machine, which is another one behind `ssh`.
             limit_logins(&mut deploy.method.logins, machine.as_deref());
         }
         state.clone()
@@ -255,10 +257,12 @@ impl ShellInterpreter<'_, '_> {
         let kept_by_sudo_option = kept_only_by_option(state, words);
         let count =
             state.unexported.len() + state.dropped_by_sudo.len() + kept_by_sudo_option.len();
+        // A command in documentation is only an example, so it is not blamed for a lost variable.
         if self.facts.is_example || has_unknown_word || count == 0 {
             return Vec::new();
         }
-        // Charge the work limit for finding the line of the command, and for copying the variables.
+        // Charge the work limit, whose unit is about one copied byte, with rough estimates: for finding the line of the
+        // byte offset `self.at`, and for the record of each variable.
         if !self.facts.budget.spend(self.at / 16 + 128 * count) {
             return Vec::new();
         }

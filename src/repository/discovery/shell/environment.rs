@@ -68,7 +68,8 @@ impl ShellInterpreter<'_, '_> {
     fn run_assignment(&mut self, state: &mut ShellState, assignment: Assignment) {
         let Assignment { name, key, right, .. } = assignment;
 
-        // `NAME=${NAME:-value}` expects the variable to be exported already.
+        // `declare` records that the shell assigns the variable, so that a missing `export` can be reported. That is
+        // skipped for `NAME=${NAME:-value}`, which expects the variable to be exported already.
         let uses_itself = right.contains(name) && used(right).any(|it| it == name);
         if !uses_itself {
             state.declare(name);
@@ -100,6 +101,7 @@ impl ShellInterpreter<'_, '_> {
                 if let Some(fresh_placeholder) = &fresh_placeholder {
                     state.variables.insert(name, fresh_placeholder);
                 } else if !uses_itself && state.fresh_value_of(name).is_some() {
+                    // The old value was new in every deploy, which must not carry over to this one.
                     state.variables.remove(name);
                 }
                 state.set_literal(name, literal);
@@ -267,6 +269,7 @@ impl ShellInterpreter<'_, '_> {
         }
 
         for field in self.fields(&mut state, word) {
+            // The field is the output of a command that reads files, such as `$(cat .env)`.
             if let Some(output) = self.output_in(&state, &field) {
                 // In quotes, the output of `$(cat .env)` is not split into assignments.
                 return if word.starts_with('"') {

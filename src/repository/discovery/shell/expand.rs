@@ -119,9 +119,11 @@ impl ShellInterpreter<'_, '_> {
     /// With `is_quoted`, the result of a substitution is not split at whitespace, as in an assignment. Nothing is
     /// appended once the work limit for the script is reached.
     fn expand(&mut self, state: &mut ShellState, word: &str, is_quoted: bool, out: &mut Fields) {
+        // Give up on the script if it nests too deeply, which limits the recursion.
         if self.nesting >= NESTING {
             self.facts.budget.exceed();
         }
+        // The unit of the budget is about one copied byte. These are rough estimates for the call and for each byte.
         if !self.facts.budget.spend(32 + 16 * word.len()) {
             return;
         }
@@ -172,7 +174,9 @@ impl ShellInterpreter<'_, '_> {
         placeholder::stream(self.streams.len() - 1)
     }
 
-    /// Expands the text between double quotes, in which single quotes have no special meaning.
+    /// Expands the text between double quotes, in which single quotes have no special meaning, and appends the result
+    /// to `out`. Unless `is_quoted`, the result of a substitution is split at whitespace, which approximates the
+    /// elements of a list such as `${files[@]}`.
     fn expand_in_double_quotes(
         &mut self,
         state: &mut ShellState,
@@ -184,11 +188,14 @@ impl ShellInterpreter<'_, '_> {
         while let Some(at) = rest.find(['$', '`', '\\']) {
             out.push(&rest[..at]);
             rest = &rest[at..];
+            // The piece is one escape or substitution. For `$name`, it is only the `$`, and the name is skipped below.
             let length = quote::step(rest).max(1);
             let (piece, after) = rest.split_at(length.min(rest.len()));
             rest = after;
 
             if let Some(escaped) = piece.strip_prefix('\\') {
+                // In double quotes, a backslash escapes only these characters, and stays before any other. An escaped
+                // line break disappears.
                 let is_escape = escaped.starts_with(['$', '`', '"', '\\', '\n']);
                 out.push(if is_escape { escaped.trim_start_matches('\n') } else { piece });
             } else {
@@ -198,6 +205,7 @@ impl ShellInterpreter<'_, '_> {
         }
 
         out.push(rest);
+        // `""` is an argument although it is empty. `is_open` says that the current word exists.
         if text.is_empty() {
             out.is_open = true;
         }
@@ -254,6 +262,7 @@ impl ShellInterpreter<'_, '_> {
         } else {
             let count = out.done.len();
             out.split(&value);
+            // Each new field counts towards the work limit, roughly as 32 bytes.
             self.facts.budget.spend(32 * (out.done.len() - count));
         }
         consumed

@@ -31,7 +31,7 @@ impl ShellInterpreter<'_, '_> {
         let mut output = state.input.take();
         self.record_edits(state, program, words);
 
-        // `tee` prints its input, but also writes files.
+        // If the exact output is known, nothing else needs to be tracked. `tee` goes on, because it also writes files.
         if let Some(text) = self.filtered_text(program, words, &output)
             && program != "tee"
         {
@@ -70,6 +70,7 @@ impl ShellInterpreter<'_, '_> {
             output.processing.filters.push(command);
         }
 
+        // The files among the arguments are sources of the output too. They are not read here, so its text is unknown.
         for file in input_files(program, words, &targets) {
             output.text = None;
             output.sources.push(state.source(file));
@@ -216,6 +217,7 @@ impl ShellInterpreter<'_, '_> {
             return;
         }
 
+        // Note that any YAML or TOML file among the arguments may be rewritten.
         for word in words {
             self.facts.builds.rewrite(word);
         }
@@ -223,6 +225,8 @@ impl ShellInterpreter<'_, '_> {
         // Separate the files from the rest of the command.
         let (files, words) = split_edit(program, words, is_in_place);
         for file in files {
+            // Each word may later be compiled as a pattern, so it is roughly charged to the work limit as part of a
+            // search.
             let cost = words.iter().map(|it| SEARCH / 4 + it.len()).sum();
             if !self.facts.budget.spend(cost) {
                 continue;

@@ -278,6 +278,7 @@ fn add_substitutions(
     found: &mut Vec<SedSubstitution>,
 ) -> Option<()> {
     let mut rest = line;
+    // The limit only bounds the work for a huge script. Later patterns are ignored.
     while !rest.is_empty() && found.len() < 8 * MAX_COMMANDS {
         // Skip separators, braces and addresses that are line numbers.
         rest = rest.trim_start_matches(|it: char| it.is_ascii_digit() || "; ,{}".contains(it));

@@ -106,6 +106,8 @@ impl ShellInterpreter<'_, '_> {
         text: &str,
         is_env_file: bool,
     ) -> Vec<ShellState> {
+        // Skip the file if it is nested too deeply, as when it sources itself, or if the work limit is reached. The
+        // cost is a rough estimate for parsing it, in copied bytes.
         if self.depth >= DEPTH || !self.facts.budget.spend(COMMAND + 8 * text.len()) {
             return vec![state];
         }
@@ -149,6 +151,8 @@ impl ShellInterpreter<'_, '_> {
                 state.forget_literals_in(&readable[start..]);
             }
             state.doubt_assignments(unparsed, exports || unparsed.contains("export "));
+            // The file as a whole counts as exported only after `set -a`. Otherwise, each line decides for its
+            // variable.
             let is_in_environment = is_env_file && exports && !text.is_empty();
             state.note_file(file.clone(), is_in_environment);
         }
@@ -256,6 +260,8 @@ impl ShellInterpreter<'_, '_> {
         usage: LoadedTextUse,
     ) -> Vec<ShellState> {
         let file_text = read_script(self.repository_files.tree, path).unwrap_or_default();
+        // The work limit is charged for reading the text and for each filter, at roughly 4 units for each byte. A file
+        // that SOPS has encrypted shows the names of its variables, but not their values.
         let is_followed = self.facts.budget.spend(4 * (1 + filters.len()) * file_text.len())
             && usage != LoadedTextUse::Unknown
             && !is_encrypted(&file_text);

@@ -42,6 +42,7 @@ impl ShellInterpreter<'_, '_> {
     ) -> Vec<ShellState> {
         let mut states = vec![state];
         for value in values {
+            // The unit of the budget is about one copied byte, and 64 is a rough overhead for each iteration.
             if !self.facts.budget.spend(64 + value.len()) {
                 break;
             }

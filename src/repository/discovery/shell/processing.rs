@@ -84,6 +84,7 @@ impl OutputProcessing {
             });
         }
 
+        // A tool such as Portainer stays. Only plain Docker, or an unknown tool, is replaced by Compose.
         let tool = method.tool.filter(|it| *it != Tool::Docker).or(Some(Tool::ComposeConfig));
         DeployMethod { tool, pipeline: Some(pipeline), ..method.clone() }
     }

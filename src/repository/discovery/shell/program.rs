@@ -231,6 +231,7 @@ impl ShellInterpreter<'_, '_> {
         let Some(sudo_state) = state_behind_sudo(&state, words, &command) else {
             return self.external_program(state, words, &command);
         };
+        // Charge the work limit with a rough estimate of the bytes that were copied for `sudo_state`.
         self.facts.budget.spend(state.size() / 4);
         let mut after = self.external_program(sudo_state, words, &command);
         for outcome in &mut after {
@@ -299,6 +300,7 @@ impl ShellInterpreter<'_, '_> {
 
         let is_loader =
             |it: &String| ProgramAction::of(path::name(it)) == ProgramAction::LoadsEnvFiles;
+        // The loader can be the second word, as in `npx dotenv …`.
         let has_loader = words[command.start..].iter().take(2).any(is_loader);
         let mut first_words = words.iter().take(MAX_LEADING_WORDS).enumerate();
         let output = first_words
@@ -431,10 +433,12 @@ impl ShellInterpreter<'_, '_> {
         words: &[String],
         script: &str,
     ) -> Vec<ShellState> {
+        // `ways` are the states in which the script can start. As a child process, it inherits only exported values.
         let mut ways = vec![state.clone()];
         ways[0].start_process();
 
         if let Some(host) = ssh_destination(words) {
+            // On the other machine, neither the local environment nor the local `docker context use` applies.
             let remote = &mut ways[0];
             remote.clear_environment();
             remote.run_state.host = Some(host);
@@ -443,10 +447,14 @@ impl ShellInterpreter<'_, '_> {
             && path::name(program) == "sops"
             && command == "exec-env"
         {
+            // SOPS adds the variables of `file`. `others` says that the environment may have variables of unknown
+            // names. It is cleared, so that loading the file decides that anew.
             ways = self.env_file(ShellState { others: false, ..state.clone() }, file);
         }
 
         let after = self.nested(ways, script);
+        // The script's variables do not outlive it. Effects such as `docker stack rm` do, and so does the output of its
+        // first path.
         state.resume(&after);
         state.output = after.into_iter().next().map(|it| it.output).unwrap_or_default();
         vec![state]

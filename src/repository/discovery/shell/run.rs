@@ -113,6 +113,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         state: ShellState,
         text: &str,
     ) -> Vec<ShellState> {
+        // The unit of the budget is about one copied byte. The costs here and below are rough estimates.
         if !self.facts.budget.spend(COMMAND + 8 * text.len()) {
             return vec![state];
         }
@@ -132,6 +133,8 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
             if self.facts.budget.spend(64 * self.inputs.len()) {
                 deploy.given.extend(self.inputs.iter().cloned());
             }
+            // The environment may have still more variables, as in a GitLab job that uses one from the project's
+            // settings.
             deploy.others |= self.has_more;
         }
         states
@@ -425,6 +428,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         let mut remaining = vec![state];
         let mut end_states_by_arm = Vec::new();
         for (condition, body) in arms {
+            // Each condition can copy the states, which counts towards the work limit.
             self.facts
                 .budget
                 .spend(remaining.iter().map(|it| it.copied_size(it.addresses())).sum());
@@ -501,6 +505,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         for (patterns, body) in arms {
             for pattern in patterns {
                 let pattern = self.string(&mut state, pattern);
+                // Each pattern can copy the state, which counts towards the work limit.
                 if !self.facts.budget.spend(word.len() + state.copied_size(state.addresses())) {
                     return vec![state];
                 }
@@ -523,7 +528,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
             }
         }
 
-        // Add the path on which no arm matches.
+        // Add the path on which no arm matches. With a `*` arm, there is none, unless no other path has remained.
         let has_default = arms.iter().flat_map(|(patterns, _)| patterns).any(|it| it == "*");
         if end_states.is_empty() || !has_default {
             state.run_state.take(condition, "*");

@@ -36,6 +36,7 @@ pub(super) fn state_behind_sudo(
         return Some(state);
     }
 
+    // The reset drops the variables of unknown names too. The known ones are remembered, to report them as lost.
     state.others = false;
     for name in outer.given.iter().filter(|it| !preserved.contains(it) && !SET_BY_SUDO.contains(it))
     {

@@ -86,6 +86,7 @@ impl PipelineFiles {
         for (include, pattern) in patterns {
             // GitLab's paths start at the root, and its `ci/**.yml` is `ci/**/*.yml` in our globs.
             let pattern = path::join("", pattern.trim_start_matches('/')).replace("**.", "**/*.");
+            // A glob has to search the files of the repository, which counts towards the work limit.
             if pattern.contains('*') && !budget.spend(SEARCH + world.search_cost()) {
                 break;
             }
@@ -115,6 +116,7 @@ impl PipelineFiles {
             return None;
         }
 
+        // Parsing counts towards the work limit, by a rough estimate of 8 units for each byte.
         let text = read_script(world.tree, path).filter(|it| budget.spend(8 * it.len()))?;
         let text = inputs::with_inputs(&text, include.get("inputs"));
         let is_repeated =

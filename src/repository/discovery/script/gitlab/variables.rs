@@ -86,12 +86,13 @@ pub(super) fn of_job(
     base.set_all(Some(globals));
     base.values.retain(|name, _| inherits(job, "variables", name));
     base.values.extend(overrides.global.iter().map(|it| (it.clone(), None)));
+    // A `doubtful` value still helps to find files, but does not count as certain.
     if is_incomplete {
         base.doubtful.extend(base.values.keys().cloned());
     }
     base.set_all(job.get("variables"));
 
-    // A rough size of one copy of the variables, which is charged to the work limit.
+    // The size of one copy of the variables, at roughly 64 bytes each, is charged to the work limit.
     let cost = 64 * (base.values.len() + overrides.all.names.len() + 1);
     let rules = variables_of_rules(job);
     let combinations = combinations(job.get("parallel").and_then(|it| it.get("matrix")));

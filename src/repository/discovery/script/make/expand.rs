@@ -13,6 +13,7 @@ impl MakeScope<'_, '_> {
     /// What cannot be evaluated becomes a placeholder for an unknown value. So does the whole text once the work limit,
     /// `budget`, is reached. `depth` counts the enclosing references, which ends cycles such as `A = $(A)`.
     pub(super) fn expand(&mut self, text: &str, depth: usize) -> String {
+        // The unit of the budget is about one copied byte. These are rough estimates for the call and for each byte.
         if !self.budget.spend(64 + 8 * text.len()) {
             return placeholder::unknown();
         }
@@ -108,11 +109,13 @@ impl MakeScope<'_, '_> {
 
         if let Some(value) = self.state.variables.get(name) {
             self.budget.spend(value.len());
+            // This value is from the environment, and is used as it is. It is not certain with Make's own syntax in it.
             self.is_exact &= !value.contains(['$', '#']);
             return value.to_owned();
         }
 
         match name {
+            // These are set without any assignment. The first of `folders` is the most likely working directory.
             "CURDIR" | "PWD" => path::rooted(self.state.folders.first().map_or("", |it| it)),
             "MAKE" => "make".to_owned(),
             _ => {
@@ -136,6 +139,7 @@ impl MakeScope<'_, '_> {
     /// Some functions are only approximated, well enough to find files. For example, `$(sort …)` keeps the order of its
     /// words. They clear `self.is_exact`, so that the result is not used as the value of a variable in a stack file.
     fn function(&mut self, function: &str, words: &str, depth: usize) -> String {
+        // Only these functions count as exact. Any other one clears the flag.
         self.is_exact &=
             matches!(function, "addsuffix" | "addprefix" | "patsubst" | "subst" | "notdir");
 

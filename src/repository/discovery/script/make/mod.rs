@@ -93,6 +93,7 @@ pub(in crate::repository::discovery) fn call(
     }
 
     let mut scope = MakeScope::new(world, &budget, &make, path, &arguments, state);
+    // The commands that enclose this call count towards the limit on nesting in its recipes too.
     scope.nesting = call.nesting;
     // Without a goal, Make builds `.DEFAULT_GOAL`, or else the first target that is not a pattern.
     if goals.is_empty() {
@@ -337,6 +338,7 @@ impl<'s, 't> MakeScope<'s, 't> {
     /// `is_conditional` means that the `include` is inside a condition such as `ifeq`.
     fn include_file(&mut self, path: &str, is_conditional: bool) {
         let Makefile { global, before_include, exports_all, .. } = self.make;
+        // Reading counts towards the work limit, at roughly 4 units for each byte. Beyond it, the file counts as empty.
         let text = read_script(self.world.tree, path)
             .filter(|it| self.budget.spend(4 * it.len()))
             .unwrap_or_default();
@@ -369,6 +371,7 @@ impl<'s, 't> MakeScope<'s, 't> {
             self.included.insert(name.to_owned(), included);
         }
 
+        // After a bare `export` in the Makefile, all variables of the file reach the commands.
         self.state.note_file(LoadedFile::new(path, EnvFileSyntax::Lines), *exports_all);
     }
 

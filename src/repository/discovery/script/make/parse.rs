@@ -204,6 +204,7 @@ impl MakeVariables {
         };
 
         let name = left.trim_end_matches([':', '?', '+', '!']).trim();
+        // This is a rule with a `=` in it, such as `deploy: TAG = 1`, or a computed name, which is not followed.
         if name.is_empty() || name.contains([' ', ':', '\t', '$']) {
             return false;
         }
@@ -211,6 +212,7 @@ impl MakeVariables {
         let old = self.values.get(name).or_else(|| outer?.values.get(name));
         // The character before `=` tells the operators `?=`, `+=`, `!=` and `:=` apart.
         let value = match (left.chars().last(), old) {
+            // `?=` keeps an earlier value. Inside a condition, it is treated like `=`, and marked as conditional below.
             (Some('?'), Some(old)) if !is_conditional => old.clone(),
             (Some('+'), Some(old)) => format!("{old} {}", value.trim()),
             (Some('!'), _) => format!("$(shell {})", value.trim()),
@@ -221,6 +223,7 @@ impl MakeVariables {
             }
             _ => value.trim().to_owned(),
         };
+        // This fails for an overlong value, or if the work limit is reached.
         if budget.allocate(value.len()) {
             self.values.insert(name.to_owned(), value);
         }
@@ -228,6 +231,7 @@ impl MakeVariables {
         if exported.is_some() {
             self.exported.insert(name.to_owned());
         }
+        // Such a variable can get its value from the environment instead.
         if left.ends_with('?') {
             self.defaulted.insert(name.to_owned());
         }
