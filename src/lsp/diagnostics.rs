@@ -44,6 +44,7 @@ pub(super) fn of(
         stacks.retain(|it| !it.files.is_empty());
     }
 
+    // Merging copies the report of each stack, so skip it for a file without findings.
     let has_finding = |stack: &&CheckSnapshot| {
         let source = stack.source(path);
         let mut findings = stack.all_findings();
@@ -53,6 +54,7 @@ pub(super) fn of(
         return Vec::new();
     }
 
+    // Use the order of the whole project, which decides under which stack a shared finding is listed.
     stacks.sort_by_key(|it| it.report.index);
     let report = settled_report(&stacks);
 

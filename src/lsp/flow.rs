@@ -68,6 +68,7 @@ fn context_in_collection(
     let Scanner { levels, word_start, quote, .. } = Scanner::run(text.get(..offset)?, open);
     let innermost = levels.last()?;
 
+    // The indentation of the bracket's line tells which keys above enclose it.
     let column = match segments.first() {
         Some(NestingLevel::Dash(column) | NestingLevel::Key(column, _)) => *column,
         None => open - line,
@@ -88,6 +89,7 @@ fn context_in_collection(
         }
     }
 
+    // With `true`, a dot ends the word too.
     let end = word_end(text, offset, true);
     Some(CursorContext {
         path,

@@ -35,7 +35,8 @@ pub(super) fn answer(
     let lines = &document.lines;
     let text = &document.text;
 
-    // The preview lacks a service that was added since. One with a summary of `None` gets no lens.
+    // A service that was added since the preview has no entry in it, and is called new unless that deploy was refused.
+    // An entry of `None` means that there is nothing to say, so that service gets no lens.
     let title_if_unknown = (!preview.is_refused).then_some("new service");
     let lens = |(name, span): (String, Range<usize>)| {
         // Give a service that is still being typed a lens too, so that the text below it moves only
@@ -55,6 +56,7 @@ pub(super) fn answer(
     };
 
     match kind {
+        // The preview knows no service at all. Show no lenses rather than call every service new.
         PreviewKind::Lenses if preview.summaries.is_empty() => json!([]),
         PreviewKind::Lenses => services.into_iter().filter_map(lens).collect(),
         PreviewKind::Hints => services.into_iter().filter_map(hint).collect(),

@@ -302,6 +302,7 @@ pub(super) fn links(server: &mut Server, params: &DocumentLinkParams) -> Vec<Doc
 
     let mut found = Vec::new();
     for_each_text(&tree.document.root, |keys, text, span| {
+        // With a variable, as in `${ENV}.env`, the text is not the real name, so a link would lead nowhere.
         let target = if text.is_empty() || text.contains('$') {
             None
         } else if FILES.iter().any(|it| matches(keys, it)) {

@@ -63,6 +63,7 @@ pub(super) fn of(snapshot: &CheckSnapshot) -> Vec<PlacementSummary> {
         return Vec::new();
     }
 
+    // Only the plan is needed here, so run just the rules that decide the stack's status.
     let scope =
         JudgmentScope { rules: RulesToRun::Verdict, simulation: Some(PlanRequest::default()) };
     let entrances = InboundRoutes::new(&prepared, &sources);

@@ -152,6 +152,7 @@ fn compare_with(
     old: &OldState,
     baseline_name: &'static str,
 ) -> Option<DeployPreview> {
+    // A brief plan only simulates the deploy itself, which is enough for lenses and hints.
     let simulation = Some(PlanRequest { is_brief: true, ..PlanRequest::default() });
     let options =
         ComparisonOptions { simulation, show_secrets: false, ..ComparisonOptions::default() };

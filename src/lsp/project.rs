@@ -324,7 +324,7 @@ impl ProjectCache {
         let has_compose_language = LANGUAGES.contains(&document.language.as_str());
         let looks_like_stack = discover::kind_of(name).is_some()
             || has_compose_language
-            // There is no reason to pass over a file whose content is a stack.
+            // `reason_to_pass` says why discovery would skip a file. `None` means that its content is a stack.
             || discover::reason_to_pass(&document.text, Kind::Stack).is_none();
         if looks_like_stack { DocumentRole::Draft } else { DocumentRole::Nothing }
     }

@@ -162,6 +162,7 @@ impl Server {
     fn request(&mut self, request: Request) -> io::Result<()> {
         let Request { id, method, params } = request;
         if self.is_running() {
+            // First drop the cached results if another commit is checked out, or if a change on disk is noticed.
             self.follow_disk();
 
             // These may be answered later.

@@ -226,6 +226,7 @@ impl Server {
         let mut intact: Vec<&CheckSnapshot> = intact.map(Arc::as_ref).collect();
         let Some(old) = intact.first().and_then(|stack| text(stack, path)) else { return };
         let Some(new) = stacks.first().and_then(|stack| text(stack, path)) else { return };
+        // Lines are mapped from one old text, so drop the checks that saw another version of the file.
         intact.retain(|stack| text(stack, path) == Some(old));
         let changed = ChangedLines::between(old, new);
 
@@ -240,6 +241,7 @@ impl Server {
 
         let earlier = diagnostics::of(path, intact, &self.client).into_iter();
         let hidden = earlier.filter(|it| is_partial || change_rule_codes.contains(&it.code));
+        // `moved` shifts a diagnostic to its current lines, and drops it if its first or last line was edited.
         for earlier in hidden.filter_map(|it| moved(it, &changed)) {
             let is_shown = found
                 .iter()

@@ -108,7 +108,8 @@ impl Server {
             text: Arc::new(opened.text),
         };
 
-        // Opening a file changes no stack if discovery has listed it and its text is that on the disk.
+        // Opening a file changes no stack if discovery has listed it and its text is that on the disk. If it was open
+        // already, the cached results may come from the editor's earlier text.
         let is_known = document.is_on_disk() && self.projects.has_listed(&path);
         let was_open = self.documents.insert(path.clone(), document).is_some();
         if was_open || !is_known {

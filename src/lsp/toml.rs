@@ -69,6 +69,7 @@ pub(super) fn place(text: &str, offset: usize) -> Option<CursorContext> {
         path: section,
         slot,
         typed: word..offset,
+        // Outside quotes, a dot separates two keys, so it ends the word.
         end: word_end(text, offset, quote.is_none()),
         // Column 0 marks a header; any other context gets column 1.
         column: usize::from(header.is_none()),

@@ -249,6 +249,7 @@ pub(super) fn hover(
     text: &str,
     offset: usize,
 ) -> Option<(String, Span)> {
+    // `range` is that of the key. An offset after it is in the value, which this hover doesn't describe.
     let setting = TraefikSetting::at(text, offset).filter(|it| offset <= it.range.end)?;
     // Another program can have an option of the same name, so the service must be Traefik in one of its stacks.
     if setting.option_of.is_some() {

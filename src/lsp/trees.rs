@@ -137,7 +137,9 @@ fn isolate_entry(text: &str, offset: usize) -> Option<String> {
     let has_content = |line: &str| !matches!(line.trim_start().bytes().next(), None | Some(b'#'));
 
     let cursor_line = text.get(start..)?.lines().next().unwrap_or_default();
+    // A blank line or a comment has no depth of its own, so the next line with content above it sets one.
     let mut entry_indent = if has_content(cursor_line) { indent(cursor_line) } else { usize::MAX };
+    // A line without indentation, or a cursor in the first column, is taken to be at the top level.
     if entry_indent == 0 || offset == start {
         return None;
     }

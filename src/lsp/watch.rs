@@ -81,6 +81,7 @@ impl Server {
     pub(super) fn watch(&mut self) -> io::Result<()> {
         // A scheduled or running check may read more files, so wait for it.
         let is_busy = self.deadline().is_some() || !self.published.checking.is_empty();
+        // `is_started` stays false for a client that cannot register watchers.
         if !self.watching.is_started || is_busy || !self.is_running() {
             return Ok(());
         }
@@ -105,6 +106,8 @@ impl Server {
         for root in &roots {
             unwatched.extend(Head::files_to_watch(root));
             unwatched.extend([".gitignore", ".ignore"].map(|it| root.join(it)));
+            // The usual pattern for files that come and go only covers the editor's workspace, so add one for this
+            // root.
             if !self.is_in_workspace(root) {
                 patterns.push(Pattern::listing(Some(root.clone())));
             }

@@ -35,6 +35,7 @@ pub(super) fn of(context: &ActionContext, guard: &FixSafetyGuard) -> Vec<EditorA
 
         // Masking removes a fix that would reveal a secret, so do not offer it.
         let Some(Fix { safety, .. }) = masked.fix else { continue };
+        // Findings that have the same fix need only one action.
         if actions.iter().any(|action| action.edits == fix.edits) {
             continue;
         }

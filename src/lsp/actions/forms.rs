@@ -160,6 +160,7 @@ fn port_form(node: &Node) -> Option<(&'static str, Form)> {
         let parsed = port::read(&text).ok()?;
         let [port] = parsed.ports.as_slice() else { return None };
         let mut entries = vec![("target", port.target.to_string())];
+        // 0 means that the short form has no published port, as in `"80"`, so Swarm picks one.
         if port.published > 0 {
             entries.push(("published", port.published.to_string()));
         }
@@ -190,6 +191,7 @@ fn mount_form(node: &Node) -> Option<(&'static str, Form)> {
     if let Some(text) = node.as_text() {
         let parsed = mount::read(text).ok()?;
         let source = parsed.source?;
+        // The long form below has no keys for these options, and would lose them.
         if parsed.nocopy || parsed.propagation.is_some() || !parsed.ignored_options.is_empty() {
             return None;
         }
@@ -244,6 +246,7 @@ fn to_secret(
     let services = root.get("services")?.as_map()?;
     let service = services.entries.iter().find(|it| holds(it.node.span(), offset))?;
     let environment = service.node.get("environment")?.as_map()?;
+    // A key with `via` is merged in from an anchor, so its text is not in this service.
     let entry = environment.entries.iter().find(|entry| {
         entry.key.via.is_none()
             && (holds(entry.key.span, offset) || holds(written(&entry.node), offset))
@@ -266,6 +269,7 @@ fn to_secret(
     let patch =
         variable.rename(&file_variable)?.and(variable.replace(&reference)?)?.and(secret_patch)?;
 
+    // Other services can share this text through an anchor, so try the edits on a copy of the stack first.
     let after = context.after(&patch.edits);
     changes_only_service(&context.snapshot.analysis, &after, &service.key.text).then(|| {
         EditorAction {

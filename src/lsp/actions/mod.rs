@@ -75,7 +75,8 @@ pub(super) fn actions(server: &mut Server, params: &CodeActionParams) -> Vec<Val
         .filter_map(|it| actions_for_stack(server, it, &path, &listed, params))
         .flatten()
     {
-        // Only quick fixes can differ between the stacks of a file and all be of use.
+        // Quick fixes with the same title but different edits are all kept, because each can help another stack. Of any
+        // other action, such as "Apply all safe fixes", only the first with each title is kept.
         let is_duplicate = |known: &Value| {
             known["edit"] == action["edit"] && known["kind"] == action["kind"]
                 || known["kind"] != "quickfix" && known["title"] == action["title"]
@@ -174,6 +175,9 @@ fn resolves_any(
 }
 
 /// Converts an action to the protocol's format, and links it to the diagnostics that the client `sent`.
+///
+/// Those are the diagnostics that came with the request. An action resolves the ones with its rule and its range. An
+/// `external` action edits a file outside the stack, which has no spans in the `snapshot`.
 fn to_json(
     action: EditorAction,
     server: &Server,
@@ -250,6 +254,9 @@ impl ActionContext<'_> {
     }
 
     /// Analyzes a copy of the stack with `edits` applied.
+    ///
+    /// Actions use this to try their edits before offering them. The files are added in their original order, so that
+    /// they keep their ids. An edit outside the text of its file is skipped.
     pub(super) fn after(&self, edits: &[Edit]) -> Analysis {
         let mut sources = Sources::default();
         for &file in &self.snapshot.files {

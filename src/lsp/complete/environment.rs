@@ -29,7 +29,7 @@ pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
         (&typed[..=name.len()], name, value)
     };
 
-    // Most images read a secret from the file in `NAME_FILE`. Those of `linuxserver` use `FILE__NAME`.
+    // Many images read a secret from the file in `NAME_FILE`. Those of `linuxserver` use `FILE__NAME`.
     let upper = name.to_ascii_uppercase();
     let found = if upper.ends_with("_FILE") || upper.starts_with("FILE__") {
         secret_paths(context, &upper)
@@ -145,6 +145,7 @@ fn reachable_hosts(
     }
 
     // Keep everything before the host, such as the scheme and the credentials.
+    // After a comma, that includes the earlier hosts of a list.
     let host_start = value.rfind(['@', '/', ',']).map_or(0, |it| it + 1);
     let caller = context.place.path.get(1);
     let caller_networks = context.service().map(networks).unwrap_or_default();
@@ -170,6 +171,7 @@ fn reachable_hosts(
         };
         let text = format!("{}{scheme}{}{port}", &value[..host_start], service.key.text);
 
+        // Several files of the stack can define the same service.
         if found.iter().all(|item| item.label != text) {
             let item = CompletionCandidate::word(&text).of_kind(CompletionItemKind::Reference);
             found.push(item.detail(format!("service, {image}").trim_end_matches(", ")));

@@ -33,8 +33,10 @@ pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
         if let Some(name) = typed_repository { vec![name] } else { ranked_names(context) };
     for name in offered {
         let versions = image::versions(name, today);
+        // While the user still chooses a name, one version of each image keeps the list short.
         let count = if typed_repository.is_some() { versions.len() } else { 1 };
         texts.extend(versions.iter().take(count).map(|it| (format!("{name}:{it}"), "image")));
+        // Without a known version, offer the bare name, unless the user has already typed it.
         if versions.is_empty() && typed_repository.is_none() {
             texts.push((name.to_owned(), "image"));
         }

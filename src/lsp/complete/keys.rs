@@ -30,6 +30,8 @@ pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
                     }
                 }
             }
+            // A line without a dash counts as the place of a key, so the items bring their own dash. Inside brackets
+            // (`flow`), that would be wrong.
             Shape::List { .. }
                 if context.place.slot == ExpectedElement::Key && !context.place.flow =>
             {
@@ -46,6 +48,7 @@ pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
 
     // Sort keys that Swarm ignores last, together with the obsolete `version`.
     found.sort_by_key(|it| it.is_dead || it.label == "version");
+    // The names that are offered for a `Map` can be in the file already too.
     found.retain(|it| !present.contains(&it.label));
 
     // Do not offer `version` in a file that was started without it, unless the user types it.
@@ -90,6 +93,7 @@ fn new_list_items(context: &CompletionInputs) -> Vec<CompletionCandidate> {
         if item.insert.contains('\n') {
             item.insert = item.insert.replace('\n', "\n  ");
         }
+        // `Property` would mark it as a key, of which only the name is inserted before an existing colon.
         item.kind = CompletionItemKind::Value;
     }
 

@@ -131,6 +131,7 @@ fn completions_at(
 
     let offset = document.lines.offset(&document.text, position);
     let (place, found) = match role {
+        // A draft looks like a stack file, but belongs to none of the project's stacks.
         DocumentRole::Stack | DocumentRole::Draft => {
             in_stack(server, path, &document, offset, &files)?
         }

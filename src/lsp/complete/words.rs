@@ -101,6 +101,7 @@ pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     }
 
     let mut found = Vec::new();
+    // The snippet brings its own quotes, so it doesn't fit after one that the user has typed.
     if context.is_at("services.*.ports.*") && !context.place.quoted {
         let port = CompletionCandidate::word("\"8080:80\"").snippet("\"${1:8080}:${2:80}\"");
         found.push(port.detail("published port, target port"));
@@ -140,6 +141,7 @@ pub(super) fn files(folder: &Path, typed: &str, start: &str) -> Vec<CompletionCa
     for entry in entries.flatten().take(MAX_FILES) {
         let Ok(name) = entry.file_name().into_string() else { continue };
         let is_folder = entry.file_type().is_ok_and(|it| it.is_dir());
+        // A stack has no use for Git's own files, and a name with a line break could not be inserted as it is.
         if name == ".git" || name.chars().any(char::is_control) {
             continue;
         }

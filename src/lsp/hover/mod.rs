@@ -89,6 +89,7 @@ fn text_at(server: &mut Server, path: &Path, text: &str, offset: usize) -> Optio
         );
     }
 
+    // On a value, the general documentation of its key is only a fallback for when nothing more specific is known.
     if parts.is_empty() || target.on_key {
         parts.extend(documentation_at(target.path.clone()));
     }

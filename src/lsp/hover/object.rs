@@ -19,6 +19,7 @@ pub(super) fn describe(
 
     let mut words = Vec::new();
     let text = |key: &str| found.get(key).and_then(Node::as_text);
+    // Besides `external: true`, there is the older form `external: {name: proxy}`.
     let is_external = found.get("external").is_some_and(|it| it.as_bool() != Some(false));
     if is_external {
         words.push("external: it must exist before the deploy".to_owned());
@@ -32,7 +33,8 @@ pub(super) fn describe(
     let mut paragraphs = vec![format!("**{}** `{name}`{details}", kind.word())];
     paragraphs.extend(used_by(trees, kind, name));
 
-    // Any file of the stack can add a driver, for example to store a volume on NFS.
+    // The default behavior, such as a copy of a volume on each node, need not hold for an external object or another
+    // driver. Any file of the stack can add a driver, for example to store the volume on NFS.
     let mut declarations = trees.iter().filter_map(|it| it.document.root.get(section)?.get(name));
     let is_customized = |declaration: &Node| {
         ["external", "driver", "driver_opts", "x-cluster-spec"]

@@ -97,6 +97,7 @@ fn ports(text: &str) -> Option<String> {
     let first = found.ports.first()?;
     let protocol = first.protocol.as_str();
 
+    // A range has several ports. A published port of 0 means that the text gives none, as in `"80"`.
     let mut description = match (found.ports.len(), first.published) {
         (1, 0) => format!("A free port ({protocol}) on every node, which Swarm chooses,"),
         (1, published) => format!("Port {published} ({protocol}) on every node"),

@@ -72,6 +72,7 @@ fn describe(server: &mut Server, path: &Path, used: &VariableUse) -> String {
     let jobs = server.projects.stacks_of(path, &files);
     let name = &used.written;
 
+    // Collect the checks of the stacks that use this file. Their masks know which values are secrets.
     let mut stacks: Vec<_> =
         server.snapshot(path).or_else(|| server.last_snapshot(path)).into_iter().collect();
     stacks.extend(server.other_snapshots(path));

@@ -192,6 +192,8 @@ fn add_hosts(
     let mut unedited_places = Vec::new();
     let mut locator = LocationConverter::new(server);
     for host in stacks.callers(&stacks.services_named(&service.name), own.clone()) {
+        // A host in another stack or in a configuration file is not edited. It only needs a warning if it uses the
+        // service's name, because an alias still works after the rename.
         let is_in_stack_file = trees.iter().any(|it| it.path == host.path);
         if is_in_stack_file && let Some(range) = stacks.certain_name(&host, &service.name, &own) {
             names.push((host.path, range));

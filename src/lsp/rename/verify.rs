@@ -99,6 +99,8 @@ impl Rename<'_> {
 
         let line = |(keys, value): (String, String)| {
             let has = |key: &str| keys.to_lowercase().contains(key);
+            // Whether this value can contain the renamed name. An anchor's name is not in the specs, and a volume must
+            // keep its name in the swarm to keep its data, so no value may differ for those two.
             let may_differ = match self.symbol.kind {
                 SymbolCategory::Anchor | SymbolCategory::Volume => false,
                 SymbolCategory::Service => {
