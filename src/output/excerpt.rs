@@ -54,6 +54,7 @@ pub(super) fn lines(
     if let Some((_, span)) = places.first()
         && stream::is_outside(&source.text)
     {
+        // Record that something was left out of the output.
         stream::note_hidden();
         whole_file = Some(Span::new(span.source, 0, source.text.len()));
     }

@@ -102,6 +102,8 @@ fn suite<W: io::Write>(writer: &mut Writer<W>, name: &str, suite: &Suite) -> io:
 }
 
 /// Writes the `testcase` element of a reported finding.
+///
+/// An error or a warning is a failed test. A milder finding passes, and has its text as the output of the test.
 fn write_finding_case<W: io::Write>(
     writer: &mut Writer<W>,
     file: &str,

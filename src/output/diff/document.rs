@@ -448,6 +448,8 @@ impl<'a> StepBuilder<'_, 'a> {
         let for_display = |value: &Option<Value>| {
             value.as_ref().map(|value| match field.unit {
                 Unit::Content => content(change.object, value),
+                // A saved snapshot of a swarm has hashes in place of such values, and a hash would tell the reader
+                // nothing.
                 _ if is_saved_as_hash(&field.path, value) => SAVED_AS_HASH.into(),
                 _ => self.mask.value(&field.path, key, value),
             })

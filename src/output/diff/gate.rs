@@ -199,6 +199,7 @@ impl GateReport {
         let view = View { width: Some(width), ..View::default() };
         let options =
             ReportOptions { view, is_of_job: true, ..ReportOptions::new(self.job_policy()) };
+        // `change` is `None` if the job has no base to compare with.
         let has_base = self.change.is_some();
         let mut change = self.change.take().unwrap_or_default();
         change.notes.extend(self.notes(has_base));

@@ -97,6 +97,7 @@ impl ReviewedComparison<'_> {
         if change.service_notes.contains(&diff::ServiceNote::RemovedFirst) {
             return RestartImpact::RemovedFirst;
         }
+        // Only a rolling update can be forecast, and not a job that runs again or a change that replaces no task.
         if !is_update(change) {
             return RestartImpact::Unknown;
         }
@@ -124,6 +125,7 @@ impl ReviewedComparison<'_> {
         // Without a simulation, the forecast comes from the service's own settings.
         RestartImpact::Proceeds(match self.simulation(change) {
             Some((plan, update)) => UpdateForecast::simulated(plan, update, self.entrances()),
+            // No task is replaced, so there is no update to forecast.
             None if tasks.replaced == Some(0) => return RestartImpact::Unknown,
             None => UpdateForecast::configured(spec, tasks, one_shot, self.entrances()),
         })

@@ -56,6 +56,9 @@ fn capture_group(before: &str, name: &str, after: &str) -> &'static str {
 
 impl MessagePattern {
     /// Compiles a template into a regular expression with a capture group for each placeholder.
+    ///
+    /// A template is a known error message with placeholders such as `{name}`. Each run of whitespace in it becomes one
+    /// space. `names` has the placeholders in the order of their groups.
     pub(super) fn new(text: &str) -> Self {
         let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
         let mut regex = String::new();

@@ -58,7 +58,8 @@ pub(in crate::output) fn group<K: Hash + Eq, T>(
 }
 
 /// Makes one block of the findings with the same rule, severity and remedy. The first is shown in full, and names the
-/// others with their subjects. With `shows_all`, only the copies of one finding are merged.
+/// others with their subjects. With `shows_all`, only the copies of one finding and the sides of one conflict are
+/// merged.
 ///
 /// For example, ten services that need the same edit get one block. The `key` of a block decides its group. The two
 /// maps redirect a block to the key of an earlier one that it must join although their remedies differ.
@@ -69,7 +70,8 @@ pub(crate) fn group_by_remedy(
     let mut conflict_keys = FxHashMap::default();
     let mut keys_by_text = FxHashMap::default();
     let keyed = blocks.map(|block| {
-        // With its message and locations in the key, a block only joins its own copies.
+        // With `-v`, and for a problem that no rule reports, a similar remedy is not enough to merge blocks. Putting
+        // the message and the locations in the key keeps them apart.
         let unique_part = (shows_all || block.rule.is_none())
             .then(|| (block.message.clone(), block.locations.clone()));
         let can_share = unique_part.is_none();

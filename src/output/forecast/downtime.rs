@@ -60,6 +60,8 @@ impl Downtime {
 }
 
 impl fmt::Display for Downtime {
+    /// Describes the lost requests as a phrase for a table or a sentence, such as "down for 15s". A length is in
+    /// milliseconds, and is `None` if it is not known, as without a simulation.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Unready => f.write_str(
@@ -110,6 +112,7 @@ impl InboundRoutes {
         {
             return None;
         }
+        // A stuck update has no duration. It only counts here if at some point no task runs.
         if update.never_ends() {
             return (course.min_running == 0).then_some(Downtime::Whole(None));
         }
@@ -117,7 +120,8 @@ impl InboundRoutes {
         let entrance = self.of(service.spec);
         // `all` and `some` are the milliseconds in which every request fails, and in which at least some do.
         let Some(Outage { all, some }) = entrance.outage(update, plan.assumptions) else {
-            // The outage outlasts the update, so its timeline does not matter.
+            // The outage outlasts the update, so its timeline does not matter: a proxy keeps the old addresses, or a
+            // port in host mode moves to another node. `false` leaves out the case that all tasks stop at once.
             return Downtime::without_simulation(service.spec, &entrance, false);
         };
         if some == 0 {
@@ -131,7 +135,9 @@ impl InboundRoutes {
         // Whether Traefik keeps sending requests to a task that has been told to stop.
         let lags = entrance.lag().is_some();
         Some(match entrance.way {
+            // Some task always runs, but a port in host mode closes on the node whose task is being replaced.
             RequestPath::HostPort if keeps_task => Downtime::OnEachNode(Some(all)),
+            // Some task always runs and no route is stale, so the cause is a new task that gets requests too early.
             _ if keeps_task && !lags && entrance.has_health_check == Some(false) => {
                 Downtime::Unready
             }

@@ -112,6 +112,8 @@ impl UpdateForecast {
             tasks,
             length,
         };
+        // All tasks stop together if the update is stop-first, has only one batch, and spares no task. It can spare
+        // those that already have the new version.
         let keeps_some = tasks.replaced.zip(tasks.all).is_some_and(|(some, all)| some < all);
         let stops_all = !forecast.starts_first && !keeps_some && forecast.is_one_batch();
         forecast.effect = forecast

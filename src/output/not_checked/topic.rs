@@ -157,6 +157,8 @@ impl UncheckedTopic<'_> {
     pub(super) fn explanation(&self) -> String {
         // A specific reason, such as why a file was skipped, replaces the usual remedy for the kind.
         if let Some(reason) = &self.reason {
+            // Only suggest checking a skipped file if it may matter, unlike one for development, and has no remedy of
+            // its own.
             let might_be_deployed = self.kind == GapKind::SkippedFiles
                 && self.gaps.iter().any(|it| !it.is_minor && it.remedy.is_none());
             let advice = match self.gaps.len() {
@@ -180,6 +182,7 @@ impl UncheckedTopic<'_> {
             (GapKind::AssumedNodes, Some(risk)) => {
                 format!("this check assumed {}", escape_control_chars(risk))
             }
+            // The advice for several objects is worded in the plural. A single one gets the usual remedy.
             (GapKind::ExternalNetworks, _) if self.gaps.len() > 1 => list_names_under("networks"),
             (GapKind::ExternalSecrets, _) if self.gaps.len() > 1 => list_names_under("secrets"),
             (GapKind::ExternalConfigs, _) if self.gaps.len() > 1 => list_names_under("configs"),
@@ -206,9 +209,11 @@ impl UncheckedTopic<'_> {
                 format!("whether Portainer pulls again, which might restart {names}")
             }
             GapKind::HiddenObjects => format!("whether Portainer hides {names}"),
+            // Only the fullest listing names the images that were not looked up.
             GapKind::Images if self.coverage != Coverage::AllTopics => "images".to_owned(),
             GapKind::ImageLookups | GapKind::Images => noun("image"),
             GapKind::PartialStack => format!("possible override files for {names}"),
+            // The reason follows the names, and says what is wrong with the files.
             GapKind::Files if self.reason.is_some() => noun("file"),
             GapKind::Files => noun("missing file"),
             GapKind::StackName => noun("inferred stack name"),

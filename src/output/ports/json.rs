@@ -151,6 +151,10 @@ pub(super) fn write(ports: &SwarmPorts, out: &mut dyn WriteColor) -> io::Result<
 }
 
 /// Converts a required port, or a range of them, to its JSON form.
+///
+/// A port `is_inner` if only the nodes use it among themselves. Any other is a published one, which Docker opens
+/// itself. ESP, the protocol of encrypted overlay networks, has no port numbers. `objections` are the findings about
+/// published ports, and `closed` has the nodes whose firewall blocks the port.
 fn need<'m>(matrix: &'m Matrix, row: &'m Row, objections: &PortFindings) -> Need<'m> {
     let (first, last) = match &row.ports {
         Ports::Of(_, it) => (Some(*it.start()), Some(*it.end())),

@@ -111,6 +111,9 @@ fn write_input_chain(
 
 /// Writes the chain for published ports. It matches the original port from conntrack, because
 /// Docker has already rewritten the destination.
+///
+/// It drops the `forbidden` ports for everyone, and the ports in `rows` for all but the clients. A row without a
+/// transport protocol has no port to match, and is skipped.
 fn write_forward_chain(
     matrix: &Matrix,
     rows: &[&Row],

@@ -43,6 +43,7 @@ fn rank(outcome: PortsOutcome) -> u8 {
 fn describe_outcome(outcome: PortsOutcome, swarms: &[&SwarmPorts]) -> String {
     match outcome {
         PortsOutcome::Blocked => "a firewall blocks a required port".to_owned(),
+        // For these two outcomes, the line only gives the reason of the first swarm.
         PortsOutcome::Unreliable => swarms[0].problem.unwrap_or_default().to_owned(),
         PortsOutcome::AtRisk => risks(swarms[0]).join("; "),
         PortsOutcome::NoPort => "no port is published".to_owned(),
@@ -87,6 +88,7 @@ pub(super) fn risks(ports: &SwarmPorts) -> Vec<String> {
     }
     risks.extend(first_open_port(matrix.cluster).map(|it| format!("{it} is open to everyone")));
 
+    // `objections` has the findings about published ports. A single one is explained, and several are left to `check`.
     let exposed = matrix.rows.iter().filter_map(|it| Some((it, objections.to(it)?)));
     let (rows, findings): (Vec<_>, Vec<_>) = exposed.unzip();
     let ports = listed_ports(rows.into_iter());

@@ -36,6 +36,7 @@ pub(in crate::output) fn suggested_commands(report: &CheckReport) -> Vec<String>
         }
 
         let (safe_fixes, fixes_to_review) = fixable(printed(report).map(ListedFinding::unmasked));
+        // In a hook, this names the files, because `--changed` would no longer select them after the commit.
         let args_for_fixes = for_fixes(user_args, report);
         if safe_fixes > 0 {
             suggest(
@@ -45,6 +46,7 @@ pub(in crate::output) fn suggested_commands(report: &CheckReport) -> Vec<String>
         }
 
         let errors = report.findings().filter(|it| it.severity == Severity::Error).count();
+        // With many errors in a whole repository, offer a way to leave the old ones for later.
         if errors >= MANY_ERRORS && user_args.is_of_whole_repository() {
             suggest(user_args.with(&["--new"]), "to see only problems added since the last commit");
         }

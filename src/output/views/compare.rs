@@ -80,6 +80,7 @@ pub(crate) fn compare<T>(
         }
         let secrets = (!options.show_secrets).then_some(secrets.as_slice());
 
+        // Reports print relative paths. The editor keeps the names as they are.
         let mut display_sources = sources.clone();
         if !inputs.in_editor {
             make_names_relative(&mut display_sources);
@@ -93,6 +94,7 @@ pub(crate) fn compare<T>(
         };
         let new = NewSide { inputs, prepared, outcome, sources, hidden: &hidden };
         let mut review = review(new, old, comparison, options);
+        // An order is no use for a deploy that Docker rejects, and the editor shows none.
         if diff.succeeds() && !inputs.in_editor {
             review.order = SafeDeployOrder::of(&comparison, &review, prepared, inputs, options);
         }
@@ -147,6 +149,7 @@ fn review(
 
     DiffReview {
         order: SafeDeployOrder::default(),
+        // The changes of routes assume that the whole deploy is applied.
         routes: if diff.succeeds() { change.routes.clone() } else { Vec::new() },
         swarm: inputs.deploy.swarm_selection().cloned().unwrap_or_default(),
         label: Some(inputs.deploy.label()),
@@ -252,7 +255,7 @@ pub(crate) fn rejection(
 
     let is_untouched = old.impact.as_ref().is_some_and(|it| !it.is_touched);
     // One misindented line can turn `ports` into a service, and take all later keys from the real one. The edits would
-    // then mislead, so show none.
+    // then mislead, so show none. A stack that the change doesn't touch has none to show.
     let is_misindented = outcome.report.findings.iter().any(|it| it.cause.is_indentation);
     let written = if is_untouched || is_misindented {
         WrittenVersions::default()

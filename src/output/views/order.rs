@@ -70,12 +70,15 @@ impl SafeDeployOrder {
         let steps = constraints.steps(&updated);
 
         let mut order = Self::default();
+        // Without a change in the specs, `updated` can still have services whose variables the deploy sets. They only
+        // get an order if the user asks for steps. A removal is work too, although it is in none of the `steps`.
         let is_wanted = sections.steps || !diff.is_empty();
         let has_work = !steps.is_empty() || diff.changes().any(|it| it.outcome == Outcome::Delete);
         if !is_wanted || !has_work {
             return order;
         }
 
+        // A single step is no order, so `order.steps` stays empty.
         if steps.len() > 1 {
             let owned = steps.iter().map(|step| step.iter().map(|&name| name.to_owned()).collect());
             order.steps = owned.collect();
@@ -90,6 +93,7 @@ impl SafeDeployOrder {
         order.shows_steps = sections.steps || shows_both;
         if order.shows_steps {
             let swarm = inputs.deploy.swarm_selection().cloned().unwrap_or_default();
+            // Following the steps can be unsafe, as after a failed migration. Say why instead of printing them.
             order.listings = if let Some(reason) = hazard(&updated, diff, dependencies, &swarm) {
                 let label = inputs.deploy.label();
                 vec![format!("There are no steps for {label}, because {reason}.").into()]

@@ -30,7 +30,8 @@ pub(super) fn external_objects(
     let used_before: BTreeSet<_> =
         diff.running.services.values().flat_map(|it| used_names(&it.spec)).collect();
     let used_after: BTreeSet<_> = diff.specs.services.values().flat_map(used_names).collect();
-    // If Docker rejected the previous version, nothing shows what was in use.
+    // Without old services, as when Docker rejected the previous version, nothing shows what was in use. No object
+    // counts as newly used then.
     let knows_past = !diff.running.services.is_empty();
 
     let networks =

@@ -264,15 +264,21 @@ fn obstacle_to_commands(deploy: &StackDeploy, stack: &Stack) -> Option<String> {
     let method = &deploy.source.method;
     let script = deploy.script();
 
+    // Docker gets something other than these files as they are here: they may be rewritten or merged with others, pass
+    // through `docker stack config`, need env files that only the deploy has, or be read from another directory.
     let prepares_files = !stack.unknown.reaches_docker_unchanged()
         || method.interpolates_twice
         || !stack.files_elsewhere.is_empty()
         || method.working_dir.is_some();
+    // A script deploys the stack, but to no swarm that a command could name: none is selected, or only the placeholder
+    // for an SSH host.
     let runs_elsewhere = matches!(deploy.source.origin, Some(Origin::Deployed { .. }))
         && script.is_some()
         && deploy.swarm_selection().is_none_or(|it| **it == SwarmSelection::some_ssh_host());
     let mut files = deploy.source.files.iter().chain(&deploy.source.env_files);
 
+    // The first reason that applies is given. A substitution marker is a text such as `__TAG__`, which a script
+    // replaces.
     let action = if method.tool() != Tool::Docker {
         "deploys it through another tool"
     } else if !stack.unknown.substitution_markers.is_empty() {

@@ -267,6 +267,7 @@ impl WatchView {
     /// Describes the state of a service, such as `2/3 tasks replaced`, with the cause of a failure.
     fn state(&self, progress: &Progress, details: Option<&ProgressDetails>) -> String {
         let activity = doing(progress, details);
+        // A rollback is only called manual if no failed task is known. Otherwise, the text names that failure.
         let is_manual =
             progress.cause.is_none() && details.is_some_and(ProgressDetails::is_manual_rollback);
         let tasks = format!("{}/{} tasks", progress.done, progress.tasks);
@@ -290,6 +291,7 @@ impl WatchView {
             State::RolledBack => format!("rolled back to the previous version{cause_suffix}"),
             State::RollbackPaused => format!("the rollback is paused{cause_suffix}"),
             State::Pending if progress.tasks == 0 => format!("has no task: {error}"),
+            // Swarm may have stopped trying this task, so its error can be out of date and is left out.
             State::Pending if details.is_some_and(|it| it.may_be_forgotten) => {
                 format!("{task} has been pending since before the last deploy")
             }

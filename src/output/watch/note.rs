@@ -51,6 +51,7 @@ impl WatchNote {
             Self::Ended(service, age) => format!(
                 "{service} exited with 0 after {}, and Swarm will not restart it. If it should \
                  keep running, set `deploy.restart_policy.condition` to `any`.",
+                // `age` is in milliseconds. Round it down to whole seconds.
                 format_duration(age / 1000 * 1000)
             ),
             Self::Forgotten { service, restart } => format!(

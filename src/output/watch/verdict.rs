@@ -147,6 +147,7 @@ impl WatchVerdict<'_> {
         diagnosis::write(&with_current_error(end, evidence), evidence, page)?;
         evidence.write_ways_out(page)?;
 
+        // Suggest a command for the first service that still exists, and whose log is not already printed above.
         let to_inspect = unconverged
             .iter()
             .find(|it| it.state != State::Removed && !evidence.shows_log_of(&it.service));

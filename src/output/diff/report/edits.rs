@@ -93,6 +93,8 @@ impl<'a> EditWriter<'a> {
         if !fields.iter().all(|(_, it)| is_implied(it)) {
             fields.retain(|(_, it)| !is_implied(it));
         }
+        // Find the changed fields that no edit accounts for. If a setting is written the same on both sides and has a
+        // variable (`follows_variable`), an edit of a neighboring key doesn't count as its cause.
         let mut unexplained_fields: Vec<_> = fields
             .iter()
             .filter(|(field, shown)| {
@@ -109,17 +111,21 @@ impl<'a> EditWriter<'a> {
         // First list the edits in the files.
         let mut lines = written::take_moved_labels(&mut edits);
         for edit in &edits {
+            // An `env_file` has no field of its own in the spec, so its edits always count. An edit with a variable is
+            // shown even if no field differs, because the real deploy may use another value.
             let has_effect =
                 edit.key == "env_file" || shown.fields.iter().any(|it| is_same_setting(edit, it));
             if has_effect || uses_variable(edit) {
                 lines.extend(self.written_lines(edit));
             } else if (edit.old.is_none() || edit.new.is_none()) && self.is_fully_read() {
                 // Another spelling of the same value is left out, but a key that Swarm ignores is worth knowing about.
+                // After a syntax error, a key may only seem to be added or removed.
                 lines.extend(with_remark(self.written_lines(edit), Some(NO_EFFECT.to_owned())));
             }
         }
 
-        // The edit of `env_file` already stands for the variables in that file.
+        // The edit of `env_file` already stands for the variables in that file, so many of them are only counted.
+        // `shows_locations` is set by `-v`, which lists them all.
         let is_variable = |it: &FieldChangeJson| resolved::key_and_item(it).0 == "environment";
         let variable_count = unexplained_fields.iter().filter(|(_, it)| is_variable(it)).count();
         if let Some(line) = lines.iter_mut().rfind(|it| it.key == "env_file")
@@ -194,6 +200,8 @@ impl<'a> EditWriter<'a> {
         service: Option<&Setting>,
     ) -> Option<String> {
         let service = service?;
+        // `own_file` is the file in which the field is written, or else the service. `shown.place` can point to another
+        // file, such as the one that sets the variable.
         let own_file = &self.sources.get(field.span.unwrap_or(service.span).source).name;
         if let Some(place) = shown.place.as_ref().filter(|it| it.file != own_file) {
             return Some(format!("from {}", place.file));
@@ -216,6 +224,8 @@ impl<'a> EditWriter<'a> {
         }
 
         let variables = variables_in(setting?);
+        // Neither an edit of the service nor a variable explains the change, which leaves the declaration of the
+        // volume, secret, config or network as the cause.
         if DECLARED.contains(&key) && variables.is_empty() {
             Some(format!("from the top-level `{key}`"))
         } else {

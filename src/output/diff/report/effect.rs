@@ -145,6 +145,7 @@ impl ReviewedComparison<'_> {
         let is_service = change.object == Object::Service;
         match change.outcome {
             Outcome::None => Effect::new(EffectKind::Noted, "{will} not change"),
+            // `Fails` only completes the match: a rejected change stops the deploy, which is handled above.
             Outcome::Ignored | Outcome::Fails => {
                 Effect::new(EffectKind::Changed, "{has} changed, but Docker {will} ignore that")
             }
@@ -166,6 +167,7 @@ impl ReviewedComparison<'_> {
             _ if matches!(words::scaling(change), Some((0, 1..))) => {
                 self.with_failure(change, Effect::new(EffectKind::Starts, "{will} start"))
             }
+            // The swarm shows that none of its tasks works now, so this is a start rather than a restart.
             _ if self.starts_from_nothing(change) => with_scaling(
                 change,
                 self.with_failure(change, Effect::new(EffectKind::Starts, "{will} start")),
@@ -268,6 +270,7 @@ impl ReviewedComparison<'_> {
                 UpdateEffect::Reruns(_) => Effect::new(EffectKind::RunsAgain, "{will} run again"),
                 UpdateEffect::Loses(downtime) => effect_of_downtime(downtime),
                 UpdateEffect::Seamless => restart_with(" without downtime"),
+                // No loss of requests is known. With `start-first`, that depends on when a new task counts as ready.
                 UpdateEffect::Rolling if forecast.starts_first => {
                     restart_with(self.readiness(spec))
                 }

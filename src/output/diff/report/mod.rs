@@ -158,6 +158,7 @@ impl<'a> DiffReport<'a> {
         let (doubts, other_problems): (Vec<_>, Vec<_>) = change.problems().partition(|(_, it)| {
             it.weight.effect() == Effect::Unknown && !policy.rejects(it.weight)
         });
+        // A doubt about a stack that the change doesn't touch is left out.
         let doubts = doubts.into_iter().map(|(_, it)| it).filter(|it| it.weight.is_of_change());
         let doubts = closing::doubts(doubts, stacks, &change.gaps);
         let shown = shown_problems(other_problems, change, options);
@@ -194,6 +195,7 @@ impl<'a> DiffReport<'a> {
         }
 
         let (verdict_text, counts) = verdict::text(verdict, &counts);
+        // An HTML page can fold the list, so it has it even without `-v`.
         let shows_gaps = view.shows_all() || options.format == PlanFormat::Html;
         Self {
             old_side: &change.old_side,

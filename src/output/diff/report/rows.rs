@@ -132,6 +132,8 @@ pub(super) fn of_comparison(
             reviewed.diff.changes().any(|it| writer.only_lacks_declaration(it));
         edited.retain(|it| {
             let has_row = rows.iter().any(|row| row.noun == it.noun && row.names == it.names);
+            // An edited service needs a row. A declaration, such as a network, only does if some service has lost its
+            // declaration, because that service gets no row to show the edit.
             let is_needed = if it.noun == SERVICE {
                 it.effect.kind == EffectKind::Changed
             } else {
@@ -250,6 +252,7 @@ impl RowBuilder<'_> {
         // `told` has those notes on the object that belong in a text report.
         row.notes.clone_from(&shown.told);
         if self.reviewed.diff.succeeds() {
+            // These notes describe the effects of fields, which don't apply if the deploy stops.
             row.notes.extend(edits::notes(change, shown));
         }
         row.edits = match (&change.key, change.outcome) {
@@ -277,7 +280,8 @@ impl RowBuilder<'_> {
             if change.outcome == Outcome::Create && self.writer.versions.old.is_none() {
                 edits::fill_in_variables(&mut row.edits, spec, self.writer.mask);
             }
-            // If the new tasks fail while the old ones keep running, callers notice nothing.
+            // Name the callers and routes only if they notice the deploy. They don't if the new tasks fail while the
+            // old ones keep running, or if the service is down already.
             let fails_unnoticed =
                 row.effect.kind == EffectKind::Fails && self.reviewed.keeps_old_tasks(change);
             if row.effect.kind.is_noticed()

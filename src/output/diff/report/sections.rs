@@ -61,7 +61,8 @@ pub(super) fn of(all: &[ComparedStack], view: View) -> Vec<Section> {
         stacks_by_rows.entry((merged(&stack.rows), stack.is_hypothetical)).or_default().push(stack);
     }
 
-    // A stack with a problem is always shown.
+    // A long report keeps its first sections, and any later one with a notable problem. The other stacks are summed up
+    // at the end.
     let mut hidden_stacks = Vec::new();
     if !view.shows_all() && stacks_by_rows.len() > MAX_SECTIONS {
         let mut room = SECTIONS_OF_LONG_REPORT;

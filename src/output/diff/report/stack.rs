@@ -146,6 +146,7 @@ impl ComparedStack {
             stack.details.plan = PlanData::of(reviewed, &stack)?;
         }
 
+        // A stack has one state, and a certain failure matters more than whether it is new or changed.
         if stack.problems.iter().any(|it| it.weight.effect().is_certain_failure()) {
             stack.state = StackState::Fails;
         } else if is_new {
@@ -201,6 +202,7 @@ impl ComparedStack {
         let rejections = problems.iter().filter_map(|it| it.finding.as_ref());
         let mut rejections = rejections.filter(|it| it.is_new() && it.is_rejection());
         // A new file has all its findings as new ones, even if it is only a part of a stack.
+        // So only a file with an edited object gets the note.
         let is_edited = rows.iter().any(|it| it.effect.kind == EffectKind::Changed);
         let notes = rejections.next().filter(|_| is_edited).map(|it| {
             format!(
@@ -322,7 +324,9 @@ impl ComparedStack {
     /// error.
     fn add_notes(&mut self, reviewed: &ReviewedComparison, mask: &Mask, view: View) {
         let diff = reviewed.diff;
-        // Docker does not undo the part of a deploy that it has applied.
+        // Docker does not undo the part of a deploy that it has applied. That is only mentioned if services run, and if
+        // the deploy stops among the services or removes something. A new network alone, before an error at a secret,
+        // gets no note.
         let applied_before_error =
             diff.halt.map(|it| words::changed_before(diff, it)).unwrap_or_default();
         let is_partial = diff.reach(Stage::Services) == Reach::Part

@@ -59,7 +59,9 @@ pub(super) fn text(verdict: &Verdict, counts: &Counts) -> (String, Option<String
     }
 
     let stacks: Vec<_> = counts.stacks.iter().collect();
-    // A row of the kind `Noted` only describes an object, to which the deploy does nothing.
+    // Whether there are effects to count. Those on services and the removal of a stack always count. The rows of other
+    // objects, such as networks, only do if the deploy doesn't fail. A row of the kind `Noted` only describes an
+    // object, to which the deploy does nothing.
     let has_effects = stacks.iter().any(|it| {
         let is_deployed = !matches!(it.state, StackState::Fails | StackState::Refused);
         let has_rows = it.rows.iter().any(|it| it.effect.kind != EffectKind::Noted);
@@ -67,6 +69,7 @@ pub(super) fn text(verdict: &Verdict, counts: &Counts) -> (String, Option<String
             || is_deployed && has_rows
             || it.state == StackState::Gone
     });
+    // Remember where the effects go, to take them out again if the line gets too long.
     let effects_at = parts.len();
     // If there is nothing else to report, this adds "no changes".
     if has_effects || parts.is_empty() && counts.doubts.is_none() {
@@ -142,6 +145,7 @@ fn problem_clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
             counts,
             findings.iter().filter(|it| is_cause(it)).count(),
         ));
+        // That clause covers the causes. Beside a failure, the findings of untouched stacks are not counted.
         findings.retain(|it| !is_cause(it) && it.is_of_change());
     }
 

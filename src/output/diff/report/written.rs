@@ -254,7 +254,8 @@ fn with_variables_restored(text: &str, starred: &str, name: &str, mask: &Mask) -
 
         // Mask a value as that of an environment variable, whose path in a spec has `Env[`.
         let hide = |text: Value, name| mask.value("Env[", name, &text);
-        // The message in `${TOKEN:?set the token}` never becomes the value, unless it contains a `-`.
+        // The text in `${TOKEN:?set the token}` is an error message, and no value. With a `-` it can be one, because
+        // Docker reads `${V:?a-b}` as the variable `V:?a` with the default `b`.
         let is_message = operator.contains('?') && !default.contains('-');
         let default = if is_message {
             mask.prose(default).into()
@@ -271,7 +272,8 @@ fn with_variables_restored(text: &str, starred: &str, name: &str, mask: &Mask) -
         let default_at = at + opening.len();
         shown.iter_mut().skip(at).zip(opening.chars()).for_each(|(old, new)| *old = new);
         for (old, new) in shown.iter_mut().skip(default_at).zip(default.chars().chain(['}'])) {
-            // A default can only gain stars here. What the first masking hid stays hidden.
+            // A default can only gain stars here, so what the first masking hid stays hidden. A message is written over
+            // the stars.
             if is_message || matches!(new, '*' | '}') {
                 *old = new;
             }

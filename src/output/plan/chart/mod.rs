@@ -60,7 +60,11 @@ struct ChartService {
 }
 
 impl UpdateChart {
-    /// Returns `None` if none of the `updates` replaces the tasks of a server.
+    /// Builds the chart of rolling updates: a timeline for each of the first services, and what happens if their new
+    /// version crashes or never becomes healthy.
+    ///
+    /// A service that is meant to exit, such as a migration, is never down and is left out. Returns `None` if no other
+    /// update remains.
     pub(in crate::output) fn new(
         plan: &Plan,
         entrances: &InboundRoutes,

@@ -41,7 +41,8 @@ pub(super) fn write(planned: &SwarmPlan, page: &mut TerminalPage) -> io::Result<
         .map(|it| format!("{}: {}", plan.services[it.service].name, wording::job(it)));
     write_list("Jobs:", jobs, page)?;
 
-    // List the obstacles that an update might run into. Those that block it for certain are reported elsewhere.
+    // List the obstacles that an update might run into. An example is a grace period so long that old and new tasks
+    // overlap. Those that block it for certain are reported elsewhere.
     for update in &plan.updates {
         for (_, risk) in wording::dead_ends(plan, update).into_iter().filter(|(blocks, _)| !blocks)
         {

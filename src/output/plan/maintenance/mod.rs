@@ -223,6 +223,9 @@ fn spread_commands(plan: &Plan, swarm: &SwarmSelection, maintenance: &Maintenanc
 }
 
 /// Returns the text of the headline, such as `some services will be down when you drain w1`.
+///
+/// It has a clause for each kind of impact, with the nodes whose steps have it. `at_once` is the number of a service's
+/// tasks that still run right after the drain. `deploy_fails` says that the plan fails even without maintenance.
 fn summary(swarm: &SwarmSelection, steps: &[ShownMaintenanceStep], deploy_fails: bool) -> String {
     let nodes_where = |is_wanted: fn(&ShownMaintenanceStep) -> bool| -> Vec<&str> {
         steps.iter().filter(|step| is_wanted(step)).map(|step| step.node).collect()
@@ -243,6 +246,7 @@ fn summary(swarm: &SwarmSelection, steps: &[ShownMaintenanceStep], deploy_fails:
         ("some services are waiting for", nodes_where(|step| step.is_awaited)),
         (
             "the swarm will lose its quorum when you reboot",
+            // Rebooting the only node stops the whole swarm anyway, so its quorum is not worth a mention.
             nodes_where(|step| !step.has_quorum && !step.is_only_node),
         ),
     ];

@@ -178,7 +178,8 @@ fn outage(failure: &Failure, hit: &Hit, planned: &SwarmPlan) -> Option<Outage> {
         return None;
     }
 
-    // The simulation ignores a constraint with an unknown value, so it can put a task on a node without its label.
+    // The simulation ignores a constraint with an unknown value, so it can put a task on a node without its label. The
+    // real task cannot be there, so the failure of that node is no outage.
     let moves = failure.moves_of(hit.service);
     if let Some(unknown) = planned.unknown_placement.get(service.name)
         && !moves.iter().any(|it| unknown.may_allow(&plan.cluster.nodes[it.from as usize]))
@@ -187,12 +188,16 @@ fn outage(failure: &Failure, hit: &Hit, planned: &SwarmPlan) -> Option<Outage> {
     }
 
     let has_outcome = |outcome: Outcome| moves.iter().any(|it| it.outcome == outcome);
+    // `after` counts the tasks that run once Swarm has replaced what it can, and `at_once` those right after the
+    // failure. The worst outage that applies wins.
     Some(match hit.after {
         _ if moves.iter().any(wording::starts_with_empty_volume) => Outage::WithoutData,
         _ if wording::loses_data(failure, hit.service) => Outage::WithoutHostPath,
         0 if has_outcome(Outcome::NotRestarted) => Outage::NotRestarted,
         0 => Outage::UntilNodeReturns,
         _ if moves.iter().any(|it| !plan.moved_ports(it).is_empty()) => Outage::PortMoves,
+        // The lost quorum is reported by itself, and a global service is expected to lose its task (`Gone`) with the
+        // node.
         after if after < hit.before && failure.has_quorum && !has_outcome(Outcome::Gone) => {
             Outage::FewerTasks
         }
@@ -209,6 +214,7 @@ fn failure_cell(rows: &[NodeRow], planned: &SwarmPlan) -> TableCell {
         NodeFailure::AlreadyDown => {
             return TableCell::of_problem(StatusSymbol::Risk, "it is down now");
         }
+        // There is no other node to move to, so the details would add nothing.
         _ if planned.plan.cluster.nodes.len() == 1 => return "every service is down".into(),
         NodeFailure::Harmless => return "no outage".into(),
         NodeFailure::NotSimulated => return "not simulated".into(),
@@ -238,6 +244,8 @@ fn failure_cell(rows: &[NodeRow], planned: &SwarmPlan) -> TableCell {
     );
 
     let text = clauses.join("; ");
+    // Mark the cell as a risk if the worst result is a task that starts with an empty volume. Other outages are plain
+    // text.
     if rows[0].worst == NodeFailure::Causes(Outage::WithoutData) {
         TableCell::with_status(&text, StatusSymbol::Risk)
     } else {
@@ -250,6 +258,7 @@ fn clause(outage: Outage, hits: &[&Hit], planned: &SwarmPlan) -> String {
     let names = hits.iter().map(|hit| {
         let service = &planned.plan.services[hit.service];
         let name = planned.name_of(service);
+        // With a constraint such as `node.hostname == ${HOST}`, the simulated node need not be the real one.
         let has_unknown_node = planned.constraints_in_place_of_nodes(service).is_some();
         if has_unknown_node { format!("{name} (if it runs here)") } else { name.to_owned() }
     });

@@ -100,7 +100,9 @@ impl<'a> RowBuilder<'_, 'a> {
             if self.planned.hides_nodes() { self.needs() } else { self.placement() };
         let (mut update, downtime) = self.update();
 
-        // A finding about placement says the same as a problem that the simulation has put into the row.
+        // If the simulation has put a problem into the row, skip the findings that would repeat it: those that stop
+        // something and are about placement or about a service whose tasks the nodes reject, and the one that says that
+        // the service is not running now.
         let has_simulated_problem = nodes.problem().or(update.problem()).is_some();
         let adds_information = |it: &&&ReportedFinding| {
             let is_simulated = (is_of_placement(it) || self.service.is_rejected())
@@ -108,12 +110,14 @@ impl<'a> RowBuilder<'_, 'a> {
                 || it.rule == rules::id::SERVICE_NOT_RUNNING;
             !(has_simulated_problem && is_simulated)
         };
+        // Take the first finding that fails the deploy, or else the first of all.
         if let Some(worst) =
             findings.iter().filter(adds_information).min_by_key(|it| !it.fails_deploy)
         {
             let cause = worst.short_cause();
             let status = if worst.fails_deploy { StatusSymbol::Fails } else { StatusSymbol::Risk };
-            // A forecast such as "no downtime" assumes that the new tasks work.
+            // A forecast such as "no downtime" assumes that the new tasks work, so a finding that stops them replaces
+            // it. Any other finding is added below it, as is one in a cell that already shows a problem.
             update = if worst.stops == FailureScope::Tasks && update.status.is_none() {
                 TableCell::of_problem(status, cause).with_detail(&self.configured().method())
             } else {
@@ -143,6 +147,8 @@ impl<'a> RowBuilder<'_, 'a> {
         let count = format!("{}/{}", wording::running(service), service.wanted());
 
         if self.lacks_label_of_unknown_value() {
+            // No node has the label in a constraint such as `node.labels.tier == ${TIER}`, so the simulated placement
+            // is wrong whatever the value is. A global service then gets no tasks, and any other only pending ones.
             return if service.spec.mode.is_per_node() {
                 ("0/0".into(), TableCell::of_problem(StatusSymbol::Risk, "no node matches"))
             } else {
@@ -172,6 +178,7 @@ impl<'a> RowBuilder<'_, 'a> {
             );
         }
         if self.has_unknown_count() {
+            // A global service has a task on each matching node, and it is not known which nodes match.
             return ("per node".into(), nodes);
         }
         // A rule knows that `node.hostname == ${NODE}` allows one node, where the simulation has used several.
@@ -286,6 +293,7 @@ impl<'a> RowBuilder<'_, 'a> {
         }
 
         let cell = TableCell::from(forecast.summary());
+        // A service that is meant to exit, or that has no tasks, loses no requests and needs no batch size or order.
         if is_one_shot {
             (cell, None)
         } else if self.task_count() == Some(0) {
@@ -349,6 +357,7 @@ impl<'a> RowBuilder<'_, 'a> {
             ));
         }
 
+        // If tasks are missing even without an update, that is the problem to show, and not the stuck update.
         let update = simulated.filter(|it| it.never_ends() && service.missing() == 0)?;
         let result = if planned.hides_nodes() && !service.spec.mode.is_per_node() {
             "needs a spare node"

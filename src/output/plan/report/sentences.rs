@@ -60,6 +60,7 @@ pub(super) fn about_services(planned: &SwarmPlan, services: &ServiceTable) -> Ve
         ));
     }
 
+    // Leave out a service whose row promises no nodes, because its tasks are rejected or it shows constraints instead.
     let varying: Vec<_> = services
         .rows()
         .filter(|it| it.service.varies && !it.service.is_rejected())
@@ -136,6 +137,7 @@ pub(super) fn about_swarm(planned: &SwarmPlan) -> Vec<String> {
 
     sentences.extend(wording::after_deploy(plan));
     sentences.extend(wording::resumed(plan));
+    // This note says that more tasks might restart, which matters little if the plan fails anyway.
     if planned.can_run() {
         sentences.extend(wording::partly_known(plan));
     }

@@ -31,12 +31,15 @@ pub(super) fn result(
     let all_work = all.iter().all(|it| it.status == DeployStatus::Works);
     let has_rejections = swarms.rejections().next().is_some();
     let asks_about_failure = all.iter().any(|it| it.plan.what_if.is_some());
+    // The rejection is the news, so the stacks that work go unmentioned. With `--down` or `--drain`, the user's
+    // question still needs its answer.
     if all_work && has_rejections && !asks_about_failure {
         return None;
     }
 
     let mut result = if all_work && all.len() > 1 {
         SwarmResult {
+            // This branch only has rejections if the user asked about a failure. The swarms are not counted then.
             subject: (!has_rejections).then(|| format_count(all.len(), "swarm")),
             text: success(&all),
         }

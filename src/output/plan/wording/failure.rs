@@ -128,6 +128,10 @@ struct BreachText {
 
 impl BreachText {
     /// Names the setting that is broken, what happens instead, for how long, and in which failure.
+    ///
+    /// A `breach` is a violation of an availability setting: `survive` demands that all tasks recover from a failure,
+    /// and `min-available` that a service keeps `wanted` tasks. `least` is the lowest number that runs, `lasts` is in
+    /// milliseconds, and `failure` is an index into the plan's simulated failures.
     fn of(plan: &Plan, breach: &Breach) -> Self {
         let name = |failure: usize| plan.failures.get(failure).map(|it| lost_short(plan, &it.lost));
         let duration = |lasts: Option<u64>| {

@@ -86,6 +86,10 @@ pub(in crate::output::plan) fn lacks(plan: &Plan, reason: &Reason) -> String {
     joined(reason, &|port| port_users(plan, reason, port))
 }
 
+/// Joins all requirements that a group of nodes doesn't meet into one phrase, which follows their names. The
+/// constraints share its last clause, as in "do not match `a` or `b`".
+///
+/// `users` returns the services that already hold a host port on these nodes.
 fn joined(reason: &Reason, users: &dyn Fn(&HostPort) -> Vec<String>) -> String {
     let is_one = reason.nodes.len() == 1;
     let mut parts: Vec<String> = Vec::new();

@@ -198,6 +198,9 @@ pub(in crate::output::plan) fn unhealthy_result(
 }
 
 /// Says how an update ends if each new task crashes one second after Swarm counts it as running.
+///
+/// The simulation has tried one timing. Where another could end differently (`is_race`), the text gives no number of
+/// surviving tasks. Returns `None` if the crash has no result to report, as when the update is stuck even without it.
 pub(in crate::output::plan) fn crash_result(spec: &ServiceSpec, update: &Update) -> Option<String> {
     let crash = &update.crash;
     let all = update.course.initial_running;
@@ -206,6 +209,7 @@ pub(in crate::output::plan) fn crash_result(spec: &ServiceSpec, update: &Update)
     let is_race =
         spec.mode.is_per_node() || spec.update_config.as_ref().is_none_or(|it| it.delay == 0);
     let old_tasks = match crash.old_running {
+        // No old task is left. Timing cannot change that if one batch has all tasks, or if the update runs to its end.
         0 if !is_race || update.at_once >= all || crash.state == UpdateState::Completed => {
             "and the service will be down".to_owned()
         }

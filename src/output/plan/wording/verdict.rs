@@ -164,7 +164,8 @@ fn headline(planned: &SwarmPlan, causes: &[(Cause, String)]) -> String {
     } else if runs_nowhere
         || (plan.what_if.is_none() && planned.other_findings().into_iter().any(might_stop_tasks))
     {
-        // No task is sure to run, so `what_works` would mislead.
+        // No task runs at all, or a finding says that some might not, so `what_works` would mislead. With `--down` or
+        // `--drain`, it is the answer to that question, and stays despite such a finding.
         text.clone()
     } else {
         format!("{what_works}, but {text}")
@@ -309,6 +310,7 @@ fn clause(planned: &SwarmPlan, cause: Cause, problems: &[Problem]) -> String {
     let has = if problems.len() == 1 { "has" } else { "have" };
 
     match cause {
+        // The nodes are made up, so a lack of room on them says little about the real ones.
         Cause::Pending | Cause::OthersPending if planned.hides_nodes() => {
             format!("your nodes might not be enough for {}", services())
         }

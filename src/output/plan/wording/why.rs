@@ -28,6 +28,8 @@ pub(in crate::output::plan) fn why(plan: &Plan, service: &Service) -> Option<Str
     }
 
     let is_global = service.spec.mode.is_per_node();
+    // All tasks already run and stay where they are, so there is no choice of nodes to explain. The nodes of a global
+    // service still follow from which ones are eligible.
     if why.stays && !is_global {
         return Some("its tasks already run there".to_owned());
     }

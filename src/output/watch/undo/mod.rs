@@ -97,6 +97,7 @@ impl WatchEvidence {
             return None;
         }
 
+        // Resuming the rollback of a one-shot service, such as a migration, would run its old version again.
         if progress.state == State::RollbackPaused && !details.is_one_shot {
             return Some(self.resume_rollback(service, progress, details));
         }
@@ -155,6 +156,8 @@ impl WatchEvidence {
         };
 
         let methods = target.methods(cluster);
+        // `--image` keeps the platform filter of the failed release, which can admit other nodes than the target's did.
+        // Say so, because it is the command that the user would try.
         if methods.is_empty() && target.needs_other_platforms(cluster) {
             reason += ", and setting the image would keep the platform filter of this release";
         }
