@@ -48,7 +48,7 @@ pub(super) fn report(
     }
     let mut entries: Vec<_> = rejections.map(|it| Entry::of_rejection(&it.label)).collect();
 
-    // With `--quiet`, the text report has only what fails.
+    // With `--quiet`, the text report has only the swarms whose plan fails.
     let is_brief = global.quiet && format == PlanFormat::Human;
     let mut plans = Vec::new();
     let mut maintenances = Vec::new();

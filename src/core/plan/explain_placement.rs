@@ -101,7 +101,7 @@ fn exclusions(schedule: &Schedule, scheduled: &Scheduled) -> Why {
             match lack {
                 UnmetNodeRequirement::Ready { .. } | UnmetNodeRequirement::Active { .. } => {}
                 UnmetNodeRequirement::Constraint { text } => {
-                    *constraints.entry(text.clone()).or_default() += count
+                    *constraints.entry(text.clone()).or_default() += count;
                 }
                 other => count_lack(&mut why.lacks, other, count),
             }

@@ -81,7 +81,7 @@ impl RolloutRun<'_> {
                 match surplus.iter().position(|&it| !self.is_dirty(it, version)) {
                     Some(kept) => _ = surplus.remove(kept),
                     None => {
-                        _ = self.state.create(service, SlotOrNode::Node(node), TaskState::Running)
+                        _ = self.state.create(service, SlotOrNode::Node(node), TaskState::Running);
                     }
                 }
             }

@@ -502,7 +502,7 @@ impl<'a> ServiceView<'a> {
             return State::Restarting;
         }
 
-        // A new or scaled service only gains tasks. A job starts a new run instead of a rolling update.
+        // A new or scaled-up service only gains tasks. A job starts a new run instead of a rolling update.
         let replaces = is_updating || !self.old.is_empty() || self.stopping().next().is_some();
         if !replaces || self.service.is_job() { State::Starting } else { State::Updating }
     }

@@ -143,7 +143,7 @@ impl CommitVerdict {
 
     /// Whether the commit itself breaks its deploy. With `--fail-on`, a row also gets `✗` for a deploy that succeeds.
     fn fails_deploy(&self) -> bool {
-        self.status == Some(DeployStatus::Fails) && !self.own_failures.is_empty()
+        self.status.is_some_and(|it| it == DeployStatus::Fails) && !self.own_failures.is_empty()
     }
 
     fn short_hash(&self) -> &str {
@@ -225,8 +225,9 @@ impl LastCommits {
         // The newest commit comes first, and `max_by_key` takes the last maximum, so reverse to prefer the newest.
         let worst = compared.iter().rev().max_by_key(|it| it.status)?;
         let failed = compared.iter().filter(|it| it.fails_deploy()).count();
-        let is_marked = |status| matches!(status, Some(DeployStatus::Fails | DeployStatus::Risk));
-        let risky = compared.iter().filter(|it| is_marked(it.status)).count() - failed;
+        let statuses = compared.iter().filter_map(|it| it.status);
+        let marked = statuses.filter(|it| *it == DeployStatus::Fails || *it == DeployStatus::Risk);
+        let risky = marked.count() - failed;
 
         let are_all_compared = compared.len() == self.commits.len();
         let deploys = match (compared.len(), are_all_compared) {

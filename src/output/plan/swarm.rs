@@ -147,7 +147,8 @@ impl<'a> SwarmPlan<'a> {
         service: &Service,
     ) -> Option<&'a ServiceUnknowns> {
         let unknown = self.unknown_placement.get(service.name)?;
-        let is_excluded = |node: u32| !unknown.may_allow(&self.plan.cluster.nodes[node as usize]);
+        let is_excluded =
+            |node: u32| !unknown.may_allow(&self.plan.cluster.nodes[node as usize].labels);
         (unknown.names_one_node() || wording::nodes_of(service).any(is_excluded)).then_some(unknown)
     }
 

@@ -160,19 +160,22 @@ fn trouble_of_new_tasks(change: &Change, context: &RuleContext) -> Option<Troubl
         });
     }
 
+    let undone_by_hand = |message| {
+        let help = format!("deploy a fix, or the version that is running now\n{IF_FIXED}");
+        Some(Trouble { message, help, is_retried: false })
+    };
     let message = match change.retry()? {
         RetryKind::RolledBack => format!("this version of {name} was rolled back before"),
-        kind @ (RetryKind::RolledBackByHand | RetryKind::ReplacedByHand) => {
-            let fate = if kind == RetryKind::RolledBackByHand {
-                "was rolled back before, with `docker service rollback`"
-            } else {
-                "was replaced by hand, and returns under a new tag"
-            };
-            return Some(Trouble {
-                message: format!("this version of {name} {fate}"),
-                help: format!("deploy a fix, or the version that is running now\n{IF_FIXED}"),
-                is_retried: false,
-            });
+        RetryKind::RolledBackByHand => {
+            let message = format!(
+                "this version of {name} was rolled back before, with `docker service rollback`"
+            );
+            return undone_by_hand(message);
+        }
+        RetryKind::ReplacedByHand => {
+            let message =
+                format!("this version of {name} was replaced by hand, and returns under a new tag");
+            return undone_by_hand(message);
         }
         _ => format!("this version of {name} has failed before"),
     };

@@ -12,11 +12,11 @@ mod withdraw;
 pub(crate) use pattern::{fill, is_within, may_equal};
 pub use withdraw::withdraw;
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde_json::Value;
 
-use crate::cluster::Node;
 use crate::stack::placeholder::Placeholders;
 use crate::swarm::spec::{PortConfig, ServiceSpec};
 
@@ -98,11 +98,12 @@ impl ServiceUnknowns {
         self.required_keys().any(|it| it.contains(".labels."))
     }
 
-    /// Whether some values let a node meet these constraints. With `node.labels.tier == ${TIER}`, it needs that label.
+    /// Whether some values let a node with these labels meet the constraints. For `node.labels.tier == ${TIER}`, it needs
+    /// the label `tier`.
     #[doc(hidden)]
-    pub fn may_allow(&self, node: &Node) -> bool {
+    pub fn may_allow(&self, node_labels: &BTreeMap<String, String>) -> bool {
         let mut labels = self.required_keys().filter_map(|it| it.strip_prefix("node.labels."));
-        labels.all(|label| self.names.occur_in(label) || node.labels.contains_key(label))
+        labels.all(|label| self.names.occur_in(label) || node_labels.contains_key(label))
     }
 
     fn required_keys(&self) -> impl Iterator<Item = &str> {

@@ -290,7 +290,7 @@ impl RowBuilder<'_> {
             {
                 row.affected = self.affected_by(change, image);
             }
-            // Give the number of tasks and the duration on request, or if the update takes surprisingly long.
+            // Give the number of tasks and the duration on request, in HTML, or if the update takes surprisingly long.
             let is_slow = || self.reviewed.forecast(change).is_some_and(|it| it.is_slow());
             if change.outcome == Outcome::Restart && (self.options.shows_pace() || is_slow()) {
                 row.notes.push(self.reviewed.pace(change));

@@ -182,7 +182,7 @@ fn outage(failure: &Failure, hit: &Hit, planned: &SwarmPlan) -> Option<Outage> {
     // real task cannot be there, so the failure of that node is no outage.
     let moves = failure.moves_of(hit.service);
     if let Some(unknown) = planned.unknown_placement.get(service.name)
-        && !moves.iter().any(|it| unknown.may_allow(&plan.cluster.nodes[it.from as usize]))
+        && !moves.iter().any(|it| unknown.may_allow(&plan.cluster.nodes[it.from as usize].labels))
     {
         return None;
     }

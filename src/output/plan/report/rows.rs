@@ -204,7 +204,7 @@ impl<'a> RowBuilder<'_, 'a> {
     fn lacks_label_of_unknown_value(&self) -> bool {
         let Self { planned, service, .. } = *self;
         let allows_no_node = |unknown: &ServiceUnknowns| {
-            !planned.plan.cluster.nodes.iter().any(|node| unknown.may_allow(node))
+            !planned.plan.cluster.nodes.iter().any(|node| unknown.may_allow(&node.labels))
         };
         !planned.hides_nodes()
             && service.wanted() > 0

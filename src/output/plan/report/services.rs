@@ -12,7 +12,7 @@ use crate::output::plan::{SwarmPlan, wording};
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::{ColumnTable, TableCell};
 
-/// With more services than this in several stacks, a stack without a finding shrinks to one row.
+/// With more services than this in several stacks, a stack without problems shrinks to one row.
 const MANY_SERVICES: usize = 40;
 
 /// With more plain restarts than this, a sentence below the table gives their order.
