@@ -32,7 +32,7 @@ impl InputError {
                 );
             }
             Self::Decode { path, .. } => {
-                log::debug!("{consequence}: {} is not text", path_for_display(path))
+                log::debug!("{consequence}: {} is not text", path_for_display(path));
             }
             Self::Invalid { input, .. } => log::debug!("{consequence}: invalid input ({input})"),
             Self::Git(_) => log::debug!("{consequence}: Git cannot read a revision"),

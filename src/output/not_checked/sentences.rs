@@ -101,7 +101,7 @@ pub(in crate::output) fn offline_limits(
                 with_options.push((format!("the {}", topic.subject(1)), "--env-file"));
             }
             GapKind::Variables => {
-                with_options.push((format_count(topic.len(), "variable"), "--env-file"))
+                with_options.push((format_count(topic.len(), "variable"), "--env-file"));
             }
             _ => without_options.push(topic.with_explanation()),
         }

@@ -67,7 +67,7 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                     "put the key in quotes",
                 )
                 .fix(Patch::safe(in_quotes(span, context), "put the key in quotes"))
-            })
+            });
         }
         StackProblemDetails::NotFinite { .. } => reporter.emit(
             &table::NON_FINITE_NUMBER,
@@ -80,7 +80,7 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                     format!("a stack file must be a mapping with `services`, not {what}"),
                     "start the file with `services:`",
                 )
-            })
+            });
         }
 
         StackProblemDetails::UnsupportedVersion { found: version } => {
@@ -140,7 +140,7 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                     format!("Docker cannot use {} as the value of this key", types::named(what)),
                     "put the value in quotes, or write an integer",
                 )
-            })
+            });
         }
 
         StackProblemDetails::EnvFileMissing { path, reason, is_ignored } => {
@@ -173,7 +173,7 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                 let help = "add `source` with a path on the node";
                 let is_missing = !keys::has_misspelled_source(span, context);
                 is_missing.then(|| words("a mount of type `bind` needs a `source`", help))
-            })
+            });
         }
         StackProblemDetails::MountMismatch { reason } => {
             reporter.emit_with(&table::MOUNT_OPTION_MISMATCH, |context| {
@@ -234,7 +234,7 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
         }
 
         StackProblemDetails::Refused { reason, other } => {
-            manager::word(reporter, reason, other.as_ref())
+            manager::word(reporter, reason, other.as_ref());
         }
         StackProblemDetails::ExternalMissing { name, scope: Some(scope), .. } => {
             reporter.emit_with(&table::EXTERNAL_NETWORK_SCOPE, |context| {
@@ -250,7 +250,7 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                     format!("{} is not a valid stack name", backticked(name)),
                     "choose another name with `-s NAME`; use letters, digits, `-` and `_`",
                 )
-            })
+            });
         }
 
         // `healthcheck-misread` reports the first. Docker accepts the others, at most with a warning.

@@ -97,10 +97,10 @@ fn joined(reason: &Reason, users: &dyn Fn(&HostPort) -> Vec<String>) -> String {
     for lack in reason.refusals.iter().flat_map(|it| &it.lacks) {
         match lack {
             UnmetNodeRequirement::Constraint { text } => {
-                constraints.push(format!("`{}`", with_spaces(text)))
+                constraints.push(format!("`{}`", with_spaces(text)));
             }
             UnmetNodeRequirement::HostPort(port) => {
-                parts.push(describe_requirement(lack, is_one, &users(port)))
+                parts.push(describe_requirement(lack, is_one, &users(port)));
             }
             other => parts.push(describe_requirement(other, is_one, &[])),
         }

@@ -52,7 +52,7 @@ fn deployments_with_lines(
     found
 }
 
-/// Records the stacks that a configuration of the GitOps tool doco-cd, such as `.doco-cd.yml`, deploys.
+/// Records the stacks that a configuration of the tool doco-cd, such as `.doco-cd.yml`, deploys.
 fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
     let found = deployments_with_lines(world, &script.text, &facts.budget);
 

@@ -24,7 +24,7 @@ fn stacks(root: &Node) -> impl Iterator<Item = &Entry> {
     entries.filter(|it| it.node.get("repo").is_some() && it.node.get("compose_file").is_some())
 }
 
-/// Records a deploy for each stack in the configuration of the GitOps tool swarm-cd, such as `stacks.yaml`.
+/// Records a deploy for each stack in the configuration of the tool swarm-cd, such as `stacks.yaml`.
 ///
 /// If an entry has a `values_file`, its `compose_file` is a Go template. That is rendered here only to see whether it
 /// can be checked.
