@@ -209,8 +209,9 @@ pub(crate) fn decide(
 ) -> (JudgedFinding, FindingVisibility) {
     let mut usual_level = rule.map_or(stated.severity, |it| it.severity);
     let impact = rule.unwrap_or(&Rule::DEFAULT).impact;
-    // `stops` is what fails if the finding holds: the deploy, the tasks or nothing. Assumptions are not applied yet, so
-    // a level below the rule's can only mean a milder case, which stops nothing.
+    // `stops` is what fails if the finding holds: the deploy, the tasks or nothing. The rule can state it for the
+    // finding. Otherwise, it follows from the rule's impact, unless the rule has lowered this finding below its usual
+    // level. That marks a milder case, which stops nothing.
     let usual_stops =
         if stated.severity < usual_level { FailureScope::Nothing } else { impact.stops() };
     let stops = stated.stated_stops.unwrap_or(usual_stops);
@@ -224,9 +225,10 @@ pub(crate) fn decide(
             finding.assumptions.push(assumption);
             continue;
         };
-        // The Git hook can't know whether the commit that it compares with is what runs, so it only warns. Record
-        // whether `diff` would report an error. The usual level drops too, so that a team that knows what runs can
-        // configure an error again.
+        // The Git hook adds `BaseRuns`, because it can't know whether the commit that it compares with is deployed.
+        // That caps an error at a warning. `is_error_in_diff` records that `diff` would report an error, so that the
+        // hook can say that CI will fail. The usual level is capped too, so that a team that knows what runs can raise
+        // it to an error in its settings.
         if assumption == Assumption::BaseRuns {
             finding.is_error_in_diff = finding.severity == Severity::Error
                 && configured_level(usual_level, Severity::Error) == Some(Severity::Error);
@@ -235,7 +237,8 @@ pub(crate) fn decide(
         assumption.apply(limit, &mut finding);
     }
 
-    // Such a finding has its full level only in the change that adds it.
+    // Some findings are only info in a stack that already has them, but have their full level in the change that adds
+    // them. Whether this one is new is decided later, so keep both levels.
     if finding.is_mild_unless_added {
         finding.level_if_added = configured_level(usual_level, finding.severity);
         finding.at_most(Severity::Info);
@@ -246,6 +249,7 @@ pub(crate) fn decide(
     match configured_level(usual_level, finding.severity) {
         Some(level) if !is_hidden => {
             finding.severity = level;
+            // The flag describes a warning that `diff` would raise to an error, so drop it at any other level.
             finding.is_error_in_diff &= level == Severity::Warning;
             (finding, FindingVisibility::Shown)
         }

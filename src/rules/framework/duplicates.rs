@@ -37,7 +37,8 @@ pub(crate) struct InFile {
 pub(crate) fn first_holders<'a>(
     findings: impl Iterator<Item = (usize, &'a CopyKeys, bool)>,
 ) -> Vec<usize> {
-    // The other sides come last, so that they hold a finding only if nothing else does.
+    // The first finding that the loop sees becomes the holder. Those with the flag (`is_other_side`) go last, so that
+    // they hold a finding only if nothing else does. `index` keeps the original position.
     let mut findings: Vec<_> = findings.enumerate().collect();
     findings.sort_by_key(|(_, (_, _, is_other_side))| *is_other_side);
 
@@ -47,7 +48,8 @@ pub(crate) fn first_holders<'a>(
     let mut first_in_file = FxHashMap::with_capacity_and_hasher(holders.len(), FxBuildHasher);
     let mut first_of_conflict = FxHashMap::default();
     for (index, (stack, copies, _)) in findings {
-        // The second equal finding of a stack is a copy of the second in another.
+        // First, look for a copy from the same file. A stack can have several findings with the same `in_file` key, so
+        // they are numbered: the second of one stack is a copy of the second of another.
         let occurrence: &mut usize =
             occurrences_in_stack.entry((stack, &copies.in_file)).or_default();
         *occurrence += 1;
@@ -57,7 +59,7 @@ pub(crate) fn first_holders<'a>(
             continue;
         }
 
-        // A finding holds itself, unless another stack has already reported its conflict.
+        // Otherwise, the finding holds itself, unless another stack has already reported the same conflict.
         holders[index] = index;
         if let Some(conflict) = &copies.conflict {
             let (reporting_stack, first) =

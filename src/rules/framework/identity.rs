@@ -56,13 +56,16 @@ pub(crate) struct MarkedText {
 }
 
 impl FindingIdentity {
-    /// Returns the hashes that recognize a finding about `subject` in another version. `marked` is the text at its
-    /// span.
+    /// Returns the hashes that recognize a finding about `subject` in a baseline or in another version, so that it
+    /// doesn't count as new there. `marked` is the text at its span.
     ///
-    /// The `subject` hash includes the service or the stacks, and `content` leaves them out. If `web` is renamed to
-    /// `app`, a finding about one of its mounts therefore keeps its `content`. [`step`] adds a text to a hash.
+    /// The hash `subject` says where the finding is, including the service or the stacks. `content` leaves those out,
+    /// so if `web` is renamed to `app`, a finding about one of its mounts keeps its `content`. `value` tells different
+    /// faults at one key apart, and `privacy` says which hashes must stay out of reports, because they may come from a
+    /// secret. [`step`] adds a text to a hash.
     pub(crate) fn of(subject: &FindingSubject, marked: MarkedText) -> Self {
-        // A name can be a part of a password that Docker takes for a variable.
+        // In the password `pa$word`, Docker takes `word` for a variable. The name in a finding about that variable is
+        // then a piece of a secret, so none of its hashes may be written out.
         let name_privacy =
             if marked.is_secret { IdentityPrivacy::All } else { IdentityPrivacy::None };
         let identity_of_name = |subject, content| Self {
@@ -76,7 +79,8 @@ impl FindingIdentity {
 
         match subject {
             FindingSubject::Key { service, path } => {
-                // The content mixes the path with the text. That of a secret is the same under any key.
+                // `content` combines the path with the marked text. For a secret it omits the path, because a password
+                // is the same leak under any key.
                 let path_in_content = if marked.is_secret { 0 } else { *path };
                 Self {
                     subject: step(*path, service.as_deref().unwrap_or_default()),
@@ -87,7 +91,9 @@ impl FindingIdentity {
                     privacy: marked.privacy,
                 }
             }
+            // A name, such as that of a variable, belongs to no service, so both hashes are the same.
             FindingSubject::Named(name) => identity_of_name(*name, *name),
+            // `claim` is what several stacks compete for, such as a port.
             FindingSubject::Shared { claim, stacks } => {
                 let claim = step(0, claim);
                 identity_of_name(stacks.iter().fold(claim, |hash, it| step(hash, it)), claim)

@@ -95,18 +95,21 @@ impl<'a> SpanPaths<'a> {
         Some(self.part(file, span, None).map_or(0, |it| it.path))
     }
 
-    /// Returns the hash of the path of a span, and what the span marks. Outside the stack files, as in an env file
-    /// or the inventory, the name at the start of the line takes the place of the path.
+    /// Returns the two things from which the identity of a finding at `span` is built: the hash of its path, and the
+    /// hashes of the text that it marks. With a `service`, the path starts at that service, if the span is in it.
     ///
     /// The path is the chain of keys that leads to the span, such as `environment` and `DB_PASSWORD`. Unlike a line
-    /// number, it survives edits elsewhere in the file, so the identity of a finding is built from it.
+    /// number, it survives edits elsewhere in the file. Outside the stack files, as in an env file or the inventory,
+    /// the name at the start of the line takes its place.
     pub(crate) fn locate(&mut self, span: Span, service: Option<&str>) -> (u64, MarkedText) {
         let written = self.texts.at(span).trim_matches(['"', '\'']);
         let file = self.files.iter().find(|it| it.source == span.source);
         let (path, marked) = if let Some(file) = file {
             let part = self.part(file, span, service);
+            // A span that is in no key or value gets the empty path, 0, and no text.
             part.map(|it| (it.path, it.marked(span, &self.texts))).unwrap_or_default()
         } else {
+            // An env file can hold secrets, so `IdentityPrivacy::Value` keeps the hash of the text out of reports.
             let marked = MarkedText {
                 text: step(0, written),
                 privacy: IdentityPrivacy::Value,
@@ -337,11 +340,12 @@ impl Part<'_> {
         }
     }
 
-    /// Returns the part of `node` whose change makes a finding a different one. `marked` is the text at its span.
+    /// Returns the part of `node` whose change makes a finding a different one, which then counts as new. `marked` is
+    /// the text at the finding's span. With `None`, the finding stays the same whatever the value is.
     ///
-    /// For example, mounting `/root` instead of `/etc` is a new problem, so a mount has its source. Tags, amounts
-    /// and whole commands change while their problem stays, so they don't count. With `None`, the path alone
-    /// decides.
+    /// For example, mounting `/root` instead of `/etc` is a new problem, so the result for a mount is its source. Tags,
+    /// amounts and whole commands often change while their problem stays, so they don't count. `node.as_text()` is
+    /// `None` for the long form of a mount or a port.
     fn value<'t>(&self, node: &'t Node, marked: &'t str) -> Option<Cow<'t, str>> {
         let value = match (self.kind, node.as_text()) {
             // `app` in `registry/app:1.2`.
@@ -356,7 +360,8 @@ impl Part<'_> {
             (Kind::Port, None) => return scalar(node.get("published")?),
             (Kind::Constraint, Some(text)) => return Some(text.replace(' ', "").into()),
             (Kind::Command | Kind::Other, Some(whole)) => {
-                // In `MODE=debug`, this is `debug`, unless the finding marks only the name `MODE`.
+                // For other texts, a single word counts, such as `debug` in `MODE=debug`. There is no value if the
+                // finding marks several words, only the name `MODE`, or an amount such as `512M`.
                 let (name, _) = whole.split_once('=').unwrap_or_default();
                 let value = marked.rsplit('=').next()?;
                 let is_word = !value.contains(char::is_whitespace) && value != name;

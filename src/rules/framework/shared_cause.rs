@@ -67,11 +67,13 @@ fn absorb(first: &mut TrackedFinding, others: Vec<TrackedFinding>) {
         if !is_shown && first.related.len() < MAX_LABELS {
             first.related.push(Label::new(other.span, ALSO_HERE));
         }
+        // Record the services besides that of `first`, since the merged finding is about them too.
         let other_service = other.service.clone().filter(|it| first.service.as_ref() != Some(it));
         first.cause.joined_services.extend(other_service.map(|it| (other.span, it)));
         for Note { text, role } in other.notes() {
             if !first.notes.iter().any(|it| it == text) {
-                // Compact reports explain only the first location.
+                // Even compact reports show an essential note. They only explain the first location, so a note about
+                // another one is demoted.
                 let role = if role.is_essential() { NoteRole::Background } else { role };
                 first.add_note(role, text.to_owned());
             }

@@ -78,7 +78,9 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
         context.report(later, message).related(earlier.place.span, "the other pool").help(help);
     }
 
-    // The default pool is so large that a node in it is only a problem in the subnets that Swarm will use.
+    // The default pool, `10.0.0.0/8`, contains the nodes of many private networks, so it gets a narrower check of the
+    // subnets that Swarm will really use. That check needs it to be the only pool, which an empty list means too. Any
+    // other pool is reported if it contains a node at all.
     if pools.iter().all(|it| it.value == DEFAULT_POOL) {
         check_default_pool(deployment, context);
     }
@@ -108,13 +110,14 @@ fn check_default_pool(deployment: &StackOnCluster, context: &mut RuleContext) {
         return;
     }
 
-    // `10.0.0.0/24` is for the ingress network, and the next ones for the networks of the stack.
-    // A network with its own subnet takes none.
+    // Swarm gives `10.0.0.0/24` to the ingress network, and the next subnets to the overlay networks, one each.
+    // `first..=last` are the values of N in `10.0.N.0/24` that it is expected to assign. They start at 1 if the
+    // inventory has the ingress network's subnet, which then needs no guess.
     let ingress = cluster.networks.iter().flatten().find(|it| it.name.value == "ingress");
     let first = usize::from(ingress.is_some_and(|it| it.subnet.is_some()));
     let with_own_subnet =
         deployment.stack.networks.iter().filter(|it| !it.subnets.is_empty()).count();
-    // `first..=last` are the values of N in `10.0.N.0/24` that are expected to be assigned.
+    // A network with a subnet of its own takes none from the pool.
     let last = deployment.all.networks.len().saturating_sub(with_own_subnet);
 
     for index in first..=last.min(255) {

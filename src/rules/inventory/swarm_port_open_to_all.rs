@@ -85,10 +85,11 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     }
 }
 
-/// Reports the `internal_ports`, such as 2377/tcp, that a firewall `rule` of the inventory opens to everyone.
+/// Reports the `internal_ports`, such as 2377/tcp, that a firewall `rule` of the inventory opens to everyone. The
+/// caller passes only rules that let anyone in, which includes those without `from` (`lacks_source`).
 ///
-/// A rule without `from` might be meant for a private network, so its finding is less certain. It is only info, unless
-/// it includes the Docker API.
+/// An explicit `from` makes this an error. A rule without one might be meant for a private network. Its finding is a
+/// warning if it includes the Docker API, and otherwise info.
 fn check_public_rule(rule: &Allow, internal_ports: &[Ports], context: &mut RuleContext) {
     let lacks_source = lacks_source(rule);
     for ports in &rule.ports {
@@ -106,7 +107,8 @@ fn check_public_rule(rule: &Allow, internal_ports: &[Ports], context: &mut RuleC
             format!("{list} {are} open to everyone")
         };
 
-        // The nodes need the other ports among themselves, but no node needs the Docker API of another.
+        // `doubt` only applies to a rule without `from`. The nodes need Swarm's ports among themselves, so such a rule
+        // may well be private (`Possible`, info). No node needs the Docker API of another (`Likely`, a warning).
         let docker_api = Ports::Of(Transport::Tcp, 2375..=2375);
         let doubt =
             if ports.value.covers(&docker_api) { Assumption::Likely } else { Assumption::Possible };

@@ -59,19 +59,25 @@ pub(crate) const RULE: Rule = Rule {
 /// Directories with the logs of a node.
 const LOGS: &[&str] = &["/var/lib/docker", "/var/log", "/run/log/journal"];
 
-/// Reports an agent that only observes its own node, such as an exporter of node metrics, but is not global.
+/// Reports an agent that only observes its own node, but is not global, so that the other nodes go unobserved.
+///
+/// Some images, such as node-exporter, are always such agents. A general collector of logs or metrics is one only if it
+/// mounts files of its node (`reads_node`).
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(image) = resolved_image_text(service) else { return };
     let mut sources = service.volumes.iter().filter_map(bind_source);
-    // A collector also uses the socket to find services.
+    // Mounts of the node's state or logs count. The Docker socket doesn't, because a central collector mounts it too,
+    // to discover services.
     let reads_node = node_mounts(service).any(|it| !it.ends_with("/docker.sock"))
         || sources.any(|source| LOGS.iter().any(|it| path_contains(it, source)));
     if may_be_global(service) || !is_node_agent(&image.value, reads_node) {
         return;
     }
 
+    // If only one node can run the service, making it global would add no task.
     let can_move = stack.context.nodes.has_several_nodes_for(service);
-    // Next to a global agent, a single one with a config of its own has another job.
+    // If a global service has the same image but another config, that one covers the nodes, and this one probably has a
+    // different job.
     let first_config = |it: &Service| Some(it.configs.first()?.source.as_ref()?.value.clone());
     let is_global_twin = |other: &Named<Service>| {
         may_be_global(other)

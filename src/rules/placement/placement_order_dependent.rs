@@ -86,19 +86,22 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// Reports a service whose tasks fit in some of the simulated deploys, but stay pending in another.
+/// Reports a service whose tasks fit in some of the simulated deploys, but stay pending in another. Docker creates
+/// services in random order, so `simulation.search()` has tried several orders, and several choices among equal nodes.
 ///
-/// For example, small tasks that are placed first can spread over all nodes, and leave none with room for a large
-/// one.
+/// For example, small tasks that are placed first can spread over all nodes, and leave none with room for a large one.
+/// A stack gets one finding, which describes one such `unlucky` deploy.
 fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     let Some(simulation) = context.simulation else { return };
-    // The indexes of the search refer to this schedule.
+    // The search identifies services by their index in a schedule. That is `certain_schedule`, which omits the services
+    // of unknown size, or the deployment's own if there are none.
     let Some(schedule) = simulation.certain_schedule().or(deployment.schedule) else { return };
     if simulation.search().services_at_risk().is_empty() {
         return;
     }
 
-    // The search covers the whole swarm, so only some of its services have a key in this stack.
+    // The search covers the whole swarm. `keys` maps the full names of this stack's services, such as `shop_web`, to
+    // their keys in the file, such as `web`. Services of other stacks have no key.
     let specs = deployment.specs.services.iter();
     let keys: BTreeMap<&str, &str> =
         specs.map(|(key, it)| (it.name.as_str(), key.as_str())).collect();

@@ -48,11 +48,13 @@ pub(super) enum Obstacle {
     ReplicaLimit,
 }
 
-/// Returns the first obstacle for a service, or `None` if there is none.
+/// Returns the first reason why tasks of a service can't be placed even on empty nodes, or why that can't be checked.
+/// One mistake often fails several of these tests, so the placement rules use the first to decide which of them reports
+/// it. The tests narrow the nodes down: by readiness, constraints, platform, and then capacity.
 ///
-/// Other tasks are ignored. They can only take capacity away, so an obstacle holds in any order of
-/// scheduling. Unknown constraints are ignored too, because they can only take nodes away.
-/// `None` does not mean that the tasks fit: `unplaceable-task` checks that.
+/// Other tasks are ignored. They can only take capacity away, so an obstacle holds in any order of scheduling.
+/// Constraints with an unknown variable are ignored too, because they can only take nodes away. `None` does not mean
+/// that the tasks fit: `unplaceable-task` checks that.
 pub(super) fn first_obstacle(
     service: &Named<Service>,
     deployment: &StackOnCluster,
@@ -63,11 +65,13 @@ pub(super) fn first_obstacle(
     }
 
     let constraints = parsed_constraints(service);
-    // Unlike an unknown constraint, one whose variable is certain to be unset stays in the spec.
+    // The spec omits a constraint with an unknown variable, for which `known_start` is `Some`. It keeps the others,
+    // including one whose variable is certain to be unset. If one of those wasn't parsed, the nodes are unknown.
     let in_spec = service.constraints().iter().filter(|it| known_start(it).is_none());
     if constraints.len() < in_spec.count() {
         return Some(Obstacle::UnparsedConstraint);
     }
+    // A constraint on a node's ID or address can't be tested if the inventory doesn't record that.
     if constraints.iter().any(|it| is_missing_from_inventory(&it.constraint.key, cluster)) {
         return Some(Obstacle::IncompleteInventory);
     }

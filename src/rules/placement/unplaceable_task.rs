@@ -109,7 +109,8 @@ fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut Ru
         return report(service, schedule, scheduled, deployment, context);
     }
 
-    // Some services have an unknown size or place. Report only what stays pending without them.
+    // Another service takes an unknown amount of room, as with `replicas: ${COUNT}` and a reservation, so `schedule`
+    // rests on a guess. `certain_schedule` leaves such services out. A task that is pending even there is reported.
     let Some(schedule) = context.simulation.and_then(SimulationView::certain_schedule) else {
         return;
     };
@@ -145,15 +146,19 @@ fn report(
     let only_waits = scheduled.spec.mode.is_job() && has_placed_task;
     // Docker deploys services in a random order, so a note says whether the simulation has tried all orders.
     let coverage = context.simulation.and_then(|it| it.search().coverage());
-    // Without a running swarm (`is_whole`), the old side is a simulation of the earlier files. If those did not fit
-    // either, it is unknown which of their services was left waiting. The shortage is not new then, even if that
-    // simulation has blamed another service. `of_every_restart_if` keeps the change from being blamed for it.
+    // A change is not blamed for a shortage that the stack already had. `running` is the old side of the comparison: a
+    // real swarm if it `is_whole`, and otherwise a simulation of the earlier stack files.
+    //
+    // Suppose that only one of `web` and `api` fits, both before and after the change. The two simulations may leave
+    // different services pending, which would look like a new problem. So with earlier files, the stack's total
+    // decides: the shortage is old if it had pending tasks, and their number doesn't grow (`keeps_pending_count`).
     let is_compared_with_files = deployment.cluster.running.as_ref().is_some_and(|it| !it.is_whole);
     let is_old_shortage = is_compared_with_files
         && context.simulation.is_some_and(SimulationView::keeps_pending_count);
     let help = tried_help(Shortage::Now, service, deployment, context);
     let finding = context
         .draft()
+        // This marks the finding as one that any deploy would have, so that it doesn't count as new.
         .of_every_restart_if(is_old_shortage)
         .downgrade_if(only_waits, Severity::Info)
         .with_caveat(coverage.filter(|_| !only_waits).map(tried_orders))

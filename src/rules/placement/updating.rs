@@ -24,8 +24,9 @@ use crate::rules::placement::unknown::{disturbs_others, has_unknown_placement};
 /// The maximum total number of tasks for which updates are simulated, to bound the running time.
 const MOST_TASKS: usize = 20_000;
 
-/// Reports each `start-first` update that waits forever for one of `causes`. Only the services that
-/// `should_check` selects are checked.
+/// Reports each `start-first` update that waits forever for one of `causes`, such as a lack of memory for its
+/// additional task. Several rules share this, and each passes the services that it checks (`should_check`) and its own
+/// causes.
 ///
 /// Each cause comes with the words for the message. `help` is used if the simulation finds no remedy.
 pub(super) fn report_blocked(
@@ -42,14 +43,15 @@ pub(super) fn report_blocked(
             continue;
         }
 
-        // Try a future update of the deployed service first, and then the update that this deploy starts.
+        // Either of two updates can get stuck. The first is any future one, with the spec that is being deployed. The
+        // second is the one that this deploy starts, whose old tasks may reserve more than the new ones.
         let dead_end = find_dead_end(service, deployment, &settled)
             .or_else(|| dead_end_of_deploy(service, deployment, context));
         if let Some(end) = dead_end
             && let Some((_, why)) = causes.iter().find(|(kind, _)| *kind == end.kind)
         {
             let tried = tried_help(Shortage::InUpdate, service, deployment, context);
-            // Free resources do not free a port.
+            // If the old task holds a host port, the caller's advice about resources would not help.
             let fallback_help = if end.kind == DeadEndKind::StartFirstHostPort {
                 "use `order: stop-first`"
             } else {
@@ -80,7 +82,10 @@ fn dead_end_of_deploy(
 }
 
 /// Simulates a later update of a `start-first` service, and returns the *dead end* at which it waits forever for room
-/// for its additional task. Returns `None` if it finishes, or if the result would be uncertain.
+/// for its additional task. For example, its one replica reserves 3 GiB of a node with 4 GiB.
+///
+/// This is for a service that fits until it is updated. Returns `None` if the update finishes, if the service doesn't
+/// fit in the first place, or if the result would be uncertain.
 ///
 /// `settled` caches the state of the swarm after the deploy, and holds `None` if the swarm is too large to simulate.
 fn find_dead_end<'a>(
@@ -90,11 +95,14 @@ fn find_dead_end<'a>(
 ) -> Option<DeadEnd> {
     let schedule = deployment.schedule?;
     let scheduled = deployment.scheduled(service)?;
-    // A service that doesn't fit even without an update is left to the rules about placement.
+    // Tasks that are pending without any update are left to the other rules about placement. A job has no rolling
+    // update.
     if scheduled.pending() > 0 || scheduled.spec.mode.is_job() {
         return None;
     }
-    // The simulation is only needed if no node has room for one more task.
+    // There is nothing to simulate if the additional task has room (`!is_blocked`). Nor is there if the service has an
+    // obstacle, which has nothing to do with updates. Either another rule reports it, as for a constraint that no node
+    // meets, or the service's nodes are unknown, as for a constraint that can't be parsed.
     if !is_blocked(schedule, scheduled) || first_obstacle(service, deployment).is_some() {
         return None;
     }

@@ -310,8 +310,9 @@ fn missing_external(reporter: &mut ProblemReporter, object: Object, name: &str, 
 /// The fix removes the second entry only if it is identical to the first. Only the user can choose between different
 /// values.
 fn duplicate_key(key: &str, first: Span, again: Span, context: &RuleContext) -> FindingWording {
-    // Duplicates leave the rest of the tree intact, but a syntax error does not. With `a: 1`, `a: 2` and `a: 1`,
-    // removing the last would change which value comes last, so a repeat in between prevents the fix too.
+    // `original` is the first entry, which the fix compares the second with. There is no fix in two cases. After a
+    // syntax error, the parsed tree can't be trusted. And with a third copy in between, as in `a: 1`, `a: 2` and
+    // `a: 1`, removing the last would change which value comes last.
     let is_parsed = context.stack().is_some_and(|stack| !stack.is_broken());
     let original = if is_parsed && !has_repeat_between(first, again, context) {
         context.readonly_entry_at(first)
@@ -320,7 +321,8 @@ fn duplicate_key(key: &str, first: Span, again: Span, context: &RuleContext) -> 
     };
     let patch = original.and_then(|it| it.remove_identical_repeat(again));
 
-    // A section that is indented too far repeats a key of the last service.
+    // A top-level section such as `volumes:` that is indented too far looks like a second `volumes` of the last
+    // service. That is plausible if the key is valid at the top level, and no file has it there.
     let lacks_section =
         |stack: &Stack| stack.files.iter().all(|it| it.document.root.get(key).is_none());
     let may_be_section = ROOT.key(key).is_some() && context.stack().is_some_and(lacks_section);

@@ -88,8 +88,12 @@ fn only_lacks_file(definition: &Node) -> bool {
     })
 }
 
-/// Describes a secret or config whose file cannot be read. Returns `None` if that follows from another
-/// mistake in its definition.
+/// Describes a secret or config whose file cannot be read. Returns `None` if that follows from another mistake in its
+/// definition.
+///
+/// `span` is the value of `file`, or the object's name if it has no such key. `path` is the path that the loader has
+/// tried to read, and `reason` says why that failed. `is_ignored` says that Git ignores the file. It may then exist on
+/// the machine that deploys, so the finding is only a warning.
 pub(super) fn content(
     span: Span,
     object: Object,
@@ -100,14 +104,18 @@ pub(super) fn content(
 ) -> Option<FindingWording> {
     let object = object.word();
 
-    // Without a path, the finding points at the name of the object, and Docker reads the working directory.
+    // `definition` is `Some` if `span` is a key, that is, for an object without `file`, such as `token: {}`.
     let site = context.readonly_entry_at(span);
     let definition = site.as_ref().filter(|site| site.key().is_some_and(|key| key.span == span));
-    // Another mistake, such as the key `content`, explains the missing `file`, and has its own finding.
+    // If the object has a mistake that explains the missing `file`, such as Compose's key `content`, that has its own
+    // finding.
     if definition.is_some_and(|it| !only_lacks_file(it.node())) {
         return None;
     }
 
+    // There is no path to report if the loader got none, if the key is missing (`definition`), or for `file: ""`
+    // (`is_empty`). Testing `path` isn't enough: the loader makes even an empty path absolute, as Docker does, which
+    // gives the stack's directory.
     let is_empty = site.as_ref().is_some_and(|it| it.node().as_text() == Some(""));
     let lacks_file = path.is_empty() || definition.is_some() || is_empty;
     if lacks_file {
@@ -117,17 +125,19 @@ pub(super) fn content(
         ));
     }
 
-    // Docker makes the path absolute, but only for the machine that runs this check.
+    // Show the path as it is written, since the absolute one is only valid on the machine that runs this check. If it
+    // has a variable, the resolved path says more.
     let written = site.as_ref().and_then(|it| it.node().as_text());
     let path = written.filter(|it| !it.contains('$')).unwrap_or(path);
     let message = format!("{object} file {} {}", word::backticked_path(path), unreadable(reason));
     let help = help_for_missing_file(span, reason, is_ignored, context);
+    // Whoever creates a secret's file might commit it. That needs no warning if Git ignores the file, or if git-crypt
+    // encrypts it (`is_locked`).
     let caution = if object == Object::Secret.word() && !is_ignored && !reason.is_locked() {
         "\nkeep the file out of Git, unless it is encrypted"
     } else {
         ""
     };
-    // A file that Git ignores may exist on the machine that deploys, so that is only a warning.
     Some(words(message, format!("{help}{caution}")).mild(is_ignored))
 }
 

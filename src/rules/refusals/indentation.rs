@@ -114,10 +114,12 @@ impl<'a> OverindentedEntries<'a> {
         context.text(first.span).contains(&first.text).then_some(cause)
     }
 
-    /// Returns the entry at `site` with those around it that have the same mistake, if it is indented too far.
+    /// Returns the entry at `site` with those around it that have the same mistake, if it is indented too far. That
+    /// means that it is out of place in its own mapping (`is_foreign`), but fits in one of the next `MOST_LEVELS`
+    /// further out.
     ///
-    /// For example, if `ports` and `volumes` have slipped under `deploy`, both are returned, with `deploy` as the
-    /// neighbor.
+    /// For example, if `ports` and `volumes` have slipped under `deploy`, both are returned. `deploy` is then the
+    /// `neighbor`, the key that they belong next to.
     fn including(site: &YamlCursor<'a>) -> Option<Self> {
         let key = site.key()?.span;
         let container = site.up()?;
@@ -137,10 +139,13 @@ impl<'a> OverindentedEntries<'a> {
             .take_while(|it| it.key().is_some())
             .find(|it| belongs_next_to(it, &siblings[index]))?;
 
-        // A key that is valid in both places, such as `labels`, moves only if it is between two others that do.
+        // Extend the run of entries in both directions, as long as they would fit next to `neighbor` (`could_move`).
+        // Then trim it, so that it starts and ends with an entry that is out of place here (`must_move`). A key that is
+        // valid in both places, such as `labels`, thus moves only if it is between two that must.
         let could_move = |at: &usize| belongs_next_to(&neighbor, &siblings[*at]);
         let must_move = |at: &usize| is_foreign(&siblings[*at]);
-        // Where any key is valid, as in `environment`, the following keys move too if they fit further out.
+        // Where any key is valid, as in `environment`, a slipped key can pass for a variable. The end of the run isn't
+        // trimmed there.
         let has_free_keys = Keys::at(&path).is_none();
         let before = (0..=index).rev().take(MOST_KEYS).take_while(could_move);
         let after = (index..siblings.len()).take(MOST_KEYS).take_while(could_move);

@@ -40,10 +40,11 @@ pub(super) fn expression(span: Span, expression: &str, context: &RuleContext) ->
         .fix(Patch::risky(patch, "write `$$`"))
 }
 
-/// Describes an expression that Compose reads, or a default that lacks its dash. `$$` would turn both into text.
+/// Describes an invalid expression that was probably meant as a variable of the stack file. The usual advice to write
+/// `$$` would turn it into plain text. `dollar` starts at its `$`.
 ///
-/// Examples are `${DEBUG:+-v}` and `${PORT:8080}`. Returns `None` for other expressions, which may be meant for a
-/// shell in the container.
+/// There are two such cases: Compose's `${DEBUG:+-v}`, which `docker stack deploy` lacks, and a default without its
+/// dash, as in `${PORT:8080}`. Returns `None` for other expressions, which may be meant for a shell in the container.
 fn meant_as_variable(
     dollar: Span,
     expression: &str,
@@ -63,7 +64,8 @@ fn meant_as_variable(
     }
 
     let (argument, _) = rest.strip_prefix(':')?.split_once('}')?;
-    // A shell has `${NAME:=value}`, and substrings such as `${NAME:0:8}` and `${NAME: -2}`.
+    // Leave out the forms that a shell has: `${NAME:=value}`, and substrings such as `${NAME: -2}`, `${NAME:(-2)}`,
+    // `${NAME:$START}`, `${NAME::8}` and `${NAME:0:8}`.
     let is_offset = argument.chars().all(|c| c.is_ascii_digit() || ":-".contains(c));
     let has_offset_and_length = is_offset && argument.contains(':');
     if argument.starts_with(['=', ' ', '(', '$', ':']) || has_offset_and_length {
@@ -72,7 +74,8 @@ fn meant_as_variable(
 
     let colon = dollar.start() + "${".len() + name.len();
     let after = Span::new(dollar.source, colon + 1, colon + 1);
-    // A short number can be a default or an offset.
+    // The fix inserts the dash. A number of up to 2 characters, as in `${NAME:8}`, gets no fix, because it can just as
+    // well be a shell's offset. A longer one, such as `8080`, is taken for a default.
     let patch = (!is_offset || argument.len() > 2).then(|| Patch::raw(after, "-"));
     let help = "write `:-` before a default, or `$$` if the expression is for a shell";
     Some(words(wording(expression), help).fix(Patch::risky(patch, "write `:-`")))

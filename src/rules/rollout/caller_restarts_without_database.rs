@@ -127,10 +127,13 @@ enum Outage {
 
 /// Reports a service that the deploy restarts while its database is down, if a failed start would do lasting harm.
 ///
-/// Swarm updates all services at once, so this happens if a deploy changes both `web` and `db`. Each database gets
-/// one finding, at its first affected caller.
+/// Swarm updates all services at once, so this happens if a deploy changes both `web` and `db` (`Outage::Deployed`).
+/// The database can also be down in the running swarm, either still `Starting` or with no end in sight (`Lasting`).
+/// Each database gets one finding, at its first affected caller.
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let stack = deployment.stack;
+    // The restarted data stores may be the databases that go down. The other restarted services are the possible
+    // callers.
     let (stores, other_restarts): (Vec<_>, Vec<_>) =
         RestartedService::all(diff, stack).into_iter().partition(|it| store(it.service).is_some());
     if other_restarts.is_empty() {
@@ -145,9 +148,10 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     // While one member of a cluster is down, the others answer. `cluster-restarts-together` checks that.
     for (database, outage) in databases.into_iter().filter(|(it, _)| !dependencies.is_member(it)) {
         let is_down_now = diff.running.services.get(database).is_some_and(RunningService::is_down);
-        // If the database is already down, skip the callers that are down too or that retry a failed version, since
-        // they have nothing to lose. Such a database can also have callers whose connection to it only the running
-        // swarm shows, because it is in another stack.
+        // A caller is harmed if it passes three tests. First, it needs this database. The stack's files show that, and
+        // for a database that is down now, so can a connection to another stack. Second, it has something to lose: if
+        // the database is down now, a caller that is down too, or that retries a failed version, has not. Third, its
+        // failed start has a lasting impact.
         let mut harmed = other_restarts
             .iter()
             .filter(|caller| {
@@ -161,7 +165,8 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
 
         let name = backticked_name(caller);
         let database = backticked(Namespace(diff.name).strip(database));
-        // A lasting outage need not hold up the whole release, so offer to deploy only the unaffected services.
+        // Deploying in steps or waiting ends the other outages. A lasting one could hold up the whole release, so offer
+        // a command that deploys only the unaffected services, if there is one.
         let partial_release =
             (outage == Outage::Lasting).then(|| PartialRelease::of(diff, stack, context));
         let message =
@@ -237,12 +242,14 @@ fn lasting_impact(
     }
 
     // A failed task neither pauses nor rolls back the update with `failure_action: continue`, or with a
-    // `max_failure_ratio` of 1. An unknown value might be one of those.
+    // `max_failure_ratio` of 1. An unknown value (`is_unset`) might be one of those. A job has no rolling update.
     let ratio = update_config_of(service).and_then(|it| it.max_failure_ratio.as_ref());
     let ignores_failures = may_be_job(service)
         || service.failure_action().may_be(|it| it == "continue")
         || ratio.is_some_and(|it| it.place.is_unset() || it.value >= 1.0);
-    // A paused update matters only if it leaves tasks of the old version running.
+    // A paused update matters only if it leaves tasks of the old version running. That happens if the update is known
+    // to take several rounds, as with 3 replicas and `parallelism: 1`, or if `start-first` keeps the old task until the
+    // new one is healthy.
     let has_more_rounds = restart.tasks().is_some()
         && !restart.has_one_round()
         && !service.update_parallelism().is_unknown();
@@ -250,6 +257,8 @@ fn lasting_impact(
         start_first_setting(service).is_some() && has_known_healthcheck(service, stack);
     let keeps_old_task = has_more_rounds || waits_for_health;
 
+    // The update reacts to the failure first, by rolling back or pausing. If that does no harm, the task's restarts
+    // decide: they repair it, unless there are none or the database stays down.
     if !ignores_failures && rolls_back(service) {
         Some("Swarm will roll it back")
     } else if !ignores_failures && keeps_old_task {

@@ -105,8 +105,10 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             continue;
         };
 
-        // The scheduler keeps trying a task that is bound to its node. A task without a `template` of its own has
-        // the service's current one. Prefer a task that this deploy would be the first to harm.
+        // A task is at risk if it is pending because no node fits (`lacks_node`), isn't assigned to a node, and has the
+        // service's current spec (no `template` of its own). The scheduler keeps trying an assigned task, such as that
+        // of a global service. `min_by_key` prefers a task that isn't forgotten yet, which this deploy would be the
+        // first to harm.
         let is_at_risk =
             |it: &&RunningTask| it.lacks_node() && it.node.is_empty() && it.template.is_none();
         let Some(task) = tasks.all.iter().filter(is_at_risk).min_by_key(|it| it.may_be_forgotten())
@@ -115,7 +117,8 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         };
 
         // Scaling down removes the slots without a running task first, so the pending task may be gone after the
-        // deploy. `up` counts the slots with a running task, and `slots` those in which Swarm wants one.
+        // deploy. `up` counts the slots with a running task, and `slots` those in which Swarm wants one. With 2 of 3
+        // up, `replicas: 2` removes the pending task, and an unknown count might do so.
         let (up, slots) = tasks.up();
         let may_remove_slot =
             known_replica_count(service).is_none_or(|wanted| wanted <= up && wanted < slots);
@@ -124,9 +127,11 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         }
 
         let swarm = context.swarm_selection();
-        // One more deploy does no harm to a task that is already forgotten.
+        // Offer a command that deploys only the other services, which spares the task. One that is already forgotten
+        // has nothing more to lose.
         let partial_release = PartialRelease::of(diff, deployment.stack, context)
             .filter(|_| !task.may_be_forgotten());
+        // If every slot has a running task, the pending one is the additional task of a stuck update.
         let (message, when) = describe(&backticked_name(service), task, up == slots);
         let finding = context.report(&service.name, message);
         finding.service.clone_from(&change.key);

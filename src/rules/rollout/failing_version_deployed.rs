@@ -136,11 +136,15 @@ fn report_stopped_task(
 ) {
     let Some(span) = change.span else { return };
 
-    // The same version can work this time, for example if its database was down and is back.
+    // `prospect` is a reason why the same version might work this time, such as a database that is back. The finding is
+    // an error if the task is expected to fail and there is no such reason (`is_certain`). It is only info if the
+    // reason probably removes the cause (`is_likely_fixed`), and otherwise a warning.
     let prospect = RecoveryProspect::find(change, diff, context);
     let is_certain = kind == RetryKind::StopsServing && prospect.is_none();
     let is_likely_fixed = prospect.as_ref().is_some_and(|it| it.is_likely_fix);
     let partial_release = PartialRelease::of(diff, deployment.stack, context);
+    // If a service that it calls is down, advise starting that one. Otherwise, advise going back to the last version
+    // that worked.
     let help = help_for_down_callee(change, diff, context).unwrap_or_else(|| {
         let last_good_version =
             diff.running.services.get(&change.name).and_then(|it| it.versions().last_good());
@@ -171,8 +175,8 @@ fn report_stopped_task(
 
 /// Reports a deploy that keeps a failing version, and so overwrites the spec of the working one.
 ///
-/// Swarm keeps only one previous spec. After a second deploy of the failing version, a rollback restores that same
-/// version.
+/// Swarm keeps only one previous spec, and each deploy replaces it, even one that changes nothing. If `app:2` has
+/// failed after `app:1`, and is deployed again, a rollback restores `app:2`.
 fn check_previous_spec(
     change: &Change,
     diff: &Diff,
@@ -186,11 +190,13 @@ fn check_previous_spec(
     else {
         return;
     };
+    // A version that has served before it failed is not a failed release that someone would roll back.
     if !service.versions().has_never_worked() {
         return;
     }
 
-    // `target` is the version that undoing the failed release would restore.
+    // `target` is the version that undoing the failed release would restore. Without one, there is nothing to lose.
+    // `is_erased_by_deploy` below says that it is the previous spec, and differs from the failing one.
     let Ok(target) = UndoTarget::find(service, diff.running, deployment.cluster) else { return };
     // Nobody rolls a migration back, and whoever stops the service has seen that it fails.
     let needs_no_rollback = Lifetime::of_spec(&service.spec, []) == Lifetime::OneShot

@@ -78,18 +78,24 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 }
 
 /// Returns how sure it is that a service runs the standalone server of Next.js, and that nothing replaces the
-/// `HOSTNAME` that Docker sets. `None` if there is no sign of that.
+/// `HOSTNAME` that Docker sets. That server listens only on the address in `HOSTNAME`, so a health check on `localhost`
+/// can't reach it.
+///
+/// Returns `None` for another program, or if anything in sight may set the variable.
 fn next_server_on_hostname(service: &Named<Service>, stack: &Stack) -> Option<Assumption> {
+    // Without a Dockerfile in the repository, only the stack file's command and variables are known.
     let unread = ImageConfig::default();
     let dockerfile = stack.images.dockerfile(service);
     let config = dockerfile.unwrap_or(&unread);
 
     let line = start_command(service, config);
     let programs: Vec<_> = line.split_whitespace().map(program_name).collect();
+    // `server.js` is a common name, so the Dockerfile or the path has to show that it is that of Next.js.
     let runs_server = programs.iter().any(|it| matches!(*it, "server" | "server.js"))
         && (config.has_next_server || line.contains(".next/standalone"));
 
-    // A start script can set the variable too.
+    // A start script, whose content we don't see, can set the variable. So can the command, the Dockerfile and the
+    // stack file. Docker takes its own value from `hostname`, so `hostname: 0.0.0.0` has the same effect.
     let has_script = programs.iter().any(|it| it.contains(".sh") || it.contains("entrypoint"));
     let may_set_variable = line.contains("HOSTNAME")
         || config.environment.contains_key("HOSTNAME")
@@ -100,7 +106,8 @@ fn next_server_on_hostname(service: &Named<Service>, stack: &Stack) -> Option<As
         return None;
     }
 
-    // So can a private image whose Dockerfile we don't have.
+    // The base image, whose Dockerfile we don't have, could set it too. That is unlikely for a plain one such as `node`
+    // (`Likely`, a warning), and unknown for any other (`Possible`, info).
     let base = match dockerfile {
         Some(dockerfile) => dockerfile.base.as_deref(),
         None => services::resolved_image_text(service).map(|it| it.value.as_str()),
@@ -159,6 +166,7 @@ fn check_ipv6(
         return;
     }
 
+    // For a custom image, the base image tells which `wget` and which runtime it has.
     let base = stack.images.config(service).and_then(|it| it.base.as_deref());
     let Some(image_name) =
         base.or(services::resolved_image_text(service).map(|it| it.value.as_str()))
@@ -166,13 +174,16 @@ fn check_ipv6(
         return;
     };
     let is_alpine = image::tag(image_name).is_some_and(|it| it.contains("alpine"));
-    // Only some runtimes (`Ipv4Runtime`) are known to take `0.0.0.0` for IPv4 alone, so skip other known programs.
+    // Programs in Go or Java accept IPv6 on `0.0.0.0` too. So skip a known image, unless its runtime is known to accept
+    // only IPv4 (`Ipv4Runtime`).
     let is_other_program =
         || image::recognize_image(image_name).is_some_and(|it| !it.program().is(Role::Ipv4Runtime));
     if !is_alpine || is_other_program() {
         return;
     }
 
+    // The sign that the server listens on `0.0.0.0` is that address in a variable or the command, either in the stack
+    // file or in the Dockerfile.
     let values = service.environment.iter().filter_map(|it| it.value.as_ref());
     let mut texts = values.chain(service.command.iter().chain(&service.entrypoint).flatten());
     let address = texts.find(|it| has_any_address(&it.value));

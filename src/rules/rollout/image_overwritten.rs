@@ -78,11 +78,14 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// Reports a deploy that replaces an image which someone has set by hand, or that restarts a service and drops
-/// the digest from its image.
+/// Reports a deploy that changes the image of a running service in one of two ways that the user may not expect.
 ///
-/// The second case is skipped if the registry lacks the new image (`is_missing_release`), because `image-not-found`
-/// reports that. An ignore comment has to name the running image to accept a finding.
+/// First, it can undo a manual change, as after `docker service update --image app:hotfix`. `overwritten` finds those,
+/// using the history of the files if it has one. Second, it can restart the service and drop the digest from its image,
+/// because the client can't look the image up. That case is skipped if the registry lacks the new image
+/// (`is_missing_release`), which `image-not-found` reports.
+///
+/// An ignore comment has to name the running image to accept a finding.
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let facts = context.change_facts();
     for change in diff.changes() {

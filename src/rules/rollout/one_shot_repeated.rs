@@ -66,24 +66,30 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Reports a restarted service that is meant to end, as its command, its `restart` or another service shows.
+/// Reports a service that is meant to end, such as a migration. The caller has checked that Swarm restarts it even
+/// after it succeeds.
 ///
-/// `is_awaited` says that another service waits for it with `service_completed_successfully`.
+/// There are three signs that it is meant to end. The finding is at the first that applies: `restart: "no"`, a word of
+/// its command such as `migrate`, or another service that waits for it with `service_completed_successfully`
+/// (`is_awaited`).
 fn check_repeated(
     service: &Named<Service>,
     is_awaited: bool,
     stack: &Stack,
     context: &mut RuleContext,
 ) {
+    // A server can migrate first and then serve. `ending_word` therefore disregards a mere hint at a migration if other
+    // services call this one.
     let ending = ending_word(service, || is_called(service, stack, context));
     let ending_command = ending.and_then(|index| command_line(service).nth(index));
-    // With a policy, another rule reports that `restart` has no effect.
+    // With a `deploy.restart_policy`, another rule reports that `restart` has no effect.
     let restart_no =
         service.restart.as_ref().filter(|it| it.value == "no" && policy(service).is_none());
     let evidence = restart_no.or(ending_command).map(|it| it.place);
     let Some(place) = evidence.or(is_awaited.then_some(service.name.place)) else { return };
 
-    // `restart: "no"` alone does not show that the program ends.
+    // If the program is known to end, advise turning the service into a job (`recipe`). `restart: "no"` alone does not
+    // show that, since a server can have it too. The fix is then Swarm's equivalent, `condition: none`.
     let recipe = (ending_command.is_some() || is_awaited).then(|| JobRecipe::new(service, context));
     let patch = if recipe.is_none() { never_restart(service, context) } else { None };
 

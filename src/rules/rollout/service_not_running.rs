@@ -123,8 +123,9 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         let prospect = RecoveryProspect::find(change, diff, context);
         let is_likely_fixed = prospect.as_ref().is_some_and(|it| it.is_likely_fix);
 
-        // A finding about a failed version can stop a CI job, and with it the release of all other services. Offer a
-        // command that deploys only those.
+        // A finding about a version that has failed in the real swarm (`retry`) can stop a CI job, and with it the
+        // release of all other services. Offer a command that deploys only those, unless this deploy probably fixes the
+        // failure.
         let holds_up_others = diff.running.is_whole && change.retry().is_some() && !is_likely_fixed;
         let partial_release =
             holds_up_others.then(|| PartialRelease::of(diff, deployment.stack, context));
@@ -132,7 +133,8 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         // In a comparison of two versions of the files, a service that is the same in both had the problem before.
         // `of_every_restart_if` then keeps the finding from counting as new.
         let predates_change = !diff.running.is_whole && change.fields.is_empty();
-        // A prospect only matters if Swarm starts another task (`is_retried`).
+        // A likely fix lowers the finding to info, and any prospect adds its note. Both need `is_retried`, which says
+        // that a further task might work if its surroundings change.
         let finding = context
             .draft()
             .of_every_restart_if(predates_change)

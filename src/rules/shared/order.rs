@@ -62,9 +62,11 @@ impl Dependencies {
         found
     }
 
-    /// Adds the connections between services to what `depends_on` has declared, unless they contradict it.
+    /// Adds to the update order that a caller waits for the services that it connects to, unless `depends_on` has
+    /// declared the opposite. Connections are only inferred from settings, so the declaration wins.
     ///
-    /// If `web` depends on `api`, and `api` has `CORS_ORIGIN=http://web`, the two would form a circle and share a step.
+    /// For example, `web` depends on `api`, and `api` has `CORS_ORIGIN=http://web`. With that connection, the two would
+    /// form a *circle* of services that all need each other, and would be updated in the same step.
     fn add_connections(&mut self, calls: &[ServiceCall]) {
         let connections = calls.iter().filter(|it| it.is_connection());
         let edges: Vec<_> = connections
@@ -73,7 +75,8 @@ impl Dependencies {
             })
             .collect();
 
-        // With both kinds of edges in one graph, a circle that has a declared edge shows a possible contradiction.
+        // Put both kinds of edges in one graph. An edge is in a circle if both its ends have the same circle number. A
+        // circle with a declared edge is `disputed`: one of its connections may contradict the declaration.
         let mut graph = Graph::default();
         let declared =
             self.needs.iter().flat_map(|(user, needed)| needed.iter().map(move |it| (user, it)));
@@ -87,7 +90,8 @@ impl Dependencies {
 
         for ((caller, callee), edge) in edges.into_iter().zip(guessed) {
             let is_disputed = circle_of_edge(edge).is_some_and(|it| disputed.contains(&it));
-            // In such a circle, drop a connection only if the callee already has to wait for the caller.
+            // In such a circle, drop a connection only if the callee already has to wait for the caller, through
+            // declared edges or the connections added so far. `disputed` saves that search for all other edges.
             if !is_disputed || !self.all_before(vec![&callee]).contains(caller.as_str()) {
                 self.add(caller, callee);
             }

@@ -91,6 +91,8 @@ fn check_image(service: &Named<Service>, stack: &Stack, context: &mut RuleContex
         recognized_image(service).filter(RecognizedImage::is_keeper).and_then(|it| it.data());
 
     for path in config.volumes.iter().map(|it| it.trim_end_matches('/')) {
+        // A mount at the path or below it may hold the files that matter, and so may one whose target has an unknown
+        // variable (`could_mount`). A mount above it doesn't, because Docker mounts the anonymous volume on top.
         let is_mounted = could_mount(service, path) || targets().any(|it| path_contains(path, it));
         if is_mounted || data == Some(path) || TRANSIENT.iter().any(|it| path_contains(it, path)) {
             continue;
@@ -115,9 +117,12 @@ fn check_image(service: &Named<Service>, stack: &Stack, context: &mut RuleContex
     }
 }
 
-/// Reports a volume without a name, such as `- /data`, unless its path suggests temporary files.
+/// Reports a volume without a name, such as `- /data`, unless its path suggests temporary files. Docker creates a new,
+/// empty one for each task.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for mount in &service.volumes {
+        // A mount with a variable that has no value (`is_unset`), such as `${VOLUME}:/data`, may only seem to lack a
+        // name, and is skipped.
         let is_unnamed = !FieldValue::of(&mount.source).may_be(|it| !it.is_empty());
         let is_volume = mount.has_type(MountType::Volume);
         if !is_volume || !is_unnamed || mount.place.is_unset() {
@@ -125,9 +130,11 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         }
 
         let target = text(mount.target.as_ref());
-        // Docker reads `a:/data` as a Windows path.
+        // Docker takes the one-letter name in `a:/data` for a Windows drive, so the whole text becomes the target of a
+        // volume without a name. That needs other advice than the general finding below.
         if mount.short && target.get(1..).is_some_and(|it| it.starts_with(":/")) {
-            // `windows-path` reports this for declared volumes, and on Linux.
+            // `windows-path` reports it if the stack declares the volume `a`, or if the service is for Linux. This rule
+            // takes the remaining case.
             let drive = &target[..1];
             if find_volume_declaration(stack, drive).is_none() && may_be_for_windows(service) {
                 report_drive(mount, drive, context);
@@ -135,7 +142,9 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             continue;
         }
 
-        // A read-only root needs a volume for each directory that the program writes to.
+        // Two kinds of paths are skipped. Some are always disposable (`is_scratch`), such as `/tmp`. Others probably
+        // are, unless the program is known to keep data there: those below `TRANSIENT`, such as `/var/cache`, and any
+        // path of a `read_only` service, which needs a volume wherever it writes.
         let may_be_scratch =
             is_true(&service.read_only) || TRANSIENT.iter().any(|it| path_contains(it, target));
         let is_disposable = may_be_scratch && !holds_data(service, target);

@@ -106,20 +106,22 @@ fn report(
     stack: &Stack,
     context: &mut RuleContext,
 ) {
-    // The deploy can run on another machine than this check, so the absolute path is unknown.
+    // The message has the path as it is written, because the absolute one depends on the machine that deploys.
     let message = format!(
         "{} is a path on the machine that deploys, but every node must have it",
         backticked_path(source_part(context.text(source.span())))
     );
 
-    // `./data` works as long as the task runs on the machine that deploys, so the level depends on how likely it is
-    // to run elsewhere.
+    // `./data` works as long as the task runs on the manager that deploys, so the level depends on how likely it is to
+    // run elsewhere. It is a warning if the service must (`must_leave`), as with `node.role == worker`, or if several
+    // nodes can run it. It is info if only one can, or if further nodes are merely possible.
     let nodes = &stack.context.nodes;
     let must_leave = nodes.force_off_manager(service);
     let can_move =
         if must_leave { HoldsOnNodes::Yes } else { nodes.has_several_nodes_for(service) };
-    // Without an inventory, only other files of the repository may suggest a second node. The finding is then info,
-    // except in the change that adds it.
+    // There is one case in between. There is no inventory (`Assumed`), the stack was found in its repository
+    // (`is_complete`), and only other files there hint at a second node (`is_sign_elsewhere`). That is weak evidence
+    // for this stack, so the finding is info, except in the change that adds it.
     let may_stay = !must_leave
         && matches!(nodes, SwarmNodes::Assumed(it) if it.is_sign_elsewhere && it.is_complete);
     let help = help(service, mount, can_move, context);

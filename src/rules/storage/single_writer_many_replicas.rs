@@ -84,14 +84,19 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     };
     let written_count = service.deploy.as_ref().and_then(|it| it.replicas.as_ref());
 
-    // Custom images are often built for clusters, whose members usually run on separate nodes.
+    // A custom image is only recognized by the path of its data directory, so its finding is less certain. The replicas
+    // only collide on the same node if the volume is local. The same is assumed for a custom image, which is often
+    // built for a cluster whose members run on separate nodes.
     let is_known_image = recognized_image(service).is_some();
     let is_separate_per_node = !is_known_image || local_volume(mount, stack).is_some();
     let condition = if is_separate_per_node { " if they run on the same node" } else { "" };
 
-    // With 1 replica, a cluster loses its quorum.
+    // The three arms are the three cases above. A cluster can't be told to run 1 replica, which would cost it its
+    // quorum.
     let (help, fix) = if !is_cluster(service, product) {
         let run_one = SuggestedAction::RunOne(service, stack);
+        // The fix writes `replicas: 1`. It needs a known image, a count that isn't from a variable, and no known cost,
+        // such as data that only the other replicas have (`if_harmless`).
         let patch = match written_count {
             Some(written) if is_known_image && !written.place.is_interpolated() => context
                 .editable_entry_at(written.span())

@@ -130,8 +130,12 @@ fn report(
     }
 }
 
-/// Says where the data of a service stays, if it is already deployed with the constraint that no node matches. Its node
-/// has then probably left the swarm or lost a label, and any other constraint would start it without its data.
+/// Returns a note that says where the data of a service stays, if it is already deployed with the constraint that no
+/// node matches. Its node has then probably left the swarm or lost a label, and any other constraint would start it
+/// without its data.
+///
+/// Returns `None` if the service has no local data, or if there is no real swarm to ask (`is_whole`), as in a
+/// comparison with earlier files.
 fn stranded_data(
     service: &Named<Service>,
     culprit: &Culprit,
@@ -257,7 +261,8 @@ fn advice(
             .map(|it| format!(" with `{it}`"))
             .unwrap_or_default();
         let help = Help::from(format!("make {} available again{activation}", backticked(node)));
-        // A database that is moved off a dead node starts empty.
+        // A service with local data would start empty on another node. It therefore gets a warning about that, instead
+        // of the alternative to change its constraint.
         let has_data = Workload::of(service, deployment.stack).node_with_data().is_some();
         return if has_data {
             help.with_caveat(format!(
@@ -274,7 +279,8 @@ fn advice(
     };
     let labeling =
         labeling(&(name.clone(), constraint.value.text.clone()), culprit, deployment, context);
-    // If the label is in use, the command can overwrite a value that other services rely on.
+    // The likelier repair comes first. If no node has a label of this name (`values` is empty), that is to add it.
+    // Otherwise, it is to correct the constraint, since the command can overwrite a value that others rely on.
     if culprit.values.is_empty() {
         labeling.or("correct the constraint")
     } else {

@@ -315,13 +315,16 @@ fn on_network<'a>(
     let StackOnCluster { stack, cluster, .. } = deployment;
     let declared = network(stack, key);
     let name_and_driver = declared.iter().flat_map(|it| [&it.value.name, &it.driver]).flatten();
+    // `host` is no overlay network. With an unknown variable in its name or driver, the network might not be one
+    // either.
     if key == "host" || name_and_driver.into_iter().any(|it| stack.is_unknown(it.span())) {
         return None;
     }
 
     let name = declared
         .map_or(Namespace(deployment.name).qualify(key), |it| it.real_name(deployment.name));
-    // A deploy does not change an existing network.
+    // A deploy does not change an existing network, so the inventory's settings win over those in the file. A network
+    // that is in neither the inventory nor the specs has unknown settings.
     let existing = cluster.networks.iter().flatten().find(|it| it.name.value == name);
     let (driver, is_encrypted) = if let Some(existing) = existing {
         (existing.driver.value.as_str(), existing.encrypted)
@@ -331,8 +334,8 @@ fn on_network<'a>(
     };
 
     let is_external = declared.is_some_and(|it| is_true(&it.external));
-    // A single task has nobody to send encrypted traffic to, but other stacks may be on an external network. The
-    // remaining feature, `Overlay`, needs two services.
+    // A bug needs traffic on the network. For the encryption bugs, two tasks are enough, and an external network may
+    // have tasks of other stacks. The last arm is `Overlay`, which needs two services.
     let is_used = match feature {
         AffectedFeature::Encryption | AffectedFeature::MixedEncryption => {
             let may_have_several_tasks =
@@ -346,7 +349,8 @@ fn on_network<'a>(
         return None;
     }
 
-    // Other stacks can use an external network on any node.
+    // The network spans the nodes that can run its members. An external one may span all ready nodes, because other
+    // stacks can use it. The map removes duplicates, and the loop stops once it has every ready node.
     let mut nodes = BTreeMap::new();
     for member in members {
         let member_nodes =

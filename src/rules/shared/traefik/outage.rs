@@ -40,12 +40,15 @@ impl JudgedFinding {
         stack: &str,
         routes: impl IntoIterator<Item = &'r mut RouteChange>,
     ) {
-        // A finding about a route without a login already covers the loss of that login.
+        // `routed-without-login` has no fault. It explains a different change: that a route of its service loses its
+        // login.
         if self.rule == routed_without_login::RULE.id {
             return self.explain_logins(stack, routes);
         }
 
-        // Only a finding about a fault that is at least a warning can replace that of `route-removed`.
+        // An explained route gets no finding from `route-removed`, so this finding must be about a fault, and at least
+        // a warning. That rule's own findings carry the faults of their routes too, but are their effect, not their
+        // cause.
         let can_explain = !self.cause.route_faults.is_empty() && self.severity >= Severity::Warning;
         if !can_explain || self.rule == route_removed::RULE.id {
             return;
@@ -54,19 +57,24 @@ impl JudgedFinding {
         let mut lost_routes = Vec::new();
         let mut loses_protection = false;
         for route in routes {
+            // `route.faults` has the faults that the route has after the change, but not before it.
             let Some(fault) = self.cause.route_faults.iter().find(|it| route.faults.contains(it))
             else {
                 continue;
             };
             let is_removed = route.change == RouteEvent::Goes;
-            // A misspelled middleware also looks like a lost login.
+            // A misspelled middleware (`Reference`) makes the route seem to lose that middleware's login or address
+            // filter, but Traefik really disables the router. Such a route therefore counts as lost too. It doesn't
+            // account for a loss of TLS.
             let is_misspelled =
                 matches!(fault, RouteFault::Reference(_)) && route.change != RouteEvent::LosesTls;
             if is_removed || is_misspelled {
                 lost_routes.push(route.name.clone());
+                // Also mention the lost middleware, unless that rests on a proxy or a middleware that wasn't read.
                 loses_protection |= !is_removed && route.certain;
             }
-            // Any other loss that is certain, such as that of TLS, still gets its own finding.
+            // Any other change of a route with this fault is left to this finding if it is uncertain. A certain one,
+            // such as a loss of TLS, still gets its own finding.
             route.is_explained |= is_removed || is_misspelled || !route.certain;
         }
 

@@ -103,13 +103,16 @@ struct NewUse<'a> {
 /// The names are those of entry points, middlewares and certificate resolvers. If the files don't show whether
 /// Traefik has `websecur`, the evidence of a typo is that other labels have `websecure`.
 pub(crate) fn report(diff: &Diff, stack: &Stack, context: &mut RuleContext) {
+    // Start with the names in this stack's labels that Traefik's configuration neither confirms nor rules out.
     let mut new_names = undecided_names(stack);
     if new_names.is_empty() {
         return;
     }
 
-    // A name has worked if a running service or another stack has it. `strangers` are in stacks that aren't known to
-    // share the swarm, or are copies. One with the name of a service here may be a copy of it, and so is no evidence.
+    // Drop the names that have probably worked already. One of three things shows that: a service on the old side of
+    // the comparison has the name, a service of another stack on the swarm has it, or a *stranger* has it. That is a
+    // service in a stack which isn't known to share the swarm, or is a copy. A stranger with the same key as a service
+    // here doesn't count, because it may be a copy with the same typo.
     let neighbors = stack.neighborhood();
     let old_labels_by_service = running_labels(diff);
     let mut working_names: BTreeSet<_> =
@@ -204,7 +207,10 @@ fn fault_if_suspect(
         return None;
     }
 
-    // The name that was meant is one that this label had before, or a known one that is spelled alike.
+    // `meant` is the name that was probably intended. If the label has lost names in this change (`replaced`), it is
+    // the closest spelling among those, or else among all working names. A name that replaces none is weaker evidence:
+    // it must be just one letter away from a working name, and not be one of the `CUSTOMARY` ones that most people
+    // choose.
     let replaced = replaced(first_use, old_labels);
     let mut others =
         working_names.iter().filter(|it| it.kind == name.kind).map(|it| it.text.as_str());
@@ -218,7 +224,8 @@ fn fault_if_suspect(
     let is_intended = match meant {
         // A change to a customary name, such as `websecure`, is a repair, unless the similar one is customary too.
         Some(meant) => CUSTOMARY.contains(&text) && !CUSTOMARY.contains(&meant),
-        // A name that resembles none is suspect only if it replaces another, and in just one place.
+        // A name that resembles none is deliberate if it is merely added, or if several labels have it, as after a
+        // rename. It is suspect if it replaces another name in just one label.
         None => {
             replaced.is_empty()
                 || uses.iter().any(|it| it.node.value_at.place.span != at.place.span)

@@ -110,18 +110,22 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             continue;
         }
 
-        // The earlier version can have another name, or be in another stack.
+        // Find the running service that this one continues. It has the same name or was renamed, or it has left another
+        // stack, or else it is a removed service with the same program whose data nothing mounts any more.
         let previous = predecessor(change, diff)
             .or_else(|| in_other_stack(key, new, diff, deployment.stack))
             .or_else(|| replaced_service(new, diff));
+        // The first way: the service no longer mounts the storage with its data.
         if let Some(old) = previous {
             replaced::check(change, old, new, service, diff, context);
         }
 
-        // Data belongs to a volume, whichever service has written it.
+        // The second way: its task leaves the node with the data. That node is the one of the running service that has
+        // the same local volume, which need not be `previous`.
         let Some(old) = volume_writer(new, previous, diff).or(previous) else { continue };
-        // Go from the most specific explanation to the least: a return to an earlier node, a move off the node with
-        // the data, and last a restart that merely might move the task.
+        // At most one of these explanations is used, from the most specific to the least: a return to an earlier node,
+        // a move off the node with the data, and a restart that merely might move the task. For a move, `DataHomes` has
+        // the nodes on which the tasks have run. If they are unknown, the constraints are compared instead.
         let is_reported = returns::to_earlier_node(change, old, service, deployment, context)
             || match DataHomes::find(old, new, service, deployment) {
                 Some(homes) => homes.check(change, context),

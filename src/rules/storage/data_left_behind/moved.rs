@@ -42,8 +42,10 @@ pub(super) fn by_constraint(
         return false;
     }
 
-    // A change from `node.hostname == a` to `node.hostname == b` is certain to move the task. A constraint that
-    // doesn't contradict the old ones may still allow its node.
+    // A change from `node.hostname == a` to `node.hostname == b` is certain to move the task (`excludes_old_node`). A
+    // constraint that doesn't contradict the old ones may still allow its node. It is then reported only if the update
+    // of the same service may move a task (`may_leave`). For a service with a new name, the caller checks the restart
+    // instead.
     let excludes_old_node = after.iter().any(|new| before.iter().any(|old| contradicts(old, new)));
     let may_leave = old.name == new.name && may_move_tasks(change);
     if !excludes_old_node && !may_leave {
@@ -57,9 +59,11 @@ pub(super) fn by_constraint(
         backticked(name)
     );
 
+    // `is_whole` means that the old side is a real swarm, and not earlier stack files.
     let knows_tasks = deployment.diff.is_some_and(|it| it.running.is_whole);
-    // Pinning a service for the first time is the usual repair. Without the running tasks, only the operator knows
-    // whether the constraint names the right node.
+    // Pinning a service to a node for the first time is the usual way to keep it with its data. Without the running
+    // tasks, only the operator knows whether the constraint names the right node, so the finding is just info
+    // (`Possible`).
     let gets_first_pin = !before.iter().any(pins) && after.iter().any(pins);
     let is_repair = gets_first_pin && !excludes_old_node && !knows_tasks;
     let finding = context

@@ -46,14 +46,17 @@ pub(super) fn check(
 ) {
     let has_unknown_mount = may_hold_data_in_unknown_mount(old, new, service);
     let mut losses = replaced_mounts(old, new);
-    // A mount with an unknown source may still lead to the data.
+    // Drop the losses that an unknown variable may undo. `after` is the mount that replaces the old one, and a source
+    // such as `${DATA}` may still be the old storage. If there is no such mount, it may just be missing from the spec
+    // because of a variable (`has_unknown_mount`).
     losses.retain(|loss| match loss.after {
         Some(mount) => !mount.source.contains('$'),
         None => !has_unknown_mount,
     });
 
-    // A spec omits a mount whose source is unknown. If either version has one, the data directory can look unmounted
-    // although it isn't, so don't compare the directories.
+    // If no mount is lost, check whether the program's data directory has moved, as after a change of `PGDATA`. That
+    // needs all mounts of both versions: a spec omits one whose source is unknown, so the directory could look
+    // unmounted although it isn't. For the old version, a changed mount with `${` in its old value shows that.
     let is_old_incomplete = change.fields.iter().any(|field| {
         let old = field.old.as_ref().and_then(|it| it.as_str());
         field.path.contains(".Mounts[") && old.is_some_and(|it| it.contains("${"))

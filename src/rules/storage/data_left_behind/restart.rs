@@ -75,9 +75,11 @@ fn check(
     }
 
     let written_mount = service.volumes.iter().find(|it| text(it.target.as_ref()) == volume.target);
-    // Without `is_whole`, the comparison is with earlier files, not with a running swarm. If those have the same
-    // service with the same placement, every restart already had this risk, so `of_every_restart_if` keeps the finding
-    // from counting as new.
+    // A change of the files is not blamed for a risk that each restart of this service already had. That is the case if
+    // the service keeps its name and its placement. `of_every_restart_if` then keeps the finding from counting as new.
+    //
+    // This only applies if the old side is earlier stack files, for which `is_whole` is `false`. Against a real swarm,
+    // the question is what this deploy does, and it does restart the service.
     let could_already_move = deployment.diff.is_some_and(|it| !it.running.is_whole)
         && old.name == new.name
         && old.task_template.placement == new.task_template.placement;
@@ -138,7 +140,8 @@ fn advise_pin(
     homes: &BTreeSet<usize>,
     cluster: &Cluster,
 ) {
-    // The tasks of earlier stack files are only simulated, so their nodes are a guess.
+    // `homes` are real if they come from an inventory (no `running`) or from a running swarm (`is_whole`). In a
+    // comparison with earlier stack files, the tasks are only simulated, so their nodes must not be named.
     let is_real = cluster.running.as_ref().is_none_or(|it| it.is_whole);
     let hosts: Vec<&str> =
         homes.iter().map(|it| cluster.nodes[*it].hostname.value.as_str()).collect();

@@ -35,20 +35,24 @@ impl RevertedMove {
         let served: Vec<ServiceSpec> =
             versions.served().map(|it| service.made_from(versions.version_of(it))).collect();
 
-        // After a rename and its revert, the same rename leads away from the data again.
+        // If the service had the current storage before it first had the destination, the history is `db2`, `db`,
+        // `db2`. Going to `db` then repeats a move that was undone, and leads away from the original data, so it is no
+        // return.
         let first_at_destination = served.iter().position(&is_destination);
         if first_at_destination.is_some_and(|at| served[..at].iter().any(&is_origin)) {
             return None;
         }
 
-        // The release that moved the data never served, so the current storage has nothing to lose.
+        // No task has served with the current storage, and the version before the failed release had the destination.
+        // The current storage then has nothing to lose.
         if !served.iter().any(&is_origin)
             && before_failed_release(service).is_some_and(|it| is_destination(&it))
         {
             return Some(Self::NeverUsed);
         }
 
-        // After a rollback, the previous spec is the one that was given up.
+        // Swarm's previous spec shows where the data was before the last deploy, but only if it was in use. It doesn't
+        // count after a rollback, where it is the version that was given up, or if that version has failed.
         let previous = service.previous.as_ref().filter(|it| {
             !service.update.starts_with("rollback")
                 && versions.state(&it.task_template) != VersionState::Failed

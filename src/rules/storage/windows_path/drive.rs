@@ -15,9 +15,11 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
         let Some(name) = drive(mount) else { continue };
         let declared = find_volume_declaration(stack, name);
         let is_on_linux = !may_be_for_windows(service);
+        // In `d:/data`, Docker takes the whole text for the target, so there is no source. Linux rejects that target.
+        // In `d:/data:/data`, the source is `d:/data`.
         let is_rejected_target = is_on_linux && mount.source.is_none();
-        // A drive may really be meant, unless the stack declares such a volume, or the whole text becomes a target
-        // on Linux.
+        // The user may really mean a drive. So report only if the stack declares a volume with that letter as its name,
+        // or if the mount can't work as it is.
         if declared.is_none() && !is_rejected_target {
             continue;
         }

@@ -6,8 +6,11 @@ use crate::models::message_format::backticked;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::{FailureScope, RuleContext, StackOnCluster};
 
-/// Reports a port that a running service still has when the deploy gives it to another. Even moving a port from
-/// `web` to `proxy` in one deploy can fail, because Docker may update `proxy` first.
+/// Reports a port that a running service still has when the deploy gives it to another. Even moving a port from `web`
+/// to `proxy` in one deploy can fail, because Docker updates services in random order.
+///
+/// The diff has found three cases: the service `by` releases the port in this deploy (`PortFreed`), two services each
+/// need a port of the other (`PortSwapped`), or the holder keeps the port (`is_port_taken`).
 pub(super) fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     for change in diff.changes() {
         let freed = change.remarks.iter().find_map(|remark| match remark {
@@ -29,6 +32,7 @@ pub(super) fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut Rule
             None => continue,
         };
 
+        // Point at the first port that the change adds or edits, or else at the service.
         let port = change.fields.iter().find(|it| it.path.contains("Ports[") && it.new.is_some());
         let Some(span) = port.and_then(|it| it.span).or(change.span) else { continue };
 
