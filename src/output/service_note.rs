@@ -5,13 +5,15 @@ use swarm_plan_core::plural::format_count;
 
 use crate::output::text::join_abbreviated;
 
-/// Returns a note as a sentence, or `None` if another part of its row says the same.
+/// Returns a note on a service as a sentence for its row in `diff`, or `None` if another part of the report covers it.
 pub(super) fn sentence(note: &ServiceNote) -> Option<String> {
     let tasks = |number: u64, verb: &str| {
         (number > 0).then(|| format!("{} will {verb}", format_count(number, "task")))
     };
 
     let text = match note {
+        // The effect in the row mentions the removal of the stack. The rule `image-overwritten` reports the lost
+        // digest, and `service-not-running` a version that was undone by hand.
         ServiceNote::RemovedFirst
         | ServiceNote::WithoutDigest
         | ServiceNote::Retry(Retry {
@@ -39,6 +41,7 @@ pub(super) fn sentence(note: &ServiceNote) -> Option<String> {
         ServiceNote::RolledBack => {
             "Its last update was rolled back. Check that this is not the same version.".to_owned()
         }
+        // The deploy starts a version that has failed before.
         ServiceNote::Retry(Retry { error, kind }) => {
             let error = if error.is_empty() { "its task exited with 0" } else { error };
             match kind {

@@ -173,12 +173,14 @@ impl ColumnTable {
 
         let mut indent = 0;
         for (index, row) in self.rows.iter().enumerate() {
+            // A group, such as the services of a stack, has a title and indented rows. An empty title ends the group.
             if let Some(title) = self.groups.get(&index) {
                 indent = if title.is_empty() { 0 } else { GAP };
                 for line in wrap(title, width, PROSE_BREAKS) {
                     Style::Strong.write_line(&line, out)?;
                 }
             }
+            // The first cell of a row is emphasized, unless a title above it already is.
             let name_style = if indent == 0 { Style::Strong } else { Style::Plain };
             self.write_row(row, &widths, indent, [name_style, Style::Plain], out)?;
         }

@@ -13,9 +13,12 @@ use crate::rules::framework::rule::FailureScope;
 impl ListedFinding<'_> {
     /// Converts the finding to a printable block, and decides by the role of each note whether and where it appears.
     ///
-    /// A report prints each of the block's `notes` only under the first finding that has it, but repeats
-    /// `pinned_notes`. Docker's own error is quoted only with `-v`. A note that suggests an ignore comment becomes a
-    /// hint with its location, and only if the finding fails this command or CI, or with `-v`.
+    /// Without `-v`, a report prints each of the block's `notes` only under the first finding of the rule that has it.
+    /// It repeats `pinned_notes`, except for the assumption that the previous version is deployed, which
+    /// `state_base_assumption_once` keeps only in the first block that has it.
+    ///
+    /// Docker's own error is quoted only with `-v`. A note that suggests an ignore comment becomes a hint with its
+    /// location, and only if the finding fails this command or CI, or with `-v`.
     pub(super) fn block(self, report: &CheckReport) -> FindingBlock {
         let facts = &self.mark.facts;
         let finding = self.masked();
@@ -31,7 +34,8 @@ impl ListedFinding<'_> {
 
         for (index, note) in finding.notes.iter().enumerate() {
             match facts.note_role(index) {
-                // The name in the facts is not masked, so use it only if masking has left its note unchanged.
+                // The hint takes its name from `facts`, which are not masked. If masking has changed the note, that
+                // name could show a secret, so the next two arms treat the masked note as background instead.
                 NoteRole::IgnoreComment if *note == facts.notes[index] => {
                     if self.needs_ignore_comment(report) {
                         let location = block.locations[0].clone();
@@ -48,6 +52,7 @@ impl ListedFinding<'_> {
                 }
             }
         }
+        // If `diff` counts this finding as an error, warn that CI will fail.
         block.pinned_notes.extend(note_about_diff(facts).map(str::to_owned));
         block
     }

@@ -443,7 +443,8 @@ impl<'a> StepBuilder<'_, 'a> {
 
     /// Prepares a changed field for display, and records whether a part of its values is hidden.
     fn field(&self, change: &diff::Change, field: &'a diff::Field) -> FieldChangeJson<'a> {
-        // The name in the last brackets of the path, such as that of a variable.
+        // The name in the last brackets of the path, such as `DB_PASSWORD` in `Env[DB_PASSWORD]`. The mask needs it to
+        // tell whether the value is a secret.
         let key = field.path.rsplit_once('[').map_or("", |(_, key)| key.trim_end_matches(']'));
         let for_display = |value: &Option<Value>| {
             value.as_ref().map(|value| match field.unit {

@@ -190,7 +190,8 @@ impl GateReport {
         let stacks = stacks.iter().zip(&other_findings).map(|(stack, diagnostics)| {
             ReportedStack::of_findings(StackDiagnostics { diagnostics, ..*stack }, None)
         });
-        // Wrap the other findings in a report of their own, to reuse the printers of `check`.
+        // Wrap the other findings in a report of their own, to reuse the printers of `check`. `again: None` turns off
+        // the shortening of a long listing, which would refer to a command that shows the rest.
         let other_findings_report = CheckReport::of_findings(
             stacks.collect(),
             CheckOptions { again: None, ..checked.options },
@@ -199,10 +200,11 @@ impl GateReport {
         let view = View { width: Some(width), ..View::default() };
         let options =
             ReportOptions { view, is_of_job: true, ..ReportOptions::new(self.job_policy()) };
-        // `change` is `None` if the job has no base to compare with.
+        // `change` is `None` if the job has no base, or if the comparison has failed. An empty change then stands in.
         let has_base = self.change.is_some();
         let mut change = self.change.take().unwrap_or_default();
         change.notes.extend(self.notes(has_base));
+        // These other findings count in the verdict, so the last line must count them, although they are listed below.
         change.listed_elsewhere = self.others;
 
         let mut report = DiffReport::new(&change, verdict, options);

@@ -225,6 +225,7 @@ impl LastCommits {
         // The newest commit comes first, and `max_by_key` takes the last maximum, so reverse to prefer the newest.
         let worst = compared.iter().rev().max_by_key(|it| it.status)?;
         let failed = compared.iter().filter(|it| it.fails_deploy()).count();
+        // With `--fail-on`, a commit can have the status `Fails` although its deploy succeeds. It then counts as risky.
         let statuses = compared.iter().filter_map(|it| it.status);
         let marked = statuses.filter(|it| *it == DeployStatus::Fails || *it == DeployStatus::Risk);
         let risky = marked.count() - failed;
@@ -250,6 +251,7 @@ impl LastCommits {
             _ => format!(", and {risky} more {verb} risky"),
         };
 
+        // The counts only cover each commit's own problems, so admit it if an inherited error fails a deploy too.
         let inherits_error = compared.iter().any(|it| !it.inherited_failures.is_empty());
         let limit = if inherits_error { "apart from errors of earlier commits, " } else { "" };
         let result = sentence(&format!("{limit}{failures}{risk_clause}"));

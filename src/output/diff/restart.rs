@@ -91,9 +91,14 @@ impl ReviewedComparison<'_> {
         (planned.is_none() || planned == change.replaced()).then_some((plan, update))
     }
 
-    /// Returns what the callers of a service notice while its tasks are replaced.
+    /// Returns what the callers of a service notice while its tasks are replaced. The result is `Unknown` if there is
+    /// no rolling update to describe, as for an object that is no service.
+    ///
+    /// A forecast assumes that working tasks are replaced with other working ones. The early returns are the cases in
+    /// which that is not so.
     pub(super) fn restart(&self, change: &diff::Change) -> RestartImpact {
         let Some(spec) = self.spec(change) else { return RestartImpact::Unknown };
+        // The deploy removes the stack first, so the service is down whatever its `update_config` says.
         if change.service_notes.contains(&diff::ServiceNote::RemovedFirst) {
             return RestartImpact::RemovedFirst;
         }
@@ -102,7 +107,7 @@ impl ReviewedComparison<'_> {
             return RestartImpact::Unknown;
         }
 
-        // The simulation assumes that the new tasks work.
+        // A finding says that the new tasks get a node but do not work, which the simulation cannot see.
         if self.fails(change) {
             return RestartImpact::Fails;
         }
@@ -116,7 +121,8 @@ impl ReviewedComparison<'_> {
             return RestartImpact::AlreadyDown;
         }
 
-        // Swarm removes surplus tasks at once, so they serve no requests while the others are replaced.
+        // If the deploy also lowers `replicas`, Swarm removes the surplus tasks at once. They serve no requests while
+        // the others are replaced, so don't count them.
         let remaining = match &spec.mode {
             Mode::Replicated(mode) => change.tasks.map(|it| it.min(mode.replicas.unwrap_or(it))),
             _ => change.tasks,

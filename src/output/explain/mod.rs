@@ -168,7 +168,8 @@ impl Entry {
         let first_of_entry = found.len();
         for (range, words) in self.patterns.iter().flat_map(|it| it.find(&input.text)) {
             let lines = input.lines(&range);
-            // A line can have several wordings of this entry, but gets one explanation.
+            // If the entry has several wordings (`also`), a line that matches more than one gets a single explanation.
+            // An entry with just one wording can match repeatedly in a line.
             let has_other_wording = !self.also.is_empty()
                 && found[first_of_entry..].iter().any(|it| lines.contains(&it.range.start));
             if has_other_wording {

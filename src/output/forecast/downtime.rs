@@ -125,15 +125,17 @@ impl InboundRoutes {
             return Downtime::without_simulation(service.spec, &entrance, false);
         };
         if some == 0 {
-            // No request is known to fail, but the service is still down while fewer than one task runs.
+            // No request is known to fail, but a service without a running task is still down. `below(1)` is that time.
             return (course.min_running == 0).then(|| Downtime::Whole(update.below(1)));
         }
 
-        // If some of several tasks always run, to call the service down would contradict its number of running tasks.
+        // The service counts as down if all requests fail for a while. A service with several tasks, of which one
+        // always runs, is exempt, because "down" would contradict the number of running tasks in the report.
         let keeps_task = course.min_running > 0;
         let is_down = all > 0 && !(keeps_task && course.initial_running > 1);
         // Whether Traefik keeps sending requests to a task that has been told to stop.
         let lags = entrance.lag().is_some();
+        // The first two arms name a specific cause. The others only tell a whole outage from a partial one.
         Some(match entrance.way {
             // Some task always runs, but a port in host mode closes on the node whose task is being replaced.
             RequestPath::HostPort if keeps_task => Downtime::OnEachNode(Some(all)),

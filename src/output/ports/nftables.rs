@@ -63,9 +63,12 @@ pub(super) fn write(
     Ok(())
 }
 
-/// Writes the chain that opens the `inner` ports only to nodes. Over IPv6, it also guards the published ports.
+/// Writes the chain that opens the `inner` ports, which the swarm itself uses, only to nodes. Its policy is `accept`,
+/// so that it leaves other ports, such as that of SSH, alone.
 ///
-/// The `limited` ports are open only to the clients, and the `forbidden` ones to nobody.
+/// Published ports are usually forwarded, and don't pass this chain. But over IPv6, a process of Docker on the node can
+/// answer on them, so the chain guards those too: the `limited` ports are open only to the clients, and the `forbidden`
+/// ones to nobody.
 fn write_input_chain(
     inner: &[&Row],
     limited: &[&Row],
@@ -92,6 +95,7 @@ fn write_input_chain(
     if !limited.is_empty() || !forbidden.is_empty() {
         writeln!(out, "\t\t# Over IPv6, a process of Docker answers on published ports.")?;
     }
+    // `ct direction original` spares the replies to the node's own connections, whose local port can be the same.
     for row in forbidden {
         writeln!(
             out,

@@ -86,6 +86,7 @@ pub(super) fn risks(ports: &SwarmPorts) -> Vec<String> {
             if closed.clone().all(Row::is_closed_everywhere) { "" } else { " on some nodes" };
         risks.push(format!("a firewall blocks {}{extent}", listed_ports(closed)));
     }
+    // This is a port between nodes that a firewall in the inventory allows from any address.
     risks.extend(first_open_port(matrix.cluster).map(|it| format!("{it} is open to everyone")));
 
     // `objections` has the findings about published ports. A single one is explained, and several are left to `check`.

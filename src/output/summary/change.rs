@@ -50,7 +50,8 @@ impl ChangeOmissions {
         // A deploy that fails without any new finding. It goes into the verdict or, below, into a sentence.
         let mut failure = self.failure();
 
-        // The most serious fact is the verdict, and the others precede it.
+        // The line starts with the most serious fact: new findings, or else a deploy that still fails. If there are
+        // both, `failure` is not taken here, and becomes a sentence above the line.
         let verdict = if let Some(added) = added_findings(report) {
             added + &threshold(report)
         } else if let Some(failure) = failure.take() {
@@ -58,6 +59,7 @@ impl ChangeOmissions {
         } else if let Some(stacks) = stack_names(report) {
             format!("no new problems in {stacks}{}", self.existing_errors())
         } else if doubts.count().is_some() {
+            // No stack was checked, but the change has an unknown effect, so don't claim that it affects none.
             "no new problems".to_owned()
         } else {
             "this change affects no stack that can be checked".to_owned()
@@ -70,6 +72,7 @@ impl ChangeOmissions {
         sentences
             .extend(self.unnamed_impacts.iter().map(|it| format!("Ignored by a comment: {it}.")));
         sentences.extend(needs::sentence(&new_needs(report, gaps)));
+        // Without `-v`, sum up the inputs that could not be read. With it, count the existing findings instead.
         if !report.options.shows_all {
             // The skipped files go into `doubts` instead, so that they are named only once.
             let mut unread = gaps.clone();

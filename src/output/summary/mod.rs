@@ -200,7 +200,8 @@ fn describe_checked_stacks(report: &CheckReport) -> String {
         return if is_partial { format!("{affected} of {all}") } else { all };
     };
 
-    // The findings can be in the inventory, an env file or a config.
+    // Name the stack files, unless a finding is elsewhere, as in the inventory, an env file or a config. Then name the
+    // files that have findings instead.
     let mut files = stack.files();
     let with_findings: IndexSet<_> = printed(report).map(|it| it.file().to_owned()).collect();
     if with_findings.iter().any(|it| !files.contains(it)) {

@@ -138,7 +138,8 @@ fn review(
     let is_old_refused = old.stack.as_ref().is_some_and(|it| it.is_refused);
     // Decide how much each finding counts in the verdict.
     let weighed = options.scale(inputs, old).weigh(outcome, diff);
-    // Loading the files as they are written is only worth it if there are edits to show. The editor shows none.
+    // Loading the files as they are written is only worth it if there are edits to show: the specs differ, only the
+    // deploy can evaluate an edit, or an edit has repaired files that Docker rejected. The editor shows none.
     let has_edits =
         !diff.is_empty() || !change.unshown_edits.is_empty() || old.fixed_rejection.is_some();
     let written = if has_edits && !inputs.in_editor {
@@ -182,7 +183,7 @@ fn review(
         old_gaps: old.impact.as_ref().map(|it| it.old_gaps.clone()),
         is_untouched: old.impact.as_ref().is_some_and(|it| !it.is_touched),
         shares_files: prepared.stack.may_share_files(),
-        // Suggested commands then have a placeholder for the stack's name.
+        // If no swarm confirms a guessed stack name, suggested commands have a placeholder for it.
         is_name_guessed: prepared.stack.unknown.name && !diff.running.is_whole,
         // These sentences mention the findings that comments ignore without naming them.
         asides: status_findings::asides(outcome, display_sources),
@@ -196,7 +197,7 @@ fn review(
             .flat_map(|it| it.committed_values.clone())
             .collect(),
         unshown_edits: change.unshown_edits.clone(),
-        // Replacing one rejection with another is no fix.
+        // Docker rejected the old version, and accepts the new one. Replacing one rejection with another is no fix.
         fixes_rejection: (is_old_refused
             || old.fixed_rejection.is_some()
             || change.fixes_rejection)

@@ -66,13 +66,16 @@ impl SafeDeployOrder {
         let dependencies = &review.connections.dependencies;
         let sections = options.order;
         let updated = updated_services(diff, &prepared.stack, inputs);
+        // `dependencies` says which service needs which. `constraints` adds what this deploy requires of the order,
+        // such as freeing a port before another service publishes it.
         let constraints = order_constraints(diff, dependencies.clone());
         let steps = constraints.steps(&updated);
 
         let mut order = Self::default();
-        // Without a change in the specs, `updated` can still have services whose variables the deploy sets. They only
-        // get an order if the user asks for steps. A removal is work too, although it is in none of the `steps`.
+        // If no spec changes, `updated` can still have services whose variables the deploy sets, as in `app:${TAG}`.
+        // They get an order only if the user asks for steps.
         let is_wanted = sections.steps || !diff.is_empty();
+        // A removal is work too, although it is in none of the `steps`.
         let has_work = !steps.is_empty() || diff.changes().any(|it| it.outcome == Outcome::Delete);
         if !is_wanted || !has_work {
             return order;
@@ -101,6 +104,7 @@ impl SafeDeployOrder {
                 steps::describe(&steps, diff, dependencies, &prepared.stack, inputs)
             };
         } else if sections.updates {
+            // The user asked for the timeline but not for the steps, so only sum up the order in a sentence.
             let known_to_change = true;
             let sentence = order_sentence(&steps, &constraints, diff.name, known_to_change);
             order

@@ -105,6 +105,7 @@ impl PlannedSwarm {
             );
             status_findings.extend(status_findings::shown(&of_stack, sources, hidden, is_relative));
             connections.extend(connections::describe(prepared, sources, hidden, inputs, &names));
+            // `true` says that there are nodes to place the tasks on, so the placement is not listed as unchecked.
             let mut not_checked = inputs.not_checked(&prepared.stack, sources, true);
             if let Some(cluster) = prepared.context.request.cluster {
                 not_checked.add(GapKind::NodeSizes, nodes_without_size(&prepared.stack, cluster));

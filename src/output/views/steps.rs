@@ -56,15 +56,17 @@ pub(super) fn describe(
     let steps: Vec<Step> = removal(diff).into_iter().chain(updates).collect();
 
     let deploy = &inputs.deploy;
-    // A single step needs no special commands, unless a service is failing: a deploy of the whole stack would also
-    // write to that one.
+    // A single step usually needs no instructions beyond "deploy it as usual". That advice is withheld if a service of
+    // the stack is failing, because a deploy of the whole stack would also write to that one.
     let has_outage = diff.running.services_of(diff.name).any(|(_, it)| it.is_failing());
     let listing = match obstacle_to_commands(deploy, stack) {
-        // Commands can be pasted as they are only if the usual deploy supplies no values to the stack.
+        // Plain commands do what the deploy does, and it supplies no values. They can be pasted as they are, so they
+        // are printed even for a single step.
         None if !supplies_values(deploy, stack) => for_terminal(&steps, diff, stack, deploy),
         _ if steps.len() == 1 && !has_outage => {
             format!("{} needs only one step, so deploy it as usual.", deploy.label()).into()
         }
+        // The commands work, but only with the variables that the deploy sets.
         None => for_script(&steps, diff, stack, deploy),
         Some(reason) => in_words(&steps, deploy, &reason),
     };
@@ -137,7 +139,7 @@ fn for_terminal(
     stack: &Stack,
     deploy: &StackDeploy,
 ) -> CaptionedLines {
-    // The commands have the variable `STACK` in place of a guessed name.
+    // If the stack's name is a guess and no swarm confirms it, the commands have the variable `STACK` in its place.
     let is_guessed = stack.unknown.name && !diff.running.is_whole;
     let name = (!is_guessed).then_some(diff.name);
     let guessed_name = is_guessed.then_some(diff.name);
@@ -147,6 +149,8 @@ fn for_terminal(
         let is_last = index + 1 == steps.len();
         let separator = if is_last { "" } else { " &&" };
         match step {
+            // `docker service rm` returns while the tasks still stop. If a service of the deploy uses the same storage,
+            // `wait` has the seconds that they need.
             Step::Remove { names, wait } => {
                 let wait = wait.map(|it| format!(" && sleep {it}")).unwrap_or_default();
                 lines
@@ -183,12 +187,15 @@ fn for_terminal(
 /// Returns the steps for a deploy that sets the variables of the stack. Each command has its own line, so that it also
 /// works in PowerShell, a Makefile or a pipeline.
 fn for_script(steps: &[Step], diff: &Diff, stack: &Stack, deploy: &StackDeploy) -> CaptionedLines {
+    // If the stack's name is a guess and no swarm confirms it, the commands have the variable `STACK` in its place.
     let is_guessed = stack.unknown.name && !diff.running.is_whole;
     let name = (!is_guessed).then_some(diff.name);
 
     let mut lines = Vec::new();
     for step in steps {
         match step {
+            // `docker service rm` returns while the tasks still stop. If a service of the deploy uses the same storage,
+            // `wait` has the seconds that they need.
             Step::Remove { names, wait } => {
                 lines.push(remove_part(deploy, names, is_guessed.then_some(diff.name)).to_string());
                 lines.extend(wait.map(|seconds| format!("sleep {seconds}")));

@@ -104,7 +104,10 @@ impl WatchEvidence {
         sentences
     }
 
-    /// Writes the commands that finish or undo a failed deploy, unless it has left nothing to undo.
+    /// Writes what the user can do after a failed deploy: finish the release by deploying again, or undo it.
+    ///
+    /// Warnings come first, about the services that another deploy of the same files would harm or leave down. The rest
+    /// is omitted if no service has an undo command, or a reason why such a command is withheld.
     pub(super) fn write_ways_out(&self, page: &mut TerminalPage) -> io::Result<()> {
         let warnings = self.warnings_for_retry();
         if !warnings.is_empty() {

@@ -62,11 +62,12 @@ impl<'a> EditWriter<'a> {
         }
     }
 
-    /// Returns the edits that lead to a change of the specs.
+    /// Returns the lines below the row of a changed object, which say what was edited.
     ///
-    /// Edits are shown as the user wrote them where possible. A changed field that no edit explains is shown from the
-    /// specs instead, with its origin. For example, `image: app:${TAG}` stays the same in the file if only `TAG`
-    /// changes. `shown` has the same fields as `change`, but masked.
+    /// There are two sources: the `edits` of the service in the stack files, and the changed `fields` of its spec. The
+    /// edits come first, as the user wrote them. A field that no edit explains is then shown from the spec, with its
+    /// origin. For example, `image: app:${TAG}` stays the same in the file if only `TAG` changes. `shown` has the same
+    /// fields as `change`, but masked.
     pub(super) fn of_change(self, change: &Change, shown: &JsonChange) -> Vec<EditLine> {
         // The service as it is written in the old and the new files. `old` is `None` for a new service, and if the old
         // side is a swarm. Other objects have neither.
@@ -78,11 +79,13 @@ impl<'a> EditWriter<'a> {
         };
         let is_rejected_edit = old.is_some() && change.outcome == Outcome::Fails;
 
-        // No field of the spec differs, so only the files can have something to show.
+        // No field of the spec differs, so only the files can have something to show. A restart without a changed
+        // field, as of a job, is of an existing service, whose edits are compared below.
         if change.fields.is_empty() && change.outcome != Outcome::Restart {
             return match &change.key {
                 // The specs lack an edit that Docker rejects, such as an undeclared network.
                 Some(key) if is_rejected_edit => self.as_written("services", key),
+                // Otherwise, as for a new service, list its main keys, such as `image` and `ports`.
                 _ => new.iter().flat_map(|it| written::of_new_service(it, self.mask)).collect(),
             };
         }
@@ -118,8 +121,9 @@ impl<'a> EditWriter<'a> {
             if has_effect || uses_variable(edit) {
                 lines.extend(self.written_lines(edit));
             } else if (edit.old.is_none() || edit.new.is_none()) && self.is_fully_read() {
-                // Another spelling of the same value is left out, but a key that Swarm ignores is worth knowing about.
-                // After a syntax error, a key may only seem to be added or removed.
+                // An added or removed key that changes no field, such as `restart`, is marked as having no effect. That
+                // needs both files to parse, or the key may only seem to be added or removed. A modified value without
+                // an effect, such as another spelling, is left out.
                 lines.extend(with_remark(self.written_lines(edit), Some(NO_EFFECT.to_owned())));
             }
         }
@@ -208,13 +212,15 @@ impl<'a> EditWriter<'a> {
         }
 
         let (key, item) = resolved::key_and_item(shown);
+        // Find the setting as it is written, or else the enclosing one that `top_key` names.
         let mut setting = service.at(key).or_else(|| service.at(top_key(key)));
-        // Narrow a list such as `environment` to the changed entry, so that only its variables are named.
+        // Narrow a list such as `environment` to the changed entry, so that only its variables are named. `networks` is
+        // searched as a whole.
         if settings::has_named_entries(key) && key != "networks" {
             setting = setting.and_then(|it| it.entries()?.get(item?));
         }
-        // A variable that `environment` lacks comes from an `env_file`. Among several, its span tells which one. A
-        // removed variable could have been in any.
+        // A variable that `environment` lacks comes from an `env_file`. If there are several, `own_file` is the one
+        // that sets it. A removed variable could have been in any of them, so they are all named.
         if key == "environment" && setting.is_none() {
             let files = service.at("env_file").map(Setting::texts).unwrap_or_default();
             let files: Vec<_> = files.iter().map(|it| it.trim_start_matches("./")).collect();

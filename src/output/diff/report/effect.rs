@@ -129,7 +129,10 @@ impl Effect {
 
 impl ReviewedComparison<'_> {
     /// Returns what the deploy does to a service, network, secret or config, in the words that follow its name in the
-    /// report, such as "will restart with downtime". The first matching case wins.
+    /// report, such as "will restart with downtime".
+    ///
+    /// The outcome of the change usually decides. But "restart" would mislead for a service that has no working tasks
+    /// before or after the deploy, so those cases are matched before the usual restart, scaling and update.
     ///
     /// The texts are templates: `{will}`, `{has}` and `{it}` are filled in later, since a row can stand for several
     /// services, or for a deploy that is only hypothetical.
@@ -154,12 +157,15 @@ impl ReviewedComparison<'_> {
             Outcome::Create => {
                 self.with_failure(change, Effect::new(EffectKind::Created, "{will} be created"))
             }
+            // Networks, secrets and configs have no tasks. The arms after these two are about existing services.
             Outcome::Unknown if !is_service => Effect::new(EffectKind::Changed, "might change"),
             _ if !is_service => Effect::new(EffectKind::Updated, "{will} be updated"),
-            // `words::scaling` returns the old and the new number of replicas.
+            // `words::scaling` returns the old and the new number of replicas. With `replicas: 0`, the tasks stop
+            // whatever else has changed.
             _ if matches!(words::scaling(change), Some((1.., 0))) => {
                 Effect::new(EffectKind::Stops, "{will} stop")
             }
+            // It stays at 0 replicas, so even a new image has no task to replace.
             Outcome::Restart | Outcome::InPlace if self.changes_absent_tasks(change) => {
                 let text = "{will} be updated without a restart, because {it} {has} 0 replicas";
                 Effect::new(EffectKind::Updated, text)
@@ -173,6 +179,7 @@ impl ReviewedComparison<'_> {
                 self.with_failure(change, Effect::new(EffectKind::Starts, "{will} start")),
             ),
             Outcome::Restart => with_scaling(change, self.restart_effect(change)),
+            // An unknown value can restart the tasks, unless it is only in the labels of the service.
             Outcome::Unknown if words::may_restart(change) => {
                 with_scaling(change, possible_restart(change))
             }
@@ -234,6 +241,9 @@ impl ReviewedComparison<'_> {
     }
 
     /// Returns the effect on a service whose tasks are replaced, such as "will restart with downtime".
+    ///
+    /// An update that fails or is stuck, or a stack that is removed first, is reported as such. Otherwise, a finding
+    /// that casts doubt on the new tasks decides, and without one the forecast of the update.
     fn restart_effect(&self, change: &Change) -> Effect {
         let restart_with =
             |text: &str| Effect::new(EffectKind::Restarts, format!("{{will}} restart{text}"));
@@ -246,7 +256,8 @@ impl ReviewedComparison<'_> {
         }
 
         let impact = self.restart(change);
-        // Doubt about the update replaces the forecast, but must not hide a known failure, stall or removal.
+        // A forecast such as "without downtime" assumes that the new tasks run. If a finding says that they might fail
+        // or get no node, `doubtful_update` words that instead.
         if !matches!(
             impact,
             RestartImpact::Fails | RestartImpact::Stuck | RestartImpact::RemovedFirst
@@ -258,6 +269,7 @@ impl ReviewedComparison<'_> {
             RestartImpact::Fails => {
                 return Effect::new(EffectKind::Fails, "{will} restart and fail");
             }
+            // `true` says that the stall is certain.
             RestartImpact::Stuck => return stalled_update(true),
             RestartImpact::RemovedFirst => {
                 let text =
@@ -265,6 +277,7 @@ impl ReviewedComparison<'_> {
                 return Effect::new(EffectKind::Downtime, text);
             }
             RestartImpact::AlreadyDown => restart_with(", and {is} not running now"),
+            // Without a forecast, `pace` still says how many tasks restart together, as in "one task at a time".
             RestartImpact::Unknown => restart_with(&pace(spec, change)),
             RestartImpact::Proceeds(forecast) => match &forecast.effect {
                 UpdateEffect::Reruns(_) => Effect::new(EffectKind::RunsAgain, "{will} run again"),
@@ -277,6 +290,7 @@ impl ReviewedComparison<'_> {
                 UpdateEffect::Rolling => restart_with(&pace(spec, change)),
             },
         };
+        // Add a clause such as "but 2 tasks cannot run" if the simulation leaves tasks without a node.
         self.with_failure(change, effect)
     }
 

@@ -177,7 +177,8 @@ impl<'a> DiffReport<'a> {
         let notes = stacks.iter().flat_map(|it| &it.notes).chain(&change.notes).cloned();
         // Several stacks can have the same note, which is printed once.
         let mut closing: IndexSet<_> = notes.collect();
-        // Only rules make findings. If the rule is turned off, a sentence says what the simulation shows.
+        // The simulation can show that tasks break although there is no finding, as when the rule is turned off. Such a
+        // problem gets a sentence instead of a block. It was counted above, so the verdict still has it.
         let (simulated, shown): (Vec<_>, Vec<_>) = shown
             .into_iter()
             .partition(|(_, it)| it.finding.is_none() && it.weight.effect() == Effect::Breaks);
@@ -298,10 +299,13 @@ fn to_finding_blocks(
         if block.locations.is_empty() && has_several_stacks {
             block.message = format!("{stack}: {}", block.message);
         }
+        // A finding explains Docker's error in its own words, so the quotation is left to `-v`. A problem without a
+        // finding keeps its notes.
         if !shows_all && problem.finding.is_some() {
             block.notes.retain(|it| !problem.block.docker_notes.contains(it));
         }
-        // An ignore comment is only needed for a finding that fails this command or a CI job.
+        // Without `-v`, suggest an ignore comment only if the finding fails this command, or is an error, which would
+        // fail a CI job.
         if !options.policy.rejects(problem.weight) && block.severity < Severity::Error && !shows_all
         {
             block.ignore_comments.clear();
@@ -312,7 +316,7 @@ fn to_finding_blocks(
     let mut blocks = group_by_remedy(blocks, shows_all);
     drop_repeated_notes(&mut blocks);
 
-    // A finding in a file that several stacks share names them, unless it applies to all.
+    // If several stacks share the file of a finding and only some of them have it, the block names those.
     for block in &mut blocks {
         let uses_file = |stack: &&ComparedStack| {
             block.locations.iter().any(|it| stack.about.files.contains(&it.path))

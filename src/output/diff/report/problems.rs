@@ -73,6 +73,7 @@ pub(super) fn of_comparison(
 
     let changes = reviewed.diff.changes().zip(document.steps.iter().flat_map(|it| &it.changes));
     let rejected = changes.filter(|(it, _)| it.outcome == Outcome::Fails || it.may_fail());
+    // The rejected changes that no finding reports. They are only listed if the verdict has a failure to explain.
     let mut unexplained = Vec::new();
     // Skip a secret or config that is only in doubt because its content is unavailable.
     for (change, shown) in rejected.filter(|(it, _)| !it.is_unread()) {
@@ -82,8 +83,8 @@ pub(super) fn of_comparison(
         }
     }
 
-    // The verdict has found a failure that no finding explains. If tasks break, the simulation has the reason.
-    // Otherwise, the rejected changes have it.
+    // `review.unexplained` is set if the deploy fails although no finding says so. With `Breaks`, Docker accepts the
+    // deploy but tasks fail, so the simulation has the reason. Otherwise, the rejected changes have it.
     if let Some(weight) = reviewed.review.unexplained {
         let blocks = if weight.effect() == Effect::Breaks {
             Vec::from_iter(failure_of_plan(reviewed, weight, mask))
@@ -93,6 +94,7 @@ pub(super) fn of_comparison(
                 .map(|(change, shown)| rejection(change, shown, weight))
                 .collect()
         };
+        // Even without a known reason, the failure needs a problem, because the verdict follows from this list.
         if blocks.is_empty() {
             problems.push(Problem::without_finding(
                 weight,

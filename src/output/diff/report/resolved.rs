@@ -48,7 +48,8 @@ pub(super) fn lines(field: &FieldChangeJson) -> Vec<EditLine> {
         return vec![without_prefix.line(Mark::Changed, &text)];
     }
 
-    // Swarm adds a digest to each image. It is only news if the tag stays the same.
+    // Swarm adds a digest to each image. If the name or the tag has changed, leave the digests out as noise. If not,
+    // the digest is the change, and the code below prints it.
     if let ("image", Some(old), Some(new)) = (key, &old, &new)
         && without_digest(old) != without_digest(new)
     {
@@ -78,7 +79,8 @@ pub(super) fn lines(field: &FieldChangeJson) -> Vec<EditLine> {
             let mark = Mark::of(old.is_some(), new.is_some());
             vec![without_prefix.line(mark, &whole_item(item, only, &text(field, only)))]
         }
-        // The short forms look the same, so show the members that differ.
+        // `old` and `new` are short texts, which omit some members of an object such as a port. If they look the same,
+        // show the members that were added or changed. Without any, `edit(None, None)` just marks the key as changed.
         (Some(Value::Object(before)), Some(Value::Object(after)), _) if old == new => {
             let changed = after.iter().filter(|(name, it)| before.get(*name) != Some(it));
             let lines = changed.flat_map(|(name, it)| {
@@ -88,7 +90,7 @@ pub(super) fn lines(field: &FieldChangeJson) -> Vec<EditLine> {
             let lines: Vec<_> = lines.collect();
             if lines.is_empty() { slot.edit(None, None) } else { lines }
         }
-        // Formatting has hidden the difference, so show the JSON.
+        // Other values that differ but are formatted alike are shown as JSON, unless they have a masked part.
         (Some(before), Some(after), _) if old == new && before != after && !field.hidden => {
             slot.edit(Some(&before.to_string()), Some(&after.to_string()))
         }

@@ -98,10 +98,12 @@ pub(super) fn of_comparison(
     let shows_locations = options.view.shows_all();
     let writer =
         EditWriter { versions: &review.written, sources: reviewed.sources, mask, shows_locations };
-    // Docker rejects the old files. Either all services count as new (`is_old_refused`), or the valid parts are assumed
-    // to run (`is_old_guessed`), which is no use after a syntax error.
+    // If Docker rejects the old files, there are two ways to compare. With `is_old_refused`, the specs count all
+    // services as new, which would hide the edits. With `is_old_guessed`, the valid parts of the old files are assumed
+    // to run, but after a syntax error those parts are unreliable. In these two cases, ignore the specs.
     if review.is_old_refused || review.is_old_guessed && !writer.is_fully_read() {
         let rows = as_written(writer);
+        // Such rows claim no effect. If Docker accepts the new files, they can say that services will be deployed.
         return if review.fixes_rejection { of_repair(rows) } else { rows };
     }
 
@@ -110,8 +112,8 @@ pub(super) fn of_comparison(
     let changes = reviewed.diff.changes().zip(document.steps.iter().flat_map(|it| &it.changes));
     let mut rows: Vec<_> =
         changes.filter_map(|(change, shown)| builder.row(change, shown)).collect();
-    // Each deploy repeats its jobs, so that alone is no change since a Git revision. Only a comparison with a revision
-    // has `old_gaps`.
+    // Each deploy runs its jobs again. If that is all, a comparison with a Git revision, which is the kind that has
+    // `old_gaps`, should say "no changes". `-v` still lists the jobs.
     if review.old_gaps.is_some()
         && !options.view.shows_all()
         && rows.iter().all(|it| it.effect.kind == EffectKind::RunsAgain && it.edits.is_empty())
@@ -119,7 +121,8 @@ pub(super) fn of_comparison(
         rows.clear();
     }
 
-    // With guessed old specs, the rows of networks and other declarations come from the files.
+    // With guessed old specs, only the rows of services are kept. Those of networks and other declarations come from
+    // the files instead.
     if review.is_old_guessed {
         let declarations = as_written(writer).into_iter().filter(|it| it.noun != SERVICE);
         rows.retain(|it| it.noun == SERVICE);
@@ -132,8 +135,8 @@ pub(super) fn of_comparison(
             reviewed.diff.changes().any(|it| writer.only_lacks_declaration(it));
         edited.retain(|it| {
             let has_row = rows.iter().any(|row| row.noun == it.noun && row.names == it.names);
-            // An edited service needs a row. A declaration, such as a network, only does if some service has lost its
-            // declaration, because that service gets no row to show the edit.
+            // Of the services, add those that were edited. A declaration is added only if a service fails because, say,
+            // its network is no longer declared. That service gets no row, so the network's has to show the edit.
             let is_needed = if it.noun == SERVICE {
                 it.effect.kind == EffectKind::Changed
             } else {
@@ -296,6 +299,7 @@ impl RowBuilder<'_> {
                 row.notes.push(self.reviewed.pace(change));
             }
         }
+        // `-v` quotes Docker's message. It is only a possible error if the outcome is not a certain failure.
         if self.options.view.shows_all() {
             let kind = if change.outcome == Outcome::Fails { "error" } else { "possible error" };
             row.notes.extend(
@@ -307,28 +311,34 @@ impl RowBuilder<'_> {
 
     /// Whether an object gets a row in the report of `diff`. `shown` is the masked form of `change`.
     ///
-    /// It gets none if it is unchanged and has no notes (`told`), or if another part of the report already covers it.
+    /// A changed object normally gets one. The arms are the exceptions, in which the row would show no real edit, or
+    /// would repeat another part of the report. The first that matches decides.
     fn is_listed(&self, change: &Change, shown: &JsonChange) -> bool {
         let review = self.reviewed.review;
         let is_service = change.object == Object::Service;
         match change.outcome {
+            // An unchanged object needs a row only to carry its notes, which are in `told`.
             Outcome::None => !shown.told.is_empty(),
             // The content of this secret or config is unavailable, and no other field differs.
             _ if change.is_unread() && change.fields.len() == 1 => false,
-            // Without a version that Docker accepts, the specs show more than was edited.
+            // Docker rejects the old files, so the old spec is a guess, and can differ where nothing was edited. Trust
+            // the files instead.
             _ if review.is_old_guessed && is_service => {
                 change.key.as_ref().is_none_or(|it| self.writer.is_edited(it))
             }
-            // Only a deploy that succeeds repeats an unchanged job.
+            // A restart without a changed field, such as the next run of a job, is only news if the deploy succeeds.
             Outcome::Restart if change.fields.is_empty() => self.reviewed.diff.succeeds(),
             // The service is written as before. The row of the removed declaration, such as a network, shows the edit.
             _ if self.writer.only_lacks_declaration(change) => false,
-            // A finding explains the rejection, which has no edit if the base had it too.
+            // A finding explains the rejection, so a row only adds the edits. A service that was already rejected in
+            // the old files may have none.
             Outcome::Fails => {
                 !change.fields.is_empty()
                     || is_service && change.key.as_ref().is_some_and(|it| self.writer.is_edited(it))
             }
-            // The rows of the services show who gets a new network or config, and a new stack is all new.
+            // A new network, secret or config shows in the edits of the services that get it, and goes without saying
+            // in a new stack. Without `-v`, it therefore gets a row only if no service is created, restarted, removed
+            // or rejected, or has an unknown outcome, which is what `>= Outcome::Unknown` covers.
             Outcome::Create if !is_service => {
                 let has_service_row = self
                     .reviewed

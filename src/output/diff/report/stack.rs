@@ -201,8 +201,8 @@ impl ComparedStack {
         let Self { about, label, mut rows, problems, .. } = self;
         let rejections = problems.iter().filter_map(|it| it.finding.as_ref());
         let mut rejections = rejections.filter(|it| it.is_new() && it.is_rejection());
-        // A new file has all its findings as new ones, even if it is only a part of a stack.
-        // So only a file with an edited object gets the note.
+        // The note should blame an edit. A file that was just added has only new findings, even if it is merely a part
+        // of a stack, but none of its rows is `Changed`. So the note needs such a row.
         let is_edited = rows.iter().any(|it| it.effect.kind == EffectKind::Changed);
         let notes = rejections.next().filter(|_| is_edited).map(|it| {
             format!(
@@ -211,7 +211,8 @@ impl ComparedStack {
                 it.message
             )
         });
-        // Otherwise, predict the usual effect of each edit, even if Docker rejects the file on its own.
+        // The rows of a rejected file claim no effect. Unless the note blames the edit, assume that the file is valid
+        // together with others, and give each row its usual effect, such as a restart.
         if notes.is_none() {
             rows.iter_mut().for_each(Row::assume_accepted);
         }
@@ -324,9 +325,9 @@ impl ComparedStack {
     /// error.
     fn add_notes(&mut self, reviewed: &ReviewedComparison, mask: &Mask, view: View) {
         let diff = reviewed.diff;
-        // Docker does not undo the part of a deploy that it has applied. That is only mentioned if services run, and if
-        // the deploy stops among the services or removes something. A new network alone, before an error at a secret,
-        // gets no note.
+        // Docker does not undo what it has applied before an error, so warn about a half-deployed stack. That needs
+        // running services, and a deploy that stops among the services or removes something. A new network alone,
+        // before an error at a secret, gets no note.
         let applied_before_error =
             diff.halt.map(|it| words::changed_before(diff, it)).unwrap_or_default();
         let is_partial = diff.reach(Stage::Services) == Reach::Part
@@ -353,7 +354,8 @@ impl ComparedStack {
         self.notes.extend(unedited::placement_caveat(reviewed).map(str::to_owned));
 
         // A deploy without changes can still restart tasks, as when a tag has a new image. That is true of every
-        // commit, so a comparison of Git revisions, which has `old_gaps`, says it only with `-v`.
+        // commit, so it is left to `-v` if the old side is a Git revision (which has `old_gaps`), or if the change does
+        // not touch this stack.
         if reviewed.review.old_gaps.is_none() && !reviewed.review.is_untouched || view.shows_all() {
             self.notes.extend(restarts_without_change(reviewed).map(str::to_owned));
         }

@@ -88,11 +88,13 @@ pub(super) fn text(verdict: &Verdict, counts: &Counts) -> (String, Option<String
     }
 
     let whole = parts.join("; ");
+    // Only the effects can move out of a line that is too long.
     if !has_effects || whole.chars().count() <= MAX_LENGTH {
         return (whole, None);
     }
     let all_effects = parts.remove(effects_at);
-    // No problem comes before the effects, so the worst of them stays to lead the verdict.
+    // If the effects were the start of the line, keep the worst of them there, such as "3 services will restart". If no
+    // deployed stack has one, leave the line whole.
     if effects_at == 0 {
         let deployed: Vec<_> = stacks.into_iter().filter(|it| !it.is_hypothetical).collect();
         let Some(worst) = effect_clauses(&deployed, "will").into_iter().next() else {
@@ -106,11 +108,12 @@ pub(super) fn text(verdict: &Verdict, counts: &Counts) -> (String, Option<String
 /// Returns the clauses of the last line of `diff` that are about problems, such as "Docker will reject shop because of
 /// 1 error" and "2 warnings".
 ///
-/// The order is: why the deploy or the command fails, the new findings, and the existing ones. Each finding is
-/// counted at most once.
+/// The order is: why the deploy or the command fails, the new findings, and the existing ones. Each finding is counted
+/// at most once.
 ///
-/// The `Blame` of a finding says how it relates to the change: `Change` is new, and `Past` or more is in a stack that
-/// the change touches.
+/// A deploy and the command can fail independently: a warning fails only the command under `--fail-on warning`, and the
+/// policy can tolerate a deploy that already failed before the change. The `Blame` of a finding says how it relates to
+/// the change: `Change` is new, and `Past` or more (`is_of_change`) is in a stack that the change touches.
 fn problem_clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
     let mut findings = counts.findings.to_vec();
     let mut parts = Vec::new();
@@ -121,7 +124,8 @@ fn problem_clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
         Some(Reason::Threshold(level)) => {
             findings.retain(|it| it.blame() == Blame::Change);
             let counted = finding_counts(findings.iter().map(|it| it.severity()));
-            // Nobody wonders why errors fail a CI job.
+            // Name the level, unless it is `error` in a CI job, where nobody wonders why errors fail. `names_threshold`
+            // is false for such a job.
             let is_obvious = *level == Severity::Error && !counts.names_threshold;
             return vec![if is_obvious {
                 counted
@@ -138,6 +142,7 @@ fn problem_clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
     };
 
     if let Some(failure) = failure {
+        // `failure` has the effect and the blame of the worst problem. The findings that have the same are its causes.
         let is_cause =
             |it: &ProblemAssessment| (it.effect(), it.blame()) == (failure.effect, failure.blame);
         parts.push(failed_deploy(
@@ -156,7 +161,8 @@ fn problem_clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
         || finding_counts(new.iter().map(|it| it.severity()).filter(|it| *it < Severity::Error));
     match errors {
         _ if new.is_empty() => {}
-        // These errors don't fail the command, which needs an explanation.
+        // There are new errors, yet the command passes, or fails for a reason other than findings, such as
+        // `--exit-code`. That would surprise the reader, so say how to make them fail it.
         1.. if !verdict.fails() || matches!(verdict.reason(), Some(Reason::Objection(_))) => {
             let them = if errors == 1 { "it" } else { "them" };
             parts.push(format!(
@@ -167,7 +173,8 @@ fn problem_clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
         }
         _ => {
             let counted = finding_counts(new.iter().map(|it| it.severity()));
-            // The errors that cause the failure belong to the clause before, so these are the "other" ones.
+            // If a touched stack fails, the clause before stands for the errors that cause this, so these are the
+            // "other" ones. The clause about an untouched stack counts no errors.
             let follows_errors = failure.is_some_and(|it| it.blame >= Blame::Past);
             parts.push(if follows_errors {
                 counted.replacen(" error", " other error", 1)
@@ -294,7 +301,8 @@ fn service_counts(stacks: &[&ComparedStack], will: &str) -> Option<String> {
 /// noun. `will` is "would" for a hypothetical deploy.
 fn effect_clauses(stacks: &[&ComparedStack], will: &str) -> Vec<String> {
     use EffectKind as Kind;
-    // Count variants of the same deploy once.
+    // If two scripts deploy one stack in the same way, count its services once. Such stacks have a `qualifier` in their
+    // labels, so the others need no search.
     let distinct = stacks.iter().enumerate().filter(|(at, stack)| {
         stack.qualifier.is_none() || !stacks[..*at].iter().any(|it| it.is_same_deploy_as(stack))
     });

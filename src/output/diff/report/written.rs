@@ -150,10 +150,13 @@ fn masked(setting: &Setting, key: &str, name: &str, mask: &Mask) -> Value {
     match &setting.value {
         SettingValue::Empty => Value::Null,
         SettingValue::Text(text) if settings::is_command(key) => {
-            // A shell runs the test of a health check, so each of its lines is a command.
+            // Docker splits a `command` or `entrypoint` at line breaks as at spaces, so `-pSECRET` on its own line is
+            // still an argument of the program above it. Join the lines for the mask. The test of a health check stays
+            // as it is, because a shell runs it, for which each line is a command.
             let line =
                 if key.starts_with("healthcheck") { text.clone() } else { with_joined_lines(text) };
             let starred = with_line_breaks(text, &line, &masked_line(&line, path, mask));
+            // Show `${DB_PASSWORD}` again, and also `$$DB_PASSWORD`, which refers to a variable of the container.
             with_shell_variables(text, &with_variables_restored(text, &starred, name, mask)).into()
         }
         SettingValue::Text(text) => {

@@ -127,7 +127,8 @@ const SPREAD: &str = "Swarm does not move tasks back. To spread them again:";
 impl<'a> SwarmMaintenance<'a> {
     /// Describes a maintenance, in which the nodes are drained and rebooted one after another.
     ///
-    /// Its status combines that of the plan before any maintenance with those of the steps.
+    /// Its status is that of the worst step. It also fails if the plan fails before any maintenance, and is at least a
+    /// risk if unknown values decide the placement. Other risks of the deploy don't count.
     pub(crate) fn new(
         planned: &SwarmPlan<'a>,
         maintenance: &Maintenance,

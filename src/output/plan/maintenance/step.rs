@@ -267,6 +267,7 @@ fn actions(
     }
     if !services.is_empty() {
         let tasks = SuggestedCommand::docker(swarm, "node ps").argument(known_as(plan, step.node));
+        // Name the services that get replacements on other nodes, with the number of tasks to wait for.
         let moving = awaited().filter(|it| while_drained(it) > it.at_once);
         let moved = task_counts_clause(swarm, moving.map(|it| (it.service, it.drained)));
         let moved = moved.map(|it| format!(", and {it}")).unwrap_or_default();

@@ -191,13 +191,15 @@ fn outage(failure: &Failure, hit: &Hit, planned: &SwarmPlan) -> Option<Outage> {
     // `after` counts the tasks that run once Swarm has replaced what it can, and `at_once` those right after the
     // failure. The worst outage that applies wins.
     Some(match hit.after {
+        // A named volume is empty on the new node. What the next arm still catches is a bind mount, whose directory the
+        // nodes might share.
         _ if moves.iter().any(wording::starts_with_empty_volume) => Outage::WithoutData,
         _ if wording::loses_data(failure, hit.service) => Outage::WithoutHostPath,
         0 if has_outcome(Outcome::NotRestarted) => Outage::NotRestarted,
         0 => Outage::UntilNodeReturns,
         _ if moves.iter().any(|it| !plan.moved_ports(it).is_empty()) => Outage::PortMoves,
-        // The lost quorum is reported by itself, and a global service is expected to lose its task (`Gone`) with the
-        // node.
+        // Some lost tasks are not replaced. That is no news without a quorum, which the cell reports by itself, or for
+        // a global service, which is expected to lose its task with the node (`Gone`).
         after if after < hit.before && failure.has_quorum && !has_outcome(Outcome::Gone) => {
             Outage::FewerTasks
         }

@@ -100,9 +100,9 @@ impl<'a> RowBuilder<'_, 'a> {
             if self.planned.hides_nodes() { self.needs() } else { self.placement() };
         let (mut update, downtime) = self.update();
 
-        // If the simulation has put a problem into the row, skip the findings that would repeat it: those that stop
-        // something and are about placement or about a service whose tasks the nodes reject, and the one that says that
-        // the service is not running now.
+        // Don't repeat a problem that the simulation has already put into the row. If it has, skip
+        // `service-not-running`, and a finding that stops the tasks or the deploy if it is about placement, or if the
+        // nodes reject this service's tasks.
         let has_simulated_problem = nodes.problem().or(update.problem()).is_some();
         let adds_information = |it: &&&ReportedFinding| {
             let is_simulated = (is_of_placement(it) || self.service.is_rejected())
@@ -124,6 +124,8 @@ impl<'a> RowBuilder<'_, 'a> {
                 update.with_mark(status, cause)
             };
         } else if self.planned.broken.contains_key(self.service.name) && update.status.is_none() {
+            // No finding is left to give a cause, but an error is known to break the service. Unless the cell already
+            // shows a problem, replace its forecast, which assumes that the update works.
             update = TableCell::of_problem(StatusSymbol::Fails, "will fail");
         }
 
@@ -141,6 +143,9 @@ impl<'a> RowBuilder<'_, 'a> {
 
     /// Returns two cells for a service in a report that shows the nodes: its running and desired tasks, such as `2/4`,
     /// and the nodes that run them. Tasks that will not run are marked as a problem.
+    ///
+    /// The cells come from the simulation, but are corrected for what it cannot see: constraints with unknown values,
+    /// and errors that keep a task from working once it has a node.
     fn placement(&self) -> (TableCell, TableCell) {
         let Self { planned, service, .. } = *self;
         let plan = planned.plan;
@@ -181,17 +186,20 @@ impl<'a> RowBuilder<'_, 'a> {
             // A global service has a task on each matching node, and it is not known which nodes match.
             return ("per node".into(), nodes);
         }
-        // A rule knows that `node.hostname == ${NODE}` allows one node, where the simulation has used several.
+        // Show `?` as the count if a rule contradicts the simulation. Either an error breaks the tasks, or a rule is
+        // certain that some get no node because of an ignored constraint: `node.hostname == ${NODE}` allows one node,
+        // where the simulation may have used several.
         let ignores_constraint = planned.constraints_in_place_of_nodes(service).is_some();
-        // If a rule has found that the tasks will not all work, the simulated count would mislead, so show `?`.
         let might_not_work = planned.broken.get(service.name) == Some(&DisprovedPart::Tasks)
             || ignores_constraint && self.has_placement_error;
         match service.wanted() {
+            // A global service without tasks is probably a mistake in its constraints, but `replicas: 0` is deliberate.
             0 if service.spec.mode.is_per_node() => {
                 (count.into(), TableCell::of_problem(StatusSymbol::Risk, "no node matches"))
             }
             0 => (count.into(), "none".into()),
             wanted if might_not_work => (format!("?/{wanted}").into(), nodes),
+            // The tasks have nodes, but the swarm shows that some of them don't run at the moment.
             _ if service.down.is_some() => {
                 (count.into(), nodes.with_mark(StatusSymbol::Risk, "not all running now"))
             }
@@ -271,7 +279,8 @@ impl<'a> RowBuilder<'_, 'a> {
             return (problem, None);
         }
 
-        // A simulation on made-up nodes, or one that never ends, has no useful times. Use `update_config` instead.
+        // Use the simulated times only if they mean something: the nodes are real or shown, the number of tasks is
+        // known, and the update ends. Otherwise, predict the update from `update_config`.
         let forecast = match simulated {
             Some(update)
                 if !self.has_unknown_count() && !planned.hides_nodes() && !update.never_ends() =>
@@ -283,7 +292,8 @@ impl<'a> RowBuilder<'_, 'a> {
         let is_one_shot = matches!(forecast.effect, UpdateEffect::Reruns(_));
         // The deploy replaces none of its tasks, because the service is new or unchanged, for example.
         if let Some(fate) = self.fate_without_update() {
-            // If the deploy updates nothing, the column has room for the next update.
+            // If the deploy restarts no service at all (`replaces_tasks` is false), the column would say little, so add
+            // the forecast for a later update. A service that is meant to exit gets none.
             let next = format!("next update: {}, {}", forecast.summary(), forecast.method());
             let cell = TableCell::from(fate);
             return (
@@ -339,6 +349,7 @@ impl<'a> RowBuilder<'_, 'a> {
             && let Some(cause) = self.missing_tasks()
         {
             let cell = TableCell::with_status(&format!("cannot start: {cause}"), fault);
+            // Add how it is updated only if some tasks do run. With a label that no node has, the simulated ones don't.
             let has_tasks = wording::running(service) > 0 && !self.lacks_label_of_unknown_value();
             return Some(if has_tasks {
                 cell.with_detail(&self.configured().method())
@@ -346,6 +357,7 @@ impl<'a> RowBuilder<'_, 'a> {
                 cell
             });
         }
+        // A job without `done_at` never completes in the simulation.
         if let Some(job) = planned
             .plan
             .job_of(self.index)

@@ -137,7 +137,8 @@ pub(super) fn about_swarm(planned: &SwarmPlan) -> Vec<String> {
 
     sentences.extend(wording::after_deploy(plan));
     sentences.extend(wording::resumed(plan));
-    // This note says that more tasks might restart, which matters little if the plan fails anyway.
+    // `partly_known` warns that more tasks might restart, because the inventory lacks some settings of the running
+    // services. That matters little if the plan fails anyway.
     if planned.can_run() {
         sentences.extend(wording::partly_known(plan));
     }
@@ -145,6 +146,7 @@ pub(super) fn about_swarm(planned: &SwarmPlan) -> Vec<String> {
         // A service without a key is in none of the planned stacks, but its tasks take up room on the nodes.
         let foreign_tasks: usize =
             plan.services.iter().filter(|it| it.key.is_none()).map(wording::running).sum();
+        // The count is that of the plan without a failure, so the answer to `--down` or `--drain` omits it.
         if foreign_tasks > 0 && plan.what_if.is_none() {
             sentences.push(format!(
                 "The nodes also run {} of other services.",

@@ -107,6 +107,8 @@ pub(in crate::output::plan) fn swarm_result(planned: &SwarmPlan) -> String {
     let planned = &SwarmPlan { rejected: &[], ..*planned };
     let findings = planned.other_findings();
     let simulated = simulated_causes(planned);
+    // Findings that fail the deploy come first, so the first is the worst. A fatal one leads unless the simulation has
+    // a fatal problem too. A mere risk leads only if the simulation has no problem and the plan doesn't fail.
     let is_finding_worst = findings.first().is_some_and(|worst| {
         if worst.fails_deploy {
             simulated.iter().all(|(cause, _)| !cause.is_fatal())
@@ -114,13 +116,16 @@ pub(in crate::output::plan) fn swarm_result(planned: &SwarmPlan) -> String {
             simulated.is_empty() && planned.status != DeployStatus::Fails
         }
     });
+    // The usual headline quotes the simulation's worst problem, or says what works.
     if !is_finding_worst {
         return verdict(planned).text;
     }
 
+    // Start with the findings. Then add the simulation's first problem, or else what still works.
     let with_names = findings_clause(&findings, join_abbreviated);
     let text = if let Some((_, problem)) = simulated.first() {
-        // If both problems don't fit, the services of the first are only counted.
+        // If the line gets too long, count the broken services instead of naming them. If that is not enough, leave the
+        // simulation's problem to the table.
         let with_count = findings_clause(&findings, |names| format_count(names.len(), "service"));
         let fits = |clause: &&String| clause.len() + problem.len() <= LONGEST_VERDICT;
         match [&with_names, &with_count].into_iter().find(fits) {
@@ -183,6 +188,8 @@ fn result_despite_findings(planned: &SwarmPlan, findings: &[&ReportedFinding]) -
         return None;
     }
 
+    // `result` is the plain promise, such as "all 9 tasks can run". It is qualified by the first of these that applies:
+    // findings that might stop tasks, another error, missing external objects, and data at risk.
     let result = success(&[planned]);
     let risks: Vec<_> = other_findings.iter().filter(|it| might_stop_tasks(it)).collect();
     Some(if !risks.is_empty() {
@@ -190,6 +197,8 @@ fn result_despite_findings(planned: &SwarmPlan, findings: &[&ReportedFinding]) -
         // With `--down` or `--drain`, keep the answer to that question. Otherwise, name what might not start.
         let uncertain_start = match planned.plan.what_if {
             Some(_) => format!("assuming that the tasks start, {result}"),
+            // The findings name no service, and each says that Docker will not get a variable. Name the stacks that
+            // have them instead.
             None if services.is_empty()
                 && risks.iter().all(|it| rules::definition(it.rule).loses_variable) =>
             {
@@ -216,7 +225,7 @@ fn result_despite_findings(planned: &SwarmPlan, findings: &[&ReportedFinding]) -
         let with_data = data_at_risk(&other_findings).map(|it| format!("{it}; {uncertain_start}"));
         with_data.filter(|it| it.len() <= LONGEST_RESULT).unwrap_or(uncertain_start)
     } else if let Some(error) = other_findings.iter().find(|it| it.severity == Severity::Error) {
-        // A closed port is certain, but keeps no task from running.
+        // This error keeps no task from running, as with a closed port, so the promise stands and the error follows.
         format!("{result}, but {}", error.short_cause())
     } else if about_missing_objects.is_empty() {
         match data_at_risk(&other_findings) {

@@ -48,6 +48,7 @@ pub(in crate::output::plan) fn reason(plan: &Plan, task: &DisplacedTask) -> Opti
 
     match &task.outcome {
         Outcome::To(_) if volumes.is_empty() => None,
+        // Only the directories of bind mounts stay behind, and those can be on a network file system.
         Outcome::To(_) if !starts_with_empty_volume(task) => Some(format!(
             "the data in {} is only on {home}, unless the nodes share it",
             join_with_and(&volumes)

@@ -62,7 +62,8 @@ fn all_causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
 
     let unknown = planned.unknown_names();
     if !unknown.is_empty() {
-        // The table of needs has the names.
+        // Unknown values, such as `TIER` in `node.labels.tier == ${TIER}`, make the placement a guess. If the report
+        // hides the made-up nodes, its table names these values for each service, so several are only counted here.
         let text = match unknown.len() {
             several @ 2.. if planned.hides_nodes() => {
                 format!("their placement depends on {several} unknown values")
@@ -72,6 +73,7 @@ fn all_causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
         clauses.push((Cause::NotRunning, text));
     }
 
+    // With `--down` or `--drain`, a port in host mode can move to another node, and so to another address.
     clauses.extend(dead_address_clause(planned.plan).map(|it| (Cause::NotRunning, it)));
     // These are global services whose constraints match no node.
     let nowhere: Vec<&str> = planned.plan.without_node().map(|it| it.name).collect();
@@ -127,6 +129,7 @@ fn headline(planned: &SwarmPlan, causes: &[(Cause, String)]) -> String {
     let SwarmPlan { plan, selection, .. } = *planned;
     let status = planned.status_with_rejected();
     let fatal_count = causes.iter().filter(|(cause, _)| cause.is_fatal()).count();
+    // There are no tasks at all, and a global service matches no node. "No tasks to run" would then be no success.
     let runs_nowhere = tasks(plan) == 0 && plan.without_node().next().is_some();
     let what_works = success(&[planned]);
     let deploy_stops_text =
@@ -153,7 +156,8 @@ fn headline(planned: &SwarmPlan, causes: &[(Cause, String)]) -> String {
     } else if cause.is_fatal() {
         text.clone()
     } else if *cause == Cause::OrderMatters {
-        // The result is uncertain, so don't claim that anything works.
+        // `OrderMatters` also stands for a failure that rests on a guess, such as an inventory with keys that were not
+        // understood. The result is uncertain, so don't claim that anything works.
         match planned.half_read_inventory {
             Some(path) => format!("{text}, unless the unknown keys of {path} change that"),
             None => text.clone(),

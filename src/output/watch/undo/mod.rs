@@ -97,11 +97,13 @@ impl WatchEvidence {
             return None;
         }
 
-        // Resuming the rollback of a one-shot service, such as a migration, would run its old version again.
+        // Swarm has begun to go back, but has paused, so the undo is to finish that. Not for a one-shot service, such
+        // as a migration, whose old version would run again.
         if progress.state == State::RollbackPaused && !details.is_one_shot {
             return Some(self.resume_rollback(service, progress, details));
         }
-        // After a rollback, another one would restore the failed version.
+        // If the last update is a rollback, another one would restore the failed version. And if the new version is not
+        // why the service has failed to converge, going back would not help.
         if details.is_rolling_back || !has_failed(progress, details, service) {
             return None;
         }
@@ -112,6 +114,8 @@ impl WatchEvidence {
             )));
         }
 
+        // `target` finds the version to go back to. If no other version exists, there is nothing to warn about.
+        // Otherwise, a one-shot service gets its own warning, whether or not that version could be restored.
         match self.target(service) {
             Err(UndoObstacle::NoOtherVersion) => None,
             _ if details.is_one_shot => Some(Undo::Withheld(format!(
@@ -218,8 +222,9 @@ impl WatchEvidence {
         let service = target.service;
         let image = &target.spec.task_template.container_spec.image;
         // `docker stack deploy` records the image of the stack file in a label. Reset that too, or a later deploy could
-        // take the failed image for the one that runs. Use the label of the previous spec if it fits the image, and
-        // otherwise the image without its digest.
+        // take the failed image for the one that runs. Only the previous spec has its own label: an older target is
+        // rebuilt from a task, with the labels of the failed release. Without a label that fits, use the image without
+        // its digest.
         let label = target.spec.labels.get(IMAGE_LABEL).filter(|it| image.starts_with(*it));
         let label =
             label.filter(|_| target.is_previous).map_or(without_digest(image), String::as_str);
@@ -232,6 +237,7 @@ impl WatchEvidence {
             .argument(&service.spec.name);
 
         let mut effects = vec![restored(target)];
+        // The command also restarts the working tasks that don't have the resulting spec. Warn about those.
         let restarted =
             service.versions().serving().count() - target.kept_tasks(UndoMethod::SetImage);
         if restarted > 0 {
