@@ -149,13 +149,14 @@ pub(super) fn is_file(word: &Path) -> bool {
     deploy::is_stdin(word) || !word.is_dir() && (disk::is_yaml(word) || word.exists())
 }
 
-/// Returns the stacks called `name` below the current directory. If no stack or path has that name, returns the
-/// stacks whose labels contain it as a word.
+/// Returns the stacks below the current directory that the argument `name` selects, which may be none.
 ///
-/// A label is the name that reports show, such as `shop (prod)`. The tests go from exact to loose, and the first
-/// that matches any stack decides, so `prod` selects that stack only if none is called `prod`.
+/// A stack has a name, such as `shop`, and a label that reports show, such as `shop (prod)`. Its keywords tell it from
+/// other stacks of that name, and are written like a label, as in `shop (prod, scripts)`. Four tests go from exact to
+/// loose, and the first that matches any stack decides: the name, the whole label or keyword form, some words of the
+/// keyword form, and some words of the label. So `prod` selects `shop (prod)` only if no stack is called `prod`.
 pub(super) fn named(name: &Path, projects: &mut OpenProjects) -> Result<Vec<StackDeploy>, Error> {
-    // Only a label, which ends with its qualifier in parentheses, can contain a slash.
+    // An argument with a slash is a path, unless it ends with a parenthesis, as a label such as `shop (eu/prod)` does.
     let Some(word) = name.to_str().filter(|it| !it.contains(['/', '\\']) || it.ends_with(')'))
     else {
         return Ok(Vec::new());
@@ -178,8 +179,8 @@ pub(super) fn named(name: &Path, projects: &mut OpenProjects) -> Result<Vec<Stac
         });
     }
     if found.is_empty() && !name.exists() {
-        // A file or directory of this name wins over a match of only some words. The keywords come before the label,
-        // because scripts select stacks by them.
+        // Both loose tests are skipped if `name` exists on disk, so that `check prod` then means the directory `prod`.
+        // The keywords come before the label, because scripts select stacks by them.
         found = stacks_where(&|index| is_in_label(word, &project.name_with_keywords(index)));
     }
     if found.is_empty() && !name.exists() {

@@ -279,6 +279,7 @@ fn exposed_on_swarm(
 
     let names: BTreeSet<String> =
         chosen.iter().flat_map(SwarmDeploys::chosen).map(StackDeploy::stack_name).collect();
+    // Read the nodes without warnings here, because the command reads them again for the chosen stacks.
     let quiet = GlobalArgs { quiet: true, ..global.clone() };
     let others =
         running_stacks::as_they_run(|it| !names.contains(it), &args.live.engine, projects, global)?;
@@ -288,6 +289,7 @@ fn exposed_on_swarm(
 
     for mut deploys in swarm::group(others, &args.stack, &args.live, projects) {
         let (cluster, _) = swarm::nodes(&mut deploys, &args.stack, &args.live, projects, &quiet)?;
+        // `false` says that the nodes are real, not assumed. Only the ports are needed, so the judged swarm is dropped.
         deploys.judge(cluster, false, |it| exposed.extend(exposed_ports(&it)))?;
     }
     Ok(exposed)
@@ -320,6 +322,8 @@ fn judge_published_ports(
         exposed.extend(exposed_ports(it));
     })?;
 
+    // Of the findings that fail a deploy, `ports` reports two kinds. A missing object only counts here if a stack was
+    // accepted in spite of one (`missing_objects`). Otherwise its stack is in `rejections`, with its own error.
     let is_conflict = |rule: &str| rule == rules::id::PORT_HELD_BY_ANOTHER_SERVICE;
     let is_missing = |rule: &'static str| {
         !planned.missing_objects.is_empty() && rules::id::MISSING_EXTERNAL_OBJECTS.contains(&rule)
@@ -401,10 +405,13 @@ fn write_rules(
 ) -> Result<bool, Error> {
     let published = published_on_nodes(swarms, args, global, projects)?;
     if published.iter().any(|it| it.problem().is_some() || !it.rejections.is_empty()) {
-        // A firewall without the ports of one stack would cut that stack off.
+        // A firewall without the ports of one stack would cut that stack off. `judge_published_ports` has already
+        // printed the errors.
         return Ok(false);
     }
 
+    // `published` has an item for each group of stacks that run together. A group without an inventory was placed on
+    // made-up nodes. Its ports still go into `specs`, but its nodes and its placement are not used.
     let with_real_nodes: Vec<_> =
         published.iter().filter(|it| it.source.assumed().is_none()).collect();
     let Some(first) = with_real_nodes.first() else {

@@ -62,6 +62,8 @@ pub(super) fn run(
     global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
+    // The argument is tried in this order: as the id of a rule, including one that an earlier release had (`is_gone`),
+    // as the id of a policy in the settings, as the name of a group when browsing, and as a search term.
     let query = args.id.as_deref();
     let exact = query.and_then(rules::lookup);
     let is_gone = query.is_some_and(rules::is_gone);

@@ -61,7 +61,8 @@ pub(super) fn group(
         for deploy in chosen.iter_mut().chain(&mut others) {
             // Only the inventory says which directories all nodes mount, so read that before it is replaced.
             deploy.read_shared_paths(&workspace);
-            // An empty path stands for the running swarm.
+            // All stacks go to the one running swarm, so give them the same inventory. The empty path stands for that
+            // swarm.
             deploy.swarm.nodes = Some(PathBuf::new());
             deploy.swarm.skipped_nodes = None;
         }
@@ -79,7 +80,8 @@ pub(super) fn group(
     }
 
     let stacks = [chosen, others].concat();
-    // A stack with weaker evidence of being deployed than this must not make the others certainly fail.
+    // If scripts deploy some stacks, a file that only looks like a stack might not run at all. The simulation treats a
+    // stack with less than the `strongest` evidence as a guess, which cannot make the others certainly fail.
     let strongest = stacks.iter().map(|it| it.source.evidence).max().unwrap_or_default();
     let deploys = swarms.into_iter().map(|swarm| {
         let members = swarm.iter().filter(|index| is_chosen(index) || !omits_others);
@@ -118,7 +120,8 @@ pub(super) fn nodes(
         }
     }
 
-    // The stacks of one swarm share an inventory. `ports` can also run without any stack.
+    // Choose the inventory. `--live` needs none. The stacks of one swarm share theirs, so the first stack's will do.
+    // `ports` can also run without any stack, and then uses `--nodes`, or else that of the current directory.
     let path = match deploys.all.first() {
         _ if live.is_some() => None,
         Some((first, _)) => first.swarm.nodes.clone(),
@@ -135,7 +138,8 @@ pub(super) fn nodes(
         return Err(Error::Told);
     }
     let cluster = inputs.cluster.take().map(Arc::unwrap_or_clone).ok_or(Error::Told)?;
-    // A mistake in the inventory can drop a value without making the file unusable.
+    // A mistake in the inventory can drop a value without making the file unusable. This `is_whole` says that no value
+    // was lost. It is unrelated to `running.is_whole` below, which says that the services of all stacks are known.
     let is_whole = !inputs.inventory.iter().any(|it| it.kind.loses_value());
     let shared_paths = inputs.deploy.swarm.shared_paths.clone();
     deploys.inventory = Some(inputs);

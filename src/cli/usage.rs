@@ -123,6 +123,8 @@ fn color(arguments: impl Iterator<Item = OsString>) -> ColorChoice {
 /// says what to type instead, and replaces clap's suggestions. It also suggests `-c` for a stack file that lacks it.
 fn with_tips(mut error: clap::Error, words: &[OsString], command: &clap::Command) -> clap::Error {
     let subcommand_name = subcommand(words, command).map(clap::Command::get_name);
+    // The error is either about the value of an option, which is handled here, or about an unknown command or option,
+    // which is handled below. Any other error is returned as it is.
     if let Some(tip) = tip_for_value(&error, subcommand_name.unwrap_or_default()) {
         error.remove(ContextKind::SuggestedValue);
         error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
@@ -137,7 +139,7 @@ fn with_tips(mut error: clap::Error, words: &[OsString], command: &clap::Command
     let follows_command =
         subcommand_name.is_some_and(|it| it != "help" && position(it) < position(&mistyped));
     if is_command && follows_command {
-        // The word is meant as a part of that command, as in `nodes ls`.
+        // The word is meant as a part of that command, as in `nodes ls`, so the tips for top-level commands don't fit.
         return error;
     }
 
@@ -157,7 +159,7 @@ fn with_tips(mut error: clap::Error, words: &[OsString], command: &clap::Command
     if let Some(tip) = tip {
         error.remove(ContextKind::SuggestedArg);
         error.remove(ContextKind::SuggestedSubcommand);
-        // The usage has the option that clap suggested.
+        // The usage line repeats the option that clap suggested, so it would contradict the tip.
         error.remove(ContextKind::Usage);
         error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
     }

@@ -40,8 +40,12 @@ impl<'a> FixSafetyGuard<'a> {
         Self { deploys: deploys.collect(), workspace, users: OnceLock::new() }
     }
 
-    /// Marks the fixes of `findings` as unsafe if they change a working deploy. `stack` was loaded from `texts`, which
-    /// are the sources of `inputs` with any earlier fixes applied.
+    /// Marks the fixes of `findings` as unsafe if they change the specs of a working deploy, so that a plain `--fix`
+    /// skips them. `stack` was loaded from `texts`, which are the sources of `inputs` with any earlier fixes applied.
+    ///
+    /// A fix is tried on this stack and on the other stacks that use an edited file. Each is tried with its current
+    /// variables, and with other values if the fix may depend on them. A trial only looks at the fixes that are still
+    /// safe.
     pub(crate) fn mark_unsafe(
         &self,
         inputs: &DeployInputs,
@@ -53,9 +57,10 @@ impl<'a> FixSafetyGuard<'a> {
             return;
         }
 
-        // `compare` tests fixes with the given variables, and its last argument is extra text for the note on an unsafe
-        // fix. Here it can skip the fixes that are declared to have no effect, and those for errors with which Docker
-        // rejects this stack. Both can still matter with other values, or in another stack.
+        // The first trial skips two kinds of fixes: those that are declared to have no effect, because `fix` verifies
+        // that itself, and those that repair an error with which Docker rejects this stack, because that is no working
+        // deploy. Both can still matter in the later trials, with other values or in another stack. The empty string
+        // adds nothing to the note on an unsafe fix.
         let own_stack = AffectedStack::new(inputs, inputs);
         let changing = findings.iter_mut().filter(|it| may_change_own_stack(it, stack));
         own_stack.compare(changing.collect(), texts, &inputs.environment, "");
@@ -212,7 +217,8 @@ impl<'a> AffectedStack<'a> {
             environments.push(current.with_unknown_values(&used_names));
         }
         if !overridden_defaults.is_empty() {
-            // These variables count as set at deploy time. All other used ones are left to their defaults.
+            // `with_unknown_values` removes the values of all used variables. `given` then marks them as set at deploy
+            // time, except for `overridden_defaults`, which are thus unset and get their defaults.
             let given =
                 DeployTimeVariables { names: &used_names - &overridden_defaults, others: false };
             environments.push(current.with_unknown_values(&used_names).with(given));

@@ -123,7 +123,9 @@ fn assign_neighbors(
     let is_live = chosen.iter().any(|deploy| deploy.swarm.live.is_some());
     let descriptions = describe_candidates(&candidates, is_live, workspace);
 
-    // The purpose says what to keep of a parsed stack besides its footprint, so that it is parsed only once.
+    // A *footprint* is what other stacks need to know about a stack, such as its ports and networks. Making it means
+    // parsing the stack, so `purpose_of` says what else to keep, to avoid parsing it again later: a chosen stack is
+    // kept whole for its check, and one that shares the nodes of a chosen stack keeps its specs for the simulation.
     let only_lists_swarms = goal == NeighborGoal::ListSwarms;
     let chosen_inventories: BTreeSet<_> =
         chosen.iter().filter_map(|deploy| deploy.swarm.nodes.as_ref()).collect();
@@ -139,7 +141,7 @@ fn assign_neighbors(
 
         let inventory = candidates[index].swarm.nodes.as_ref();
         let shares_chosen_nodes = inventory.is_some_and(|path| chosen_inventories.contains(path));
-        // A live swarm already shows the room that the stack takes up on those nodes.
+        // With `--live`, the specs are not needed, because the swarm shows the room that the stack takes up.
         if shares_chosen_nodes && !is_live {
             LoadPurpose::Simulation
         } else {
@@ -184,6 +186,7 @@ fn assign_neighbors(
         );
         deploy.swarm.neighbors = neighbors;
     }
+    // These replace the footprints that were loaded without the objects of earlier stacks.
     footprints.extend(reloaded);
     Related { footprints, loaded, swarms: relations.swarms }
 }
@@ -230,6 +233,8 @@ fn describe_candidates(
             routes: deploy.site().routes.to_vec(),
             may_share_network: mentions.networks && any_mentions_external,
             evidence: deploy.source.evidence,
+            // `is_listed` holds for any `[[stacks]]` entry in the settings. `is_declared` also needs
+            // `discover = false`, which makes that list complete.
             is_listed: matches!(
                 deploy.source.origin,
                 Some(crate::repository::discovery::Origin::Settings { .. })

@@ -46,8 +46,11 @@ impl DeployInputs {
         self.add_unknown_variables(stack, &mut gaps);
         gaps.add(GapKind::NewerEngine, engines::beyond_tables(stack).map(|it| it.to_string()));
 
-        // The name of the stack prefixes those of its objects, as in `shop_web`. A guessed name matters if it makes
-        // one too long, if the files depend on it, or if there are running services to match.
+        // The name of the stack prefixes those of its objects, as in `shop_web`, so a wrong guess can matter. Two flags
+        // describe it: `is_name_inferred` says that it comes from a path, and `unknown.name` that we treat it as a
+        // guess, which we don't if all inputs count as known. An inferred name that makes a service's name too long is
+        // a gap even then. Any other guess is a gap too, but a minor one unless the files depend on the name or there
+        // are running services to match.
         if stack.unknown.is_name_inferred && has_overlong_name(stack, &self.name) {
             gaps.add(GapKind::StackName, [Gap::from(&self.name)]);
         } else if stack.unknown.name {

@@ -30,7 +30,9 @@ impl DeployInputs {
     /// value of a name comes from outside Git.
     ///
     /// With `image: app:${TAG}` and a `TAG` from CI, the specs of both sides are equal, although a real release
-    /// restarts the service. A *fresh* value, which is new in each deploy, does that in any setting of the task.
+    /// restarts the service. So any outside variable in `image` counts. In another setting of the task, it may well
+    /// stay the same, as a password does, and only counts if it is *fresh*: known to differ in each release, like a
+    /// commit hash or the time.
     pub(crate) fn release_variables(
         &self,
         stack: &Stack,
@@ -39,6 +41,7 @@ impl DeployInputs {
     ) -> BTreeSet<ReleaseVariable> {
         let mut found = BTreeSet::new();
         let mut add_if_restarting = |name: &String, service: &str, is_in_image: bool| {
+            // Either the script shows that the value is fresh, as in `BUILD=$(date +%s)`, or a CI system defines it so.
             let exported = self.deploy.source.method.fresh_values.get(name).copied();
             let fresh = exported.or_else(|| FreshValue::of_variable(name));
             if is_outside(name) && (is_in_image || fresh.is_some()) {
@@ -51,8 +54,11 @@ impl DeployInputs {
         };
 
         for used in stack.variables.iter().filter(|it| is_outside(&it.name)) {
+            // The path of a use is like `services.web.image` or `configs.site.name`.
             let [section, key, setting, ..] = &used.path[..] else { continue };
-            // Swarm applies most of `deploy` without replacing tasks. Of another object, a task only has the name.
+            // Only a change to the task restarts a service. Swarm applies most of `deploy` without replacing tasks, and
+            // ignores `build`, `container_name` and `x-` keys. Of a config, secret, volume or network, only the `name`
+            // is counted, which restarts each service that uses the object.
             let is_in_task = match section.as_str() {
                 "services" => {
                     !matches!(setting.as_str(), "deploy" | "build" | "container_name")

@@ -173,6 +173,8 @@ impl Workspace {
         purpose: LoadPurpose,
     ) -> Arc<Footprint> {
         let lock_cache = || self.parse_cache.stacks.lock().unwrap_or_else(PoisonError::into_inner);
+        // A stack can be loaded twice, without and with the objects that earlier stacks create, so both results are
+        // kept.
         let key = (key_of(deploy), Arc::clone(&deploy.swarm.created_earlier));
         let cached = lock_cache().get(&key).cloned();
         let is_current = |kept: &Arc<KeptStack>| {

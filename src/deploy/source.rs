@@ -89,8 +89,9 @@ impl DeploySource {
         let is_from_settings = matches!(stack.from, Origin::Settings { .. });
         let facts = project.facts(stack);
 
-        // `stack.env_files` comes from the place that defines the stack: the settings name such files, and a script
-        // sources them, as in `. ./prod.env`.
+        // There are two kinds of env files: those that the settings name, and those that a script sources, as in
+        // `. ./prod.env`. `stack.env_files` has the kind that belongs to the place which defines the stack. If that is
+        // the settings, a script can still deploy the stack, and `facts.sourced` has the files that it sources.
         let named_env_files =
             if is_from_settings { absolute(&stack.env_files) } else { Vec::new() };
         let sourced_env_files =

@@ -305,7 +305,7 @@ pub(crate) fn of_process() -> Environment {
 
 /// Merges all sources of variables. A later source overrides an earlier one:
 ///
-/// 1. Env files that Git ignores, if the deploy is compared with a running swarm.
+/// 1. Env files that Git ignores, if the deploy is compared with a running swarm, or in strict mode.
 /// 2. The `sourced` files, and the other env files that the deploy script loads.
 /// 3. Values that the script or the deploy tool sets itself, as in `export TAG=1.4`.
 /// 4. Env files that the user names.

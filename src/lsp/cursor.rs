@@ -224,11 +224,14 @@ pub(super) fn parents(
 ) -> Option<Vec<String>> {
     let mut path = Vec::new();
     let mut column = column;
-    // While searching for the parent of a list item, this counts the items before it.
+    // The walk looks for the parent of whatever starts at `column`, and then goes on from that parent's line. While it
+    // looks for the parent of a list item, `earlier_items` counts the items above, which gives the index. It is `None`
+    // while it looks for the parent of a key.
     let mut earlier_items = is_item.then_some(0_usize);
 
     // Walk upwards, which finds the path from its end.
     for line in text.get(..start)?.lines().rev() {
+        // A key in column 0 has no parent. A dash there does, because a list need not be indented below its key.
         let is_top_level = column == 0 && earlier_items.is_none();
         if is_top_level {
             break;
@@ -246,6 +249,7 @@ pub(super) fn parents(
             continue;
         }
 
+        // The parent is the innermost key or dash of this line that encloses `column`. A sibling's line has none.
         let parent = segments.iter().rposition(|it| it.encloses(column, earlier_items.is_some()));
         let Some(parent) = parent else { continue };
         // Nothing can be nested below `image: nginx`, or parsed as YAML below `command: |`.
@@ -254,6 +258,7 @@ pub(super) fn parents(
             return None;
         }
 
+        // The path is built backwards: first the index within this parent, then the line's segments from right to left.
         path.extend(earlier_items.take().map(|count| count.to_string()));
         for (index, segment) in segments[..=parent].iter().enumerate().rev() {
             match segment {

@@ -77,6 +77,8 @@ fn context_in_collection(
     let mut path = parents(text, line, column, is_item)?;
     extend(&mut path, segments);
 
+    // Each open bracket is a level. A list knows the index of its current item, and a map knows its current key once
+    // the colon has been typed, so a map without one still expects a key.
     let slot = match innermost {
         Level::List(_) => ExpectedElement::Item,
         Level::Map(None) => ExpectedElement::Key,
@@ -89,7 +91,7 @@ fn context_in_collection(
         }
     }
 
-    // With `true`, a dot ends the word too.
+    // `end` is where the word under the cursor ends. With `true`, a dot ends it too.
     let end = word_end(text, offset, true);
     Some(CursorContext {
         path,

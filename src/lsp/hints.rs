@@ -35,8 +35,9 @@ pub(super) fn answer(
     let lines = &document.lines;
     let text = &document.text;
 
-    // A service that was added since the preview has no entry in it, and is called new unless that deploy was refused.
-    // An entry of `None` means that there is nothing to say, so that service gets no lens.
+    // A lens has three cases. A service with a summary shows it. One whose entry is `None` has nothing to say, and gets
+    // no lens. One without an entry was added after the preview was made, and is called new, unless the previewed
+    // deploy fails before it creates any service.
     let title_if_unknown = (!preview.is_refused).then_some("new service");
     let lens = |(name, span): (String, Range<usize>)| {
         // Give a service that is still being typed a lens too, so that the text below it moves only

@@ -45,11 +45,13 @@ impl RelatedStacks {
             .collect()
     }
 
-    /// Whether `check` would list an `error` of this stack under another stack instead.
+    /// Whether the editor should show an `error` of this stack as mere information, because `check` lists the same
+    /// conflict under another stack.
     ///
-    /// If two stacks conflict, as over a published port, both have the error, and a report lists the side with the
-    /// lowest `Rank`. This only returns true if another rule also reports that the tasks on one side cannot run,
-    /// because the conflict then has two errors already.
+    /// If two stacks conflict, as over a published port, both have the error, and the editor normally marks both. But
+    /// if another rule also reports that the tasks of either side cannot run, one mistake would have three errors. In
+    /// that case only the side with the lowest `Rank` keeps its error, which is the side that a report lists. `Rank`
+    /// prefers a finding whose origin is not `OtherSide`, and then the earlier stack.
     ///
     /// The editor checks one stack at a time, so it has to check the other side here. `checked` keeps the findings of
     /// each stack by its index, so that none is checked twice.
@@ -65,7 +67,8 @@ impl RelatedStacks {
 
         for (index, key) in self.keys.iter().enumerate() {
             let deploy = &self.deploys[key];
-            // Skip the costly check of a stack that could not come first even with its best rank.
+            // A check is costly, so skip a stack that could not come first even with its best rank, and one that is not
+            // among the `stacks` of this conflict.
             let can_come_first = Rank { is_other_side: false, index } < rank;
             if !can_come_first || !stacks.contains(&deploy.stack_name()) {
                 continue;

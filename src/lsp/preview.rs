@@ -110,9 +110,9 @@ impl DeployPreview {
 
 /// Predicts what a deploy would do to each service, compared with the best available old state.
 ///
-/// That is the `running` swarm if the user has turned it on, or else the last commit, which `past` describes. If the
-/// inventory has a saved swarm, `past` is `Unknown`, and that is used. Returns `None` if there is no old state, or if
-/// the comparison fails.
+/// The first choice is the `running` swarm, if the user has turned that on. The second is a swarm that is saved in the
+/// inventory, in which case `past` is `Unknown`. The third is the last commit, which `past` describes. Returns `None`
+/// if there is no old state, or if the comparison fails.
 fn compare_with_baseline(
     snapshot: &CheckSnapshot,
     running: Option<&RunningSwarm>,
@@ -121,6 +121,7 @@ fn compare_with_baseline(
     match (running, past) {
         (Some(RunningSwarm { cluster, services }), _) => {
             let mut live = snapshot.with_cluster(cluster.clone());
+            // `is_read` makes suggested `swarm-plan` commands read the running swarm too.
             let swarm = SwarmSelection { is_read: true, ..SwarmSelection::default() };
             live.deploy.swarm.selection = Some(swarm.into());
             compare_with(snapshot, &live, services, "the running swarm")
@@ -137,6 +138,7 @@ fn compare_with_baseline(
         (None, SinceLastCommit::Different(old, _)) => {
             compare_with(snapshot, snapshot, old, "the last commit")
         }
+        // `Unknown` can also mean that there is no readable commit. Without a saved swarm, `?` then returns `None`.
         (None, SinceLastCommit::Unknown) => {
             let saved = OldState::swarm(snapshot.cluster.as_ref()?.running.as_deref()?.clone());
             compare_with(snapshot, snapshot, &saved, "the saved swarm")
@@ -173,7 +175,8 @@ fn compare_with(
     });
 
     let mut preview = preview.ok()?;
-    // Docker rejects the files themselves, which the diagnostics report. No service gets a lens for that.
+    // `is_refused` means that the deploy stops before it reaches the services. If the files themselves have an error
+    // (`verdict`), a diagnostic reports it, so no service gets a lens. With another cause, the lenses stay.
     if preview.is_refused && verdict(&snapshot.analysis.stack.problems).is_some() {
         preview.summaries.clear();
     }

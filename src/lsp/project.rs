@@ -297,7 +297,8 @@ impl ProjectCache {
     /// Decides whether an open document is a settings file, a stack file, an inventory of nodes, or none of these. The
     /// role determines which features it gets.
     ///
-    /// A `Draft` looks like a stack file by its name, language or content, but belongs to none of the project's stacks.
+    /// The roles are tried in that order, and the first that fits wins. A `Draft` comes last: it looks like a stack
+    /// file by its name, language or content, but belongs to none of the project's stacks.
     pub(super) fn role(&self, document: &OpenDocument, files: &EditorFiles) -> DocumentRole {
         let path = &document.path;
         let Some(name) = path.file_name() else { return DocumentRole::Nothing };

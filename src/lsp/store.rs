@@ -61,8 +61,10 @@ impl Server {
             self.worker.compare(&snapshot, &self.projects, &self.environment);
         }
 
-        // A half-typed line can break the YAML, or make Docker refuse the stack, and so hide other findings. Keep the
-        // last check in which that did not happen, from which `restore_hidden_diagnostics` takes them.
+        // `last_intact` keeps the last check in which typing hid nothing, for `restore_hidden_diagnostics`. So this
+        // check replaces it, unless the stack has unsaved edits that hide findings in one of two ways. `hides_part`
+        // means that the YAML is broken or services have vanished. `hides_change` means that a half-typed entry makes
+        // Docker refuse the stack, so that it cannot be compared with the last commit.
         let key = snapshot.job.key.clone();
         let is_obscured = self.is_being_typed(&snapshot)
             && self
@@ -219,7 +221,8 @@ impl Server {
             Some(&stack.sources.get(stack.source(path)?).text)
         }
 
-        // Find the checks from before the typing, and the lines that have changed since.
+        // Find the checks from before the typing. One counts only if the edits since then are within a single entry,
+        // such as a line or a service. After a larger edit, its findings may no longer hold.
         let intact = stacks.iter().filter_map(|now| {
             self.last_intact.get(&now.job.key).filter(|it| is_half_typed(it, now))
         });
@@ -230,8 +233,9 @@ impl Server {
         intact.retain(|stack| text(stack, path) == Some(old));
         let changed = ChangedLines::between(old, new);
 
-        // If a part of the stack can no longer be read, any finding can be hidden. Otherwise, only those about the
-        // change since the last commit (`consequences`) can be, because Docker now refuses the stack.
+        // Decide which earlier diagnostics to restore. If a part of the stack can no longer be read (`is_partial`), it
+        // is all of them. Otherwise, Docker merely refuses the stack, and the ordinary rules still run. Then only the
+        // findings about the change since the last commit (`consequences`) are missing, and they are picked by rule.
         let is_partial = stacks
             .iter()
             .any(|now| self.last_intact.get(&now.job.key).is_some_and(|it| hides_part(it, now)));

@@ -144,7 +144,8 @@ fn isolate_entry(text: &str, offset: usize) -> Option<String> {
         return None;
     }
 
-    // Scan upwards to the top-level key. The least indented line on the way starts the entry.
+    // Scan upwards to the top-level key. The least indented line on the way starts the entry. A dash in column 0 is not
+    // that key, but an item of a list that is not indented below it.
     let mut line_start = start;
     let mut entry_start = start;
     let top_level_key = loop {

@@ -59,8 +59,9 @@ impl CheckedStack {
         }
 
         let deploy = &chosen[report.index];
-        // A file that the user names, and that no command deploys, gets only the variables of this shell. Explain that,
-        // because it can fail although a check of its directory passes.
+        // `check stack.yml` gives a file that no command deploys (`is_named`) only the variables of this shell, so it
+        // can fail although a check of its directory passes. Explain that, except in strict mode, where the variables
+        // would be unset in both checks.
         if deploy.options.is_named && !deploy.options.strict {
             explain_unset_variables(&mut diagnostics);
         }

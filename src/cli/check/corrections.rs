@@ -35,6 +35,8 @@ pub(super) fn suggest(
         if shows_guesses && questions.is_guessed && !is_lone_file {
             corrections.guessed.push(stack.report.label.clone());
         }
+        // The other two hints answer an error with which Docker refuses the files. A typo gets neither, because its
+        // remedy is to correct the file.
         for finding in stack.marks.iter().map(|it| &it.facts).filter(|it| is_repairable_refusal(it))
         {
             if [id::MISSING_FILE, id::ENV_FILE_MISSING].contains(&finding.rule) {

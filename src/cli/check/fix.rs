@@ -119,8 +119,9 @@ impl FixApplier {
     /// Runs `--fix` or `--diff` on each stack that is checked. Returns a report of the findings that remain, and an
     /// error for each stack that could not be read or written.
     ///
-    /// With `--new`, only the findings that the `change` adds are fixed. In stacks that it does not touch, findings
-    /// below the severity `least` are not compared with the base.
+    /// With `--new`, only the findings that the `change` adds are fixed. `least` is for that comparison: in stacks that
+    /// the change does not touch, findings below this severity are not compared with the base. The lowest severity that
+    /// is fixed is another one, `self.least`.
     pub(super) fn apply_to_all(
         &mut self,
         stacks: &mut StacksToCheck,
@@ -159,10 +160,14 @@ impl FixApplier {
         let mut report = RepositoryReport::default();
         let mut errors = Vec::new();
         for (index, deploy) in stacks.chosen.iter().enumerate() {
+            // With `--changed` or `--new`, stacks that have nothing to do with the change are neither fixed nor
+            // reported.
             if !is_wanted(index, change.as_deref(), args) {
                 continue;
             }
 
+            // `--new` alone fills `unfixed_report` too, but findings about the change are only fixed with
+            // `--unsafe-fixes`.
             let compared = unfixed_report.stack(index).filter(|_| args.unsafe_fixes);
             match self.fix_stack(
                 index,

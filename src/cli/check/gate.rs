@@ -92,9 +92,10 @@ impl<'a> CiGate<'a> {
         let comment = self.report.write(&checked, terminal.text())?;
         save(self.directory, "comment.md", &comment)?;
 
-        // An unreadable input gives exit code 2 instead of a verdict. If `check` has read its inputs and only the
-        // comparison has failed, another reason for the verdict takes precedence. `Told` means that the error is
-        // already printed.
+        // Exit code 2 replaces that of the verdict in two cases. If `check` could not read a stack, it does so whatever
+        // the verdict. If just the comparison of `diff` has failed, it does so only if that is the verdict's reason: a
+        // job that fails for a finding keeps the exit code for findings. `Told` means that the error is already
+        // printed.
         let is_only_incomplete =
             checked.verdict.reason() == Some(&Reason::Objection(Objection::UnreadableInput));
         if findings.is_incomplete || is_only_incomplete {

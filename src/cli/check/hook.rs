@@ -65,6 +65,7 @@ pub(in crate::cli) fn enter(mut args: Arguments) -> Result<Option<Arguments>, Er
 
     // Git sets this variable for the hooks of a commit.
     let is_commit = variable("GIT_INDEX_FILE").is_some();
+    // A push is recognized in two ways, and the first is for a hook that the pre-commit framework runs.
     let mut push = if args.changed { Push::of_pre_commit() } else { None };
     // Without the pre-commit framework, this can still be a plain `pre-push` hook.
     if push.is_none()
@@ -88,7 +89,9 @@ pub(in crate::cli) fn enter(mut args: Arguments) -> Result<Option<Arguments>, Er
         args.judged.checkout = stored_tree(&root, push.as_ref())?;
     }
 
-    // A manual run has no commit or push that defines the change. Nor does the first push of a branch.
+    // A commit defines the change, and so does a push to a branch that the remote already has (`old_tip`). A manual run
+    // or the first push of a branch does not. `--changed` is then adjusted for cases such as
+    // `pre-commit run --all-files`, in which old findings must count too.
     let has_change = is_commit || push.as_ref().is_some_and(|it| it.old_tip.is_some());
     args.judged.push = push;
     if args.changed && !has_change {

@@ -52,15 +52,19 @@ pub(super) fn open(
     // A merge has several bases. `given` has the paths that a hook counts as changed.
     let bases = hook::bases(args, &root)?;
     let given = hook::given(args, &root, &bases);
-    // Untracked files are no part of a commit.
+    // `--changed` judges a commit if it has such a list of paths, or if the tree that the hook reads differs from the
+    // base. Untracked files then do not count as changed, because they are no part of the commit.
     let is_commit = given.is_some() || has_staged_changes(args, &root, &bases);
     let searched_directory = if args.changed { &root } else { &directory };
     let mut request = ChangeRequest {
         is_commit,
         bases: bases.into_iter().map(TreeSource::Commit).collect(),
         given,
-        // Without `--new`, any edit of a deploy script selects its stacks.
+        // For a plain `--changed`, any edit of a deploy script is a reason to check its stacks. For `--new` with a
+        // base, the edit is not enough by itself.
         counts_scripts: args.new.is_none(),
+        // Unless the user names the stacks, those below this directory are compared: the whole repository for
+        // `--changed`, and the current directory for `--new`.
         directory: (!names_stacks).then(|| searched_directory.clone()),
         settings: projects.named_settings.clone(),
         nodes: args.stack.nodes.clone(),
@@ -90,6 +94,7 @@ pub(super) fn open(
         ));
     }
 
+    // Open the change again without a base, so that all findings count as new.
     request.bases.clear();
     Ok(RepositoryChange::open(&request, today, project)?)
 }
@@ -116,6 +121,8 @@ pub(super) fn mark(
     least: Severity,
 ) -> Option<ChangeOmissions> {
     let _phase = Phase::start("comparing");
+    // If the base of a stack cannot be read, all its findings count as new. Only `--new` promises to hide old findings,
+    // so only it warns about that.
     let difference = change.compare(today, report, least);
     if args.new.is_some() {
         for (label, error) in difference.unreadable {
@@ -126,7 +133,8 @@ pub(super) fn mark(
         }
     }
 
-    // With `--diff`, the findings are those of fixed files that were not written, so the files on disk do not match
+    // Add the findings about the change itself, and learn for each touched stack whether its deploy fails. `--diff`
+    // skips this step: its findings are those of fixed files that were not written, so the files on disk do not match
     // them.
     let consequences = if args.diff {
         BTreeMap::new()
@@ -134,7 +142,8 @@ pub(super) fn mark(
         change.add_consequences(today, report, &difference.facts)
     };
 
-    // Of what was not checked, `--new` lists only the part that the base did not have.
+    // Adjust the "Not checked" list of each stack. `--new` drops the items that the base had too. With or without it,
+    // the list gets the inputs that the change takes away from the stack, such as an env file or a variable.
     for stack in &mut report.stacks {
         if args.new.is_some()
             && let Some(gaps) = difference.old_gaps.get(&stack.index)
@@ -147,6 +156,8 @@ pub(super) fn mark(
     }
     reduce_bystanders(report, change);
 
+    // Old findings stay visible in cases such as a plain `--changed` or a missing base. The summary then has no
+    // omissions to mention.
     if counts_all_findings(report, change, args) {
         return None;
     }

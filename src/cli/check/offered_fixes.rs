@@ -112,6 +112,7 @@ fn try_offered_fixes(
     // To save time, start from the analysis behind the report, unless it lacks those env files.
     let mut before = match stack.report.analyzed.take().and_then(Arc::into_inner) {
         Some(analyzed) if files.is_empty() => {
+            // A new analysis would also have the findings that the report leaves out (`unshown`), so include them.
             let view = stack.summary_view();
             let all = view
                 .diagnostics
@@ -139,6 +140,7 @@ fn try_offered_fixes(
         .filter_map(|it| Some((key(it), it.fix.as_ref()?.safety)))
         .collect();
 
+    // The trial may edit the env files from above, and the stack files that `--fix` would be allowed to write.
     files.extend(writable_files(&inputs));
     let sound = fix::verified_fixes(&inputs.sources, before, &files, &mut analyze);
     let keys = sound.into_iter().map(|(rule, span)| (rule, span.start(), span.end()));

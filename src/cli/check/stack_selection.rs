@@ -71,7 +71,8 @@ pub(super) fn select(args: &Arguments, global: &GlobalArgs) -> Result<SelectedSt
     // Unreadable paths have been reported, and make the command fail after it has checked the rest.
     let failed = !projects.unreadable.is_empty();
 
-    // The stacks of a change's base get the same options, so these are validated first.
+    // `configure` is also applied to the stacks of a change's base, and cannot fail. So validate the ids of `--select`
+    // and `--ignore` first, on an empty list of stacks. An id can name one of the team's own `policies`.
     let policies: Vec<_> = chosen.iter().flat_map(|it| it.options.levels.policy_ids()).collect();
     args.rules.apply_with(&mut [], &policies)?;
     let live = live::wanted(&args.live, global)?;
@@ -98,15 +99,18 @@ pub(super) fn select(args: &Arguments, global: &GlobalArgs) -> Result<SelectedSt
     };
     let change = open_change(&mut stacks, args, global, &configure, &mut projects)?;
 
-    // A change can add the stacks of its base, or remove the last one.
+    // Having no stack is a usage error, with two exceptions: a hook (`--changed`) must pass in such a repository, and a
+    // change that removes the last stack still needs its report. This test comes after `open_change`, which can add
+    // stacks.
     let has_removed = change.as_ref().is_some_and(|it| it.removed().next().is_some());
     if stacks.chosen.is_empty() && !args.changed && !has_removed {
         let usage = "swarm-plan check FILE";
         return Err(Error::usage(left_out::no_stacks_message(&left_out, usage, &mut projects)));
     }
 
-    // `given_up` has the scripts that discovery could not follow, and `left_out` the files that it skipped. For a
-    // change, the report names only those that the change has to do with.
+    // Collect what the report lists as not checked: the scripts that discovery could not follow (`given_up`), and the
+    // files that it skipped (`left_out`). For a change, both lists are narrowed to what it has to do with. `--new`
+    // without a base keeps them whole, because it then reports everything.
     let mut skipped = given_up;
     if let Some(change) = &change
         && (args.changed || change.has_base())

@@ -114,12 +114,15 @@ impl JobClone {
             return (self.shared_with(self.merge_target(event, target)), "the base of the merge");
         }
 
-        // After a forced push, that commit is no ancestor, but it is still what runs.
+        // After a forced push, `event.before` is no ancestor of the head, but it is still what runs. `with_past`
+        // fetches it if the clone lacks it.
         let before_push = || {
             (event.before.as_ref().and_then(|it| self.with_past(it)), "the commit before the push")
         };
-        // A push that creates the default branch has no `event.before`, and so gets no base. One that creates a
-        // protected branch is treated like a push to any other.
+        // Two kinds of event use the commit before the push without looking further. One is a push to the default
+        // branch: if it creates that branch, `event.before` is `None`, and there is no base. The other moves the
+        // default branch or a protected one from an earlier commit. A push that creates a protected branch is neither,
+        // and goes on below like a push to a feature branch.
         let is_default = event.branch.is_some() && event.branch == event.default_branch;
         let is_long_lived = is_default || event.is_protected;
         let is_push_to_default = is_default && event.is_push;
@@ -131,8 +134,9 @@ impl JobClone {
         // `fork` is the last commit shared with the default branch. On that branch, as in a scheduled job, it is the
         // head.
         let fork = if is_default { Some(self.head.clone()) } else { self.fork(event) };
-        // A branch that only follows the default branch has no change of its own, so the push is the change. The same
-        // fallback applies if no shared commit is found.
+        // The base is normally `fork`, with two exceptions. If the branch has the same files as `fork`, or if no shared
+        // commit is found, that comparison could show nothing, so the commit before the push is used if there is one.
+        // If there is none and the head is `fork` itself, as for a tag on the default branch, the head is its own base.
         if event.before.is_some() && fork.as_ref().is_none_or(|it| self.has_same_files_as(it)) {
             before_push()
         } else if fork.as_ref() == Some(&self.head) {

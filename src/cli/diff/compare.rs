@@ -87,8 +87,9 @@ impl<'a> Comparer<'a> {
         let inputs = new.read_from(&workspace)?;
         check_inventory(&inputs)?;
 
-        // A comparison of the whole repository gives the `impact`, and has already filled `assumed`. Otherwise, do it
-        // here.
+        // A pair with an `impact` comes from a comparison of the whole repository, which has already filled `assumed`.
+        // For another pair, fill it here if the old side is a file or a revision. A swarm needs no such assumption,
+        // because it has the values of its last deploy.
         if impact.is_none()
             && matches!(old, OldSideSource::File(_) | OldSideSource::Revision { .. })
         {
@@ -100,6 +101,8 @@ impl<'a> Comparer<'a> {
         // This tells stacks of one name apart, as in `shop (prod)`.
         stack.qualifier.clone_from(&inputs.deploy.source.qualifier);
         stack.all_gaps.extend(&assumed);
+        // Without rows, the report would say "no changes". If that rests on an assumed value, name the variables whose
+        // new value would restart a service.
         if has_caveat && stack.rows.is_empty() && assumed.iter().next().is_some() {
             let (sources, loaded) = workspace.parse_cache.load(&inputs);
             let is_assumed = |name: &String| assumed.has(GapKind::EarlierValues, &name.into());
@@ -132,9 +135,10 @@ impl<'a> Comparer<'a> {
         let NewSide { inputs, workspace, .. } = new;
         let mut options = options(self.args, self.global)?;
 
-        // A stack that the change does not touch can often be reviewed without reading its old side. `IfSame::Compare`,
-        // which applies to a named stack and to saved changes, asks for the full comparison, unless `--changed` is
-        // given.
+        // First try a shortcut for a stack that a Git change does not touch, which avoids reading its old side.
+        // `if_same` says how much the report tells about such a stack. `Compare`, which applies to a named stack and to
+        // saved changes, wants to show what a repeated deploy does, so it forbids the shortcut. `--changed` overrides
+        // that, because it asks only about what the change touches.
         let may_skip_old_side = self.if_same != IfSame::Compare || self.args.changed;
         if may_skip_old_side
             && let OldSideSource::Revision { name, .. } = &old
@@ -151,7 +155,9 @@ impl<'a> Comparer<'a> {
         old.impact = impact;
         // A base that Docker rejects cannot be what runs, so look for the last version that it accepts.
         old.skip_rejected_versions(inputs, workspace);
-        // A stack with the same specs and no problem is only counted, so its tasks need no placement.
+        // An overview (`Count`) only counts a stack that has the same specs as before, and no finding that makes its
+        // deploy a risk or a failure. Its tasks then need no placement. `skip_simulation` comes last, because it not
+        // only tests for the same specs, but also leaves the old tasks unplaced.
         if self.if_same == IfSame::Count && has_no_problem && old.skip_simulation(inputs) {
             options.simulation = None;
         }
@@ -168,7 +174,9 @@ impl<'a> Comparer<'a> {
     /// reading its old side, which saves time in a repository with many stacks. Returns `None` if it needs the full
     /// comparison.
     ///
-    /// `impact` has the findings of `check` for the stack. Its deploy is judged only as far as the report needs.
+    /// How much is judged depends on the report. `is_shown` means that the stack gets a section of its own, as it does
+    /// if it is the only one, or in JSON. Otherwise it is part of an overview, which only counts it unless it has a
+    /// problem. `impact` has the findings of `check` for the stack.
     fn review_untouched(
         &mut self,
         new: NewSide,
@@ -185,8 +193,8 @@ impl<'a> Comparer<'a> {
             )))
         };
 
-        // An overview only counts its unchanged stacks, unless they have a problem. `--changed` ignores even that. A
-        // stack that gets past this is judged without a simulation.
+        // In an overview, there is nothing to judge if the stack has no problem, or if `--changed` says to ignore the
+        // problems of untouched stacks. Any other stack is judged below, but without placing its tasks.
         let is_shown = self.if_same != IfSame::Count;
         if !is_shown {
             // A running swarm can differ from the files even if they are unchanged.
@@ -197,7 +205,8 @@ impl<'a> Comparer<'a> {
             options.simulation = None;
         }
 
-        // The overview needs no details, unless `--verbose` or `--show` asks for them.
+        // In a brief overview, the stack gets at most one line, for its worst problem. `--verbose` and `--show` ask for
+        // more.
         let is_brief = !is_shown && !self.global.verbose && self.args.show.is_empty();
         let unchanged_options = UnchangedStackOptions {
             old_name,
@@ -210,10 +219,11 @@ impl<'a> Comparer<'a> {
             self.describe(it, new, false)
         }) {
             Some(compared) => Some(compared),
-            // `None` means that the stack has a problem that the shortcut cannot describe.
+            // In the remaining arms, the stack has a problem that the shortcut cannot describe. The change did not
+            // touch the stack, so `--changed` still calls it unchanged.
             None if self.args.changed => unchanged_without_details(),
-            // A brief report of rejected files needs no old side. If the files load, `?` asks for the full
-            // comparison.
+            // If the problem is that Docker rejects the files, one line can say so without an old side. If they load,
+            // `err()?` returns `None`, which asks for the full comparison.
             None if is_brief => {
                 let mut sources = inputs.sources.clone();
                 let prepared = prepare(&mut sources, inputs.context());

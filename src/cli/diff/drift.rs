@@ -105,7 +105,9 @@ impl SwarmOverview {
     fn inspect(&mut self, reviewed: &ReviewedComparison, stack: &mut ComparedStack) -> DriftedKeys {
         let diff = reviewed.diff;
         let mut differences = drift::differences(diff);
-        // If a tag has moved in the registry, the image differs although the file matches what was deployed.
+        // These services get another image digest although the file has the same tag, as when the tag has moved in the
+        // registry. They count as differing, but no edit of the file explains it. So remove the keys that follow from
+        // the digest, for which `add_origins` would otherwise search Git.
         for service in reviewed.review.image_reasons.keys() {
             let keys = differences.entry(service.clone()).or_default();
             keys.retain(|it| it != "image" && !it.contains("platforms"));
@@ -113,6 +115,7 @@ impl SwarmOverview {
         // A service that runs without being in the files differs as a whole, so it has no keys.
         differences.extend(drift::undeclared(diff).into_iter().map(|it| (it, Vec::new())));
 
+        // Record each server that has exited, unless its service already has a trouble.
         for (name, service) in diff.running.services_of(diff.name) {
             if let Some(ended) = rules::ended_server(service, diff)
                 && self.troubles.iter().all(|(troubled, _)| troubled != name)
@@ -121,7 +124,9 @@ impl SwarmOverview {
             }
         }
 
-        // The last deploy had values for the variables that are not set here, and those are no difference.
+        // With `image: app:${TAG}` and no `TAG` here, the outcome for a service is `Unknown`. That is no evidence of
+        // drift, because the last deploy had a value. So unless the service certainly differs in another key, drop its
+        // row, and list the variables as assumed to be the same.
         let undecided = diff
             .changes()
             .filter(|it| it.outcome == Outcome::Unknown && !differences.contains_key(&it.name));
@@ -129,7 +134,7 @@ impl SwarmOverview {
             stack.assume_same_values(Namespace(diff.name).strip(&change.name), &change.depends_on);
         }
 
-        // The section about the swarm has the state of these services.
+        // The final section lists the troubles, so drop the rows that only describe the state of those services.
         let troubled =
             self.troubles.iter().filter_map(|(name, _)| Namespace(diff.name).key_of(name));
         troubled.for_each(|key| stack.forget_state(key));

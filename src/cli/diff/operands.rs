@@ -146,7 +146,9 @@ fn take_sides(
             return Ok(Some(TreeSource::Commit(new.clone())));
         }
 
-        // A path outside Git has no revisions, so it is the other side.
+        // A path next to a revision normally chooses a stack, as in `diff main stack.yml`. But a path outside Git has
+        // no revisions, so in `diff main /tmp/new.yml` it is the other side. The first word is the old one. These four
+        // arms must come before the general one below.
         [Word::Revision(old), Word::Directory(new)] if is_outside_git(new) => {
             args.git = Some(old.clone());
             return Ok(Some(TreeSource::Directory(DirectoryOverlay::new(&full_path(new), &here))));
@@ -164,14 +166,16 @@ fn take_sides(
             return Ok(Some(TreeSource::Commit(new.clone())));
         }
 
-        // The work tree may lack a stack of the range.
+        // In `diff v1..v2 shop`, the stack need not exist in the work tree. So this comes before the next arm, which
+        // rejects a name that the work tree lacks.
         [Word::Revision(range), Word::Name(stack)] | [Word::Name(stack), Word::Revision(range)]
             if range.contains("..") =>
         {
             args.git = Some(range.clone());
             args.sides.push(stack.clone());
         }
-        // A word that names no stack can be a mistyped revision, if the repository has commits.
+        // A word that names no stack can be a mistyped revision, and the error says so. In a repository without commits
+        // it cannot be one, so the word goes on to the later arms.
         [Word::Name(name)]
         | [Word::Revision(_), Word::Name(name)]
         | [Word::Name(name), Word::Revision(_)]
@@ -180,6 +184,7 @@ fn take_sides(
         {
             return Err(unknown_name(&name.to_string_lossy(), root, projects));
         }
+        // The general case of a revision and a word that chooses a stack, in either order.
         [Word::Revision(old), Word::Directory(stack) | Word::File(stack) | Word::Name(stack)]
         | [Word::Directory(stack) | Word::File(stack) | Word::Name(stack), Word::Revision(old)] => {
             args.git = Some(old.clone());

@@ -165,6 +165,8 @@ fn judge_and_pair(
         let impact = stack.map(|stack| StackImpact {
             history: change.history(index),
             context: change.context(index),
+            // Either its own inputs have changed, or the comparison has found another effect on it, or it has a new
+            // finding.
             is_touched: change.relations[index] >= ChangeProximity::Touched
                 || difference.facts.get(&index).is_some_and(ChangeFacts::has_impact)
                 || stack.findings.iter().any(|it| it.is_new() && it.severity >= least),
@@ -228,7 +230,9 @@ fn old_side<'a>(
 
     let name = args.git.as_deref().unwrap_or("HEAD");
     let [start, end] = history::split_range(name);
-    // The new side is the work tree (`None`), a commit (`Some(Some(_))`), or any other tree.
+    // The match is on the new side: `None` for the work tree, `Some(Some(tip))` for a commit, and `Some(None)` for
+    // another tree, such as a directory. For the work tree, `bases` resolves the name, which can give several commits
+    // during a merge.
     let commits = match new.tree_of(root).map(Revision::commit) {
         None => bases(root, name, global)?,
         // As in Git, `main...topic` starts at the merge base, while `main..topic` starts at `main` itself.
@@ -239,6 +243,7 @@ fn old_side<'a>(
                 Error::usage(format!("`{start}` and `{end}` have no commit in common"))
             })?
         }
+        // For `diff v1 v2`, `v1..v2` or a directory as the new side, the old side is simply `v1`, and is named so.
         Some(_) => return Ok((start, vec![TreeSource::Commit(start.to_owned())])),
     };
     Ok((name, commits.into_iter().map(TreeSource::Commit).collect()))

@@ -246,7 +246,8 @@ fn read_swarm_as_old_side(
     }
 
     let mut snapshot = match live::snapshot(&args.live.engine, global) {
-        // The swarm is only the default here, so the user may have meant a comparison with Git.
+        // Without `--live`, the user has named no old side, and the swarm is only the default. They may have meant a
+        // comparison with Git, so suggest that if the manager cannot be read.
         Err(Error::Engine(error)) if !args.live.live => {
             return Err(Error::usage(format!(
                 "{error}\nTo compare with the last commit instead, add `--git HEAD`."
@@ -255,6 +256,8 @@ fn read_swarm_as_old_side(
         snapshot => snapshot?,
     };
 
+    // Replace possible secrets by hashes, which keeps them out of the report. Then sort the lists, so that the report
+    // does not depend on the order in which the Engine has sent them.
     if !args.stack.show_secrets {
         snapshot = snapshot.without_secrets();
     }

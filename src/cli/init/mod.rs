@@ -62,10 +62,12 @@ pub(super) fn run(
 
     let project = projects.project_containing(&folder, SearchDepth::Whole)?;
     let list = proposal::propose(project, &folder, global)?;
+    // If a stack was inferred rather than known, the user is asked to review the list.
     let has_guesses = deploys.iter().any(StackDeploy::is_guessed);
-    // The `given` setting lists the variables that are set at deploy time. While discovery stays on, those of a listed
-    // stack that no command deploys would count as unset without it. It then becomes part of the list, so that the user
-    // uncomments both together.
+    // The `given` setting lists the variables that are set at deploy time, and is proposed if the stacks need any that
+    // no env file sets. Usually it is a separate suggestion above the list. In the first arm, the list needs it: while
+    // discovery stays on, a listed stack that no command deploys would have those variables reported as unset. So it
+    // goes inside the list, and the user uncomments both together.
     let stacks = match given(project) {
         Some(given) if has_guesses && !list.is_complete => {
             list.comment(&format!("# {given}  # variables that are set at deploy time\n"))
@@ -107,6 +109,7 @@ pub(super) fn run(
              first line of the file to confirm them."
         )?;
     }
+    // `nodes.yml` describes one swarm. If the stacks seem to run on several, suggest an inventory for each.
     suggest_inventories(&swarms, out)?;
     Ok(Outcome::Clean)
 }

@@ -26,12 +26,14 @@ pub(super) fn propose<'a>(
     let mut list = StackList { project, folder, is_complete: true, disabled: BTreeSet::new() };
     let without_list = SettingsTrial::run("", folder, global)?;
 
-    // The user has already confirmed the stacks in existing settings.
+    // A stack is identified by its files. Only discovered stacks are candidates for being commented out, because the
+    // user has already confirmed those in existing settings.
     let stacks = indexes_below(project, folder).into_iter().map(|it| &project.stacks[it]);
     let discovered: BTreeSet<_> = stacks
         .filter(|it| !matches!(it.from, Origin::Settings { .. }))
         .map(|it| it.files.clone())
         .collect();
+    // Returns the stacks that, with this list, get a new error or warning, or lose a fact from their script.
     let made_worse = |list: &StackList| -> Result<BTreeSet<_>, Error> {
         let trial = SettingsTrial::run(&list.settings(), folder, global)?;
         Ok(trial
@@ -47,20 +49,23 @@ pub(super) fn propose<'a>(
         return Ok(list);
     }
 
+    // Second choice: keep discovery on, and comment out the entries that do harm. That can change the result for other
+    // stacks, so the trial is repeated.
     list.is_complete = false;
     for _ in 0..MAX_TRIALS {
         let worse = made_worse(&list)?;
         if worse.is_empty() {
             return Ok(list);
         }
-        // These entries are already disabled, so another round would give the same result.
+        // The stacks that got worse are already commented out, so another entry is to blame, and a further round would
+        // give the same result.
         if worse.is_subset(&list.disabled) {
             break;
         }
         list.disabled.extend(worse);
     }
 
-    // It is unclear which entry causes the problem.
+    // Last resort: the trials did not find the entry to blame, so comment out all discovered stacks.
     list.disabled = discovered;
     Ok(list)
 }

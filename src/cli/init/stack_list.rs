@@ -43,7 +43,7 @@ impl StackList<'_> {
         for index in indexes_below(self.project, self.folder) {
             let stack = &self.project.stacks[index];
             let deploy = StackDeploy::found(self.project, stack, None);
-            // A playbook is not a stack file.
+            // This stack is written inside a playbook, so it has no stack file that an entry could name.
             if deploy.source.method.inline.is_some() {
                 continue;
             }
@@ -57,8 +57,9 @@ impl StackList<'_> {
             }
             entries.push(entry(&keys, &source));
             if !self.keeps_command(stack) {
-                // The entry replaces the deploy script, so the settings must list the placeholders that it fills in,
-                // such as `__TAG__`. Other replaced strings are real values, and can be secrets.
+                // With this entry, no deploy script is read for the stack, so the settings must list the placeholders
+                // that the script fills in, such as `__TAG__`. Replaced strings that do not look like placeholders are
+                // left out, because they are real values, and can be secrets.
                 placeholders.extend(
                     deploy
                         .source

@@ -46,7 +46,10 @@ pub(super) fn run(
     Ok(Outcome::of(&verdict))
 }
 
-/// Returns the stacks selected on the command line. Fails if no stack is found.
+/// Returns the stacks that `plan` simulates, with the deploy flags of the command line. Fails if no stack is found.
+///
+/// These normally come from the selected stack files. With `--live`, they are exported from the swarm instead if there
+/// are no files, or if the user asks what happens without a node.
 fn choose_stacks(
     args: &Arguments,
     global: &GlobalArgs,
@@ -68,7 +71,8 @@ fn choose_stacks(
         deploy.options.requested_flags = args.deploy.flags(args.prune);
     }
 
-    // A node that is drained or fails affects what runs now, and not what the files would deploy.
+    // With `--maintenance` or an option such as `--drain`, a node goes away. That affects what runs now, and not what
+    // the files would deploy.
     if args.live.live && (args.maintenance || args.names_nodes()) {
         return from_what_runs(deploys, args, projects, global);
     }

@@ -71,15 +71,17 @@ pub(super) fn prepare(
     }
 
     let what_if = failures.resolve(&cluster, &source)?;
-    // The settings can require surviving certain failures, which must make sense for real nodes.
+    // The settings can require surviving certain failures. Validate that requirement against the nodes, unless they are
+    // made up, and so cannot show a mistake in it.
     if source.assumed().is_none() {
         for deploy in deploys.chosen() {
             check_policy(deploy.options.levels.policy(), &cluster)?;
         }
     }
 
-    // A stack that only lacks an external secret, config or network can still be planned. But scripts rely on JSON
-    // leaving out every stack that cannot be deployed.
+    // A stack that only lacks an external secret, config or network can still be planned, so a report shows its plan
+    // together with the error. It counts as rejected instead in JSON, where scripts rely on every stack that cannot be
+    // deployed being left out, and for `--maintenance`, which plans for the swarm after a successful deploy.
     deploys.accepts_missing_objects =
         PlanFormat::from(args.format) != PlanFormat::Json && !args.maintenance;
     let (planned, rejections) = swarm::judge(deploys, cluster, &source, &args.stack, |_| {})?;

@@ -37,6 +37,7 @@ pub(super) fn report(
     let width = terminal.room();
     let shown = args.sections(global);
     let sections = ShownSections(&shown);
+    // If the nodes are only assumed, their made-up names are shown only in answer to such a question.
     let asks_about_nodes = args.names_nodes() || !args.add.is_empty() || sections.are_about_nodes();
 
     let rejections = swarms.iter().flat_map(|it| &it.rejections);
@@ -48,7 +49,7 @@ pub(super) fn report(
     }
     let mut entries: Vec<_> = rejections.map(|it| Entry::of_rejection(&it.label)).collect();
 
-    // With `--quiet`, the text report has only the swarms whose plan fails.
+    // With `--quiet`, the text report has only the swarms whose plan fails, and omits what was not checked.
     let is_brief = global.quiet && format == PlanFormat::Human;
     let mut plans = Vec::new();
     let mut maintenances = Vec::new();
@@ -68,6 +69,7 @@ pub(super) fn report(
             None => simulation.iter().flat_map(|it| it.entries.clone()).collect(),
         };
 
+        // A swarm that is not shown still counts for the verdict. Both lists get a section, but only one is printed.
         let is_shown = !is_brief || Verdict::of(&swarm_entries, Policy::DEPLOY).fails();
         plans.push(section(swarm, plan.filter(|_| is_shown)));
         maintenances.push(section(swarm, steps.filter(|_| is_shown)));
@@ -75,6 +77,7 @@ pub(super) fn report(
     }
 
     let verdict = Verdict::of_command(&entries, Policy::DEPLOY);
+    // Print nothing if the HTML page would have no plan, or if `--quiet` has no failure to report.
     if is_page_empty || is_brief && !verdict.fails() {
         return Ok(verdict);
     }

@@ -57,9 +57,14 @@ impl<'p> SimulatedSwarm<'p> {
         }
         let (plan, is_simulation_certain) = simulate(prepared, args, global)?;
 
-        // Without `is_certain`, a failure in the simulation only counts as a risk. It is certain only if the nodes are
-        // fully known, and not if only *doubted* services fail: those whose placement rests on a default or a
-        // placeholder, such as `${ZONE:-a}`.
+        // The status starts from the problems of the plan, such as a pending task, and two flags then bound it. Without
+        // `is_certain`, a failure in the simulation is lowered to a risk. With `has_unknown`, a plan that works is
+        // raised to a risk.
+        //
+        // A failure is certain if three things hold. It does not need a stack that may not be deployed at all
+        // (`is_simulation_certain`). The nodes are neither assumed nor from an inventory that we could only partly
+        // read. And it is not confined to *doubted* services, whose placement rests on a default or a placeholder, such
+        // as `${ZONE:-a}`.
         let status_findings = planned.status_findings();
         let doubted = status_findings.iter().filter_map(|it| it.doubted_service.as_deref());
         let knows_nodes = source.assumed().is_none() && source.half_read().is_none();
@@ -73,8 +78,7 @@ impl<'p> SimulatedSwarm<'p> {
         let basis = PlanBasis {
             lacks_node_sizes: not_checked.iter().any(|(kind, _)| kind == GapKind::NodeSizes),
             stacks: planned.accepted.iter().map(|it| it.status).max().unwrap_or_default(),
-            // This works the other way round from `is_certain`: it makes even a plan without a failure a risk. The
-            // first three reasons leave open how many tasks run, or where.
+            // The first three reasons leave open how many tasks run, or where.
             has_unknown: !unknown_placement.is_empty()
                 || source.half_read().is_some()
                 || recovery_varies

@@ -230,6 +230,7 @@ impl<'a> ManagerSession<'a> {
         let mut services = self.services.clone();
         // Swarm keeps only a few ended tasks, so add those that it has dropped while we were watching.
         let mut tasks = [&self.forgotten_tasks[..], &self.tasks].concat();
+        // These requests only help to explain the failure, so they share a short deadline, and errors are ignored.
         if has_failed {
             self.session.set_deadline(Instant::now().checked_add(LAST_QUESTIONS));
             snapshot.configs = self.session.ask(List::Configs).ok().flatten();
@@ -243,6 +244,7 @@ impl<'a> ManagerSession<'a> {
 
         snapshot.services = Some(services);
         snapshot.tasks = Some(tasks);
+        // Bring the manager's raw list of tasks into the form that a saved snapshot has.
         snapshot.reduce_tasks(self.session.now());
         SwarmState { running: DeployedState::of_snapshot(&snapshot), cluster }
     }

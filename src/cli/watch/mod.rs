@@ -39,7 +39,8 @@ pub(super) fn run(
     let target = deploy.engine.target()?;
     let mut manager = ManagerSession::connect(&target)?;
 
-    // These need the swarm as it is before the deploy.
+    // These need the swarm as it is before the deploy. `before` later shows which services the command has changed.
+    // `declared` is `None` if the stack files are not known, and otherwise gives the expected duration of each update.
     let before = manager.services()?;
     let declared = deploy.declared_state()?;
     let expected = declared.as_ref().map(DeclaredState::expected_durations).unwrap_or_default();
@@ -62,8 +63,9 @@ pub(super) fn run(
 
     let stacks = deploy.stacks(&services)?;
     let mut notes = Vec::new();
-    // Once the services have converged, compare them with the stack files. The stacks of a script are known only now,
-    // so they may have files although `declared` is `None`.
+    // Converged services can still differ from the stack files, so `verify` compares them, and may replace `end`. It
+    // ignores the services that were not followed. That needs files: either `declared` had them, or the command names
+    // no stack, as with a script, whose stacks were only found just now.
     let may_have_files = declared.is_some() || deploy.name.is_none();
     if may_have_files {
         notes.extend(verdict::verify(&mut end, &stacks, &after.names_except(&services), &deploy)?);

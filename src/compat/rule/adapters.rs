@@ -59,7 +59,9 @@ const fn ten_adapters<const HUNDREDS: usize, const TENS: usize>() -> [Check; 10]
 /// That type holds plain function pointers, which cannot capture the private check. So there is one instance of this
 /// function for each index in [`CHECKS`], given as three decimal digits.
 const fn adapter<const HUNDREDS: usize, const TENS: usize, const ONES: usize>() -> Check {
-    // The closure looks the check up again, because it can only become a function pointer if it captures nothing.
+    // `adapt!` makes a released `Check` of the same kind, whose closure runs the private check and then publishes its
+    // findings to the caller's collector. The closure looks the check up again, because it can only become a function
+    // pointer if it captures nothing. That lookup has the same index as the `match` below, so the `if let` succeeds.
     macro_rules! adapt {
         ($kind:ident, $($input:ident),+) => {
             Check::$kind(|$($input,)+ found| {

@@ -131,7 +131,10 @@ impl Baseline {
     /// Marks the findings of `stacks` that this baseline lists as accepted. Errors that make Docker refuse the deploy
     /// are not accepted, because the deploy would still fail. Returns the number of those errors.
     pub(super) fn accept(&self, stacks: &mut [StackReport]) -> usize {
-        // Only a finding with a `listing` is shown. The others are its copies in other stacks.
+        // Match the findings with those of the baseline. Here, "new" means that the baseline lacks a finding. Only
+        // those with a `listing` take part, because the others are their copies in other stacks. `home` gives each a
+        // number for its file, except that conflicts share one, because a conflict can be listed in the file of either
+        // side.
         let findings = stacks.iter().flat_map(|stack| {
             let listed = stack.findings.iter().filter(|it| it.listing.is_some());
             listed.map(|it| {
@@ -139,7 +142,8 @@ impl Baseline {
             })
         });
         let mut are_new = self.tally(stacks).matches(findings).are_new;
-        // A baseline from an earlier release has no subjects, and needs its own way of matching.
+        // The matching above uses *subjects*, which identify what a finding is about. A baseline from an earlier
+        // release has none, so its entries are matched by fingerprint and location. A match of either kind is enough.
         if !self.without_subjects.is_empty() {
             let accepted =
                 crate::compat::baseline::accepted(&self.without_subjects, stacks, &self.folder);

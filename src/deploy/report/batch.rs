@@ -142,7 +142,8 @@ fn finish_stack_report(
     let sources = std::mem::take(&mut stack.sources);
     let mut checked = StackReport::new(stack.index, &stack.inputs, sources, &mut analysis, clues);
     if options.is_compared {
-        // This affects only the old side of the comparison, where a file behind `git-crypt` cannot be read.
+        // A file behind a filter such as `git-crypt` cannot be read in an old revision, so drop the findings that may
+        // depend on it. This runs for both sides of a comparison, but only affects the old one.
         checked.drop_unproven(&stack.inputs.deploy, stack.inputs.tree());
     }
 

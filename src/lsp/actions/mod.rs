@@ -75,8 +75,9 @@ pub(super) fn actions(server: &mut Server, params: &CodeActionParams) -> Vec<Val
         .filter_map(|it| actions_for_stack(server, it, &path, &listed, params))
         .flatten()
     {
-        // Quick fixes with the same title but different edits are all kept, because each can help another stack. Of any
-        // other action, such as "Apply all safe fixes", only the first with each title is kept.
+        // An action is a duplicate if it has the kind and the edits of an earlier one. It also is if an earlier one has
+        // its title, as with a second "Apply all safe fixes". Quick fixes are exempt from that second test, because
+        // with different edits each can help another stack.
         let is_duplicate = |known: &Value| {
             known["edit"] == action["edit"] && known["kind"] == action["kind"]
                 || known["kind"] != "quickfix" && known["title"] == action["title"]
@@ -129,7 +130,8 @@ fn actions_for_stack(
             actions.extend(fixes::of(&context, &guard));
             actions.extend(given_variables::of(&context, &server.projects));
             actions.extend(ignore::of(&context));
-            // An `external` action edits a file outside the stack, and is always kept.
+            // Keep the quick fixes for diagnostics that the editor shows. An `external` action, which edits a file
+            // outside the stack, is kept without that test.
             actions.retain(|it| it.external.is_some() || resolves_any(it, listed, document));
         }
         if wants(forms::KIND) {
@@ -143,6 +145,7 @@ fn actions_for_stack(
         actions.extend(inventory::of(&context));
     }
 
+    // The client sends its diagnostics for the range, and each action is linked to those that it resolves.
     let sent = serde_json::to_value(&params.context.diagnostics).unwrap_or_default();
     let sent = sent.as_array().cloned().unwrap_or_default();
     Some(actions.into_iter().map(|it| to_json(it, server, snapshot, document, &sent)).collect())

@@ -89,7 +89,9 @@ impl CompletionWriter<'_> {
     /// Converts an item to its LSP form. `rank` is its position in the list that the user sees.
     pub(super) fn write(&self, rank: usize, item: CompletionCandidate) -> CompletionItem {
         let text = &self.document.text;
-        // `place.typed` is the part of the word before the cursor, and `place.end` is the end of the whole word.
+        // `place.typed` is the part of the word before the cursor, and `place.end` is the end of the whole word. A key
+        // is normally inserted with what follows its name, such as the colon. If the word already has a `:` or `=`
+        // after it, as when the user corrects `imag: nginx`, only the name is replaced.
         let is_key = item.kind == CompletionItemKind::Property;
         let rest = text.get(self.place.end..).unwrap_or_default();
         let replaces_key_name = is_key && rest.trim_start_matches(' ').starts_with([':', '=']);
@@ -104,6 +106,7 @@ impl CompletionWriter<'_> {
         } else {
             item.insert
         };
+        // Remove what this client cannot insert, such as further lines.
         let new_text = self.adapt(new_text, keeps_snippet);
 
         // A key or a list item replaces the whole word under the cursor. A value keeps the text after the cursor.
@@ -113,6 +116,7 @@ impl CompletionWriter<'_> {
             text.len().min(self.place.typed.end)
         };
         let range = self.document.lines.range(text, self.place.typed.start..end);
+        // Mark the text as a snippet only if it still has a `$`. Without one, it has no placeholder.
         let is_snippet = keeps_snippet && !replaces_key_name && new_text.contains('$');
         let is_multiline = new_text.contains('\n');
 

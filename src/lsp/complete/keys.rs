@@ -30,13 +30,15 @@ pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
                     }
                 }
             }
-            // A line without a dash counts as the place of a key, so the items bring their own dash. Inside brackets
-            // (`flow`), that would be wrong.
+            // On the empty line below `ports:`, the slot is `Key` although the schema wants a list, because no dash has
+            // been typed yet. So offer items that bring their own dash, except inside brackets (`flow`), where items
+            // have none.
             Shape::List { .. }
                 if context.place.slot == ExpectedElement::Key && !context.place.flow =>
             {
                 found.extend(new_list_items(context));
             }
+            // Each source recognizes its own places, such as a service's `networks`, `environment` or `labels`.
             Shape::Map(_) if context.place.slot == ExpectedElement::Key => {
                 found.extend(super::names::keys(context));
                 found.extend(super::variables::keys(context));

@@ -87,6 +87,8 @@ impl Rename<'_> {
             else {
                 continue;
             };
+            // An object that has a name of its own keeps it when the key changes. The name is either `name:`, or in the
+            // older form `external: {name: …}`.
             let external = entry.node.get("external").filter(|it| it.as_bool() != Some(false));
             let has_name = entry.node.get("name").or_else(|| external?.get("name")).is_some();
             if has_name {
@@ -99,6 +101,8 @@ impl Rename<'_> {
             } else {
                 self.real_name(&tree, &texts)
             };
+            // `Unused` means that nothing depends on the name, so it may change. `Unknown` means that no single `name:`
+            // is sure to be right: stacks of different names share the file, or the stack's name is a guess.
             let name = match real_name {
                 RealName::Known(name) => name,
                 RealName::Unused => continue,
