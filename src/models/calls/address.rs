@@ -179,28 +179,32 @@ impl Scanner<'_> {
 
     /// Adds the addresses of a list without URLs, such as `db1:5432,db2:5432` or `host=db port=5432`.
     ///
-    /// `expect` is what the setting is known to hold. It decides whether a bare word such as `db` counts as a host,
-    /// and whether an address is only a guess.
+    /// An item counts if it has a port number, or if something else says that it is a host: its key, the prefix
+    /// `tasks.`, or `expect`, which is what the setting is known to hold. An address is marked as a *guess* if the text
+    /// could just as well be something else.
     fn add_from_list(&mut self, list: &str, expect: ExpectedValue) {
         // The password before `@` can contain any character, including another `@`.
         let has_user = list.split_once('@').is_some_and(|(user, _)| user.contains(':'));
         let hosts = if has_user { list.rsplit('@').next().unwrap_or(list) } else { list };
         let has_key_value_pairs = list.contains('=');
-        // In a list with pairs or credentials, not every bare word is a host, whatever the setting holds.
+        // A setting for addresses lets a bare word count as a host, but not in a list with pairs or credentials, where
+        // such a word can be something else, like `tcp` in `app:word@tcp(db:3306)`.
         let expects_hosts = expect != ExpectedValue::Anything && !has_key_value_pairs && !has_user;
 
         for item in hosts.split(SEPARATORS).filter(|it| !it.is_empty()) {
             let ListItem { key, host, port, has_prefix, is_bare } = ListItem::parse(item);
             let port_number = port.and_then(|it| it.parse().ok());
 
-            // Without a port number, the context must say that a word is a host.
+            // Without a port number, the context must say that a word is a host. `has_prefix` means that it follows an
+            // `@`. A value such as `true` or `off` (`SWITCHES`) is no host, even if the setting's name suggests one.
             let has_host_key = HOST_KEYS.iter().any(|it| it.eq_ignore_ascii_case(key));
             let is_expected = expects_hosts && !has_prefix;
             let context_implies_host = has_host_key || host.starts_with(TASKS) || is_expected;
             let may_be_host =
                 context_implies_host && !SWITCHES.iter().any(|it| it.eq_ignore_ascii_case(host));
 
-            // `db:5432` is a guess only where any value can stand. A bare `db` is one unless a host is expected.
+            // `db:5432` is a guess if the setting can hold anything. `db` or `db:${PORT}` is a guess unless the setting
+            // holds a host. With other text after the colon, as in `nginx:latest`, the item is no address.
             let is_guess = if port_number.is_some() {
                 expect == ExpectedValue::Anything
             } else if may_be_host && port.is_none_or(is_placeholder) {

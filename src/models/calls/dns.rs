@@ -412,8 +412,11 @@ impl<'a> Dns<'a> {
 
     /// Resolves a query that a caller on these `networks` sends to Docker's DNS server.
     ///
-    /// If no service answers, the result can still be the service that was meant, such as a `db` of the same stack on
-    /// another network. The target's `shares_network` tells the two cases apart.
+    /// The first of these cases decides. A service with that name on a shared network answers. If something that we
+    /// can't see may answer, the result is `Unknown`. Otherwise, it is the service that was probably meant, such as a
+    /// `db` of the same stack on another network, so that a rule can report the missing network. The target's
+    /// `shares_network` tells that from an answer. Last, a domain is outside the swarm, and `without_service` judges
+    /// any other name.
     fn look_up(
         &self,
         caller: DnsMember<'a>,
@@ -430,7 +433,9 @@ impl<'a> Dns<'a> {
         let is_meant = |it: &CallTarget| !it.is_in_other_stack || it.name == NameKind::Full;
         let may_have_alias =
             |it: &DnsMember| it.aliases().any(|name| it.could_be_called(name, query.name));
-        // Something may still answer: another stack's service on an unknown network, or an alias such as `${NAME}`.
+        // Two things may still answer. One is another stack's `db`, if an unknown network may connect it to the caller.
+        // The other is an alias such as `${NAME}` (`open` has the services with such names), which isn't taken to stand
+        // for a domain such as `example.com`.
         if targets.iter().any(|it| !is_meant(it) && it.shares_network.is_none())
             || self.index().open.iter().any(may_have_alias) && !query.is_domain()
         {
@@ -572,11 +577,13 @@ impl Candidate {
 
         // The member answers on the first of the caller's networks that both have joined.
         let turn = networks.iter().position(|network| {
+            // A query such as `db.backend` is answered only on the network that it names.
             let is_asked = query.network.is_none_or(|asked| network.name.as_deref() == Some(asked));
             is_asked && member_networks.iter().any(|their| network.is(their))
         });
 
-        // The default network of another stack can be any network.
+        // A service of another stack that lists no networks is on that stack's `default` network, which can be declared
+        // under any name. For a call by full name, such as `shop_db`, that network counts as unknown.
         let is_neighbor_on_default =
             |it: DnsMember| matches!(it.home, Home::Neighbor(..)) && it.service.networks.is_empty();
         let may_meet_on_default = name == NameKind::Full

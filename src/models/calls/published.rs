@@ -105,7 +105,8 @@ impl PublishedPort<'_> {
     /// does not.
     pub(crate) fn users(self, stack: &Stack, calls: &[ServiceCall]) -> BTreeSet<PortUser> {
         let mut called_ports = vec![CalledPort { number: self.published, has_domain: true }];
-        // A host without a domain can only be a node that is known.
+        // `called_ports` are the keys for finding the services of other stacks that name this port. `has_domain` covers
+        // `localhost` and hosts with a dot. Any other host, as in `node1:5432`, can only match a node that is known.
         if !self.nodes.is_empty() {
             called_ports.push(CalledPort { number: self.published, has_domain: false });
         }

@@ -53,7 +53,7 @@ pub(crate) struct Route {
     pub proxy: Option<ServiceId>,
     /// The ports of its entry points, inside the container of the proxy.
     pub ports: Vec<u16>,
-    /// Whether a file of the proxy has the router or one of its parts.
+    /// Whether a file of the proxy has the router or one of its parts, or one of its entry points has `http` options.
     pub uses_file: bool,
     /// Whether a variable hides which requests the rule matches.
     pub has_unknown_rule: bool,

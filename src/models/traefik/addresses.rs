@@ -90,6 +90,9 @@ pub(super) fn compare(before: &[Route], after: &[Route]) -> Vec<RouteChange> {
         // A redirection to HTTPS that is merely left over doesn't count as serving the address.
         let after = after.filter(|it| still_answer(before, it)).map_or(&[][..], Vec::as_slice);
 
+        // If the same services answer, the address stays. If other services answer at exactly this address, it moves.
+        // Both cases go on to `losses`, which finds a lost login, filter or TLS. The two cases in between end the
+        // address, so there is nothing left to compare.
         if targets(before) == targets(after) {
             continued.extend(after.iter().map(|it| (&it.address, &it.target)));
         } else if before[0].is_redirection && before[0].requests.host.is_none() {
@@ -111,6 +114,7 @@ pub(super) fn compare(before: &[Route], after: &[Route]) -> Vec<RouteChange> {
     add_bypassed_logins(before, other_routes.copied(), &mut changes);
 
     for after in added {
+        // A new address is certain if Traefik is known to read at least one of its routers.
         let certain = after.iter().any(|it| it.presence == Presence::Yes);
         changes.push(RouteChange {
             certain,

@@ -103,8 +103,10 @@ impl<'a> ContainerFiles<'a> {
         };
         let Some(bytes) = read_bytes(&source_path, self.disk) else { return PathContent::Unknown };
 
-        // A program may rewrite the file before Traefik reads it, so that this text isn't final. A mount that is a
-        // template is rendered too, but its text still counts as final.
+        // Two flags say how far this text can be trusted. `is_rewritten`: a custom entrypoint or the deploy may edit
+        // the file, so a placeholder such as `${HOST}` may still be replaced, and a syntax error isn't certain.
+        // `is_rendered`: something other than Traefik may fill in its `{{ }}`, so they needn't be valid in Traefik's
+        // own templates. A config with a `template_driver` (`mount.is_template`) is rendered without being rewritten.
         let is_rewritten = self.may_render || self.builds.rewrites(&source_path);
         let is_rendered = is_rewritten || mount.is_template;
         let source = TraefikFileSource {
@@ -224,7 +226,8 @@ impl Reader<'_> {
             return PathContent::Unknown;
         }
 
-        // In a template, such a line has returned above. So this file is none, and the braces stay as they are.
+        // In a template, `may_be_repaired` holds for a line with `{{`. So if the line has one here, the file is no
+        // template, and the user probably expected Traefik to fill it in.
         let help = if line.contains("{{") {
             "write the value itself; only dynamic configuration files are templates"
         } else {

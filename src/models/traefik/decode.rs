@@ -173,6 +173,7 @@ impl Decoder {
             TraefikKeyType::Section | TraefikKeyType::Switch => self.children(node, key),
             // Traefik ignores what is below a list or below the name of a header.
             _ if key.kind == TraefikKeyType::List || key.name == "*" => {}
+            // The other keys take a value. If such a node has keys below it instead, `children` reports those.
             _ if node.children.is_empty() => self.check_value(node, key),
             _ => self.children(node, key),
         }
@@ -222,8 +223,8 @@ impl Decoder {
         // The key `*` stands for a name that the user chooses.
         let is_user_chosen_name = key.name == "*";
         let is_harmless = is_user_chosen_name && self.input != TraefikTreeKind::Labels;
-        // Not reported: a section that has more keys than our table lists (`is_open`), a node with an unknown value,
-        // and an empty name in options or files.
+        // Not reported: a section that takes keys beyond our table (`is_open`), a node whose value comes from an
+        // unknown variable, and a name without keys in options or files. The last is only a mistake in a label.
         if key.is_open || node.is_unknown() || is_harmless {
             return;
         }
@@ -238,6 +239,8 @@ impl Decoder {
             (self.input.effect(), format!("Traefik needs keys below {name}"))
         };
 
+        // In a file, the section can look filled, because keys without a value were dropped before this check.
+        // Elsewhere, the help says what can follow: a name of the user's choice, or one of the section's keys.
         let help = match key.names[..] {
             _ if node.name_at.file().is_some() => {
                 format!(
@@ -331,7 +334,8 @@ impl Decoder {
     /// Returns the fault of a node that is no key of `parent` in any known release.
     ///
     /// The key is either a typo, such as `entrypoint` for `entrypoints`, or an option of a release that is newer than
-    /// our table of keys. That decides how certain the fault is.
+    /// our table of keys. The fault is certain for a typo, if the table covers the proxy's minor version. In the other
+    /// cases, `allow_for_later_releases` lowers its certainty.
     fn unknown_key_fault(&self, node: &TraefikNode, parent: &TraefikKey) -> TraefikFault {
         let path = self.path_to(node);
         // A valid key with the wrong separator, as in `- "traefik.enable: true"`.
@@ -365,10 +369,12 @@ impl Decoder {
         let fault = self.refusal(node, format!("Traefik has no option {path}"));
         let fault = fault.help(help).with_spelling_suggestion(&node.name, meant.as_deref());
 
+        // There are two grades of evidence for a typo. `is_misspelled` is the strong one: we can say what is wrong with
+        // the key. `looks_like_typo` also accepts a word that is a key elsewhere, or starts like a valid one.
         let is_misspelled = meant.is_some() || is_rest_of_name || takes_no_keys;
         let looks_like_typo = is_misspelled || resembles_a_key(node, &names);
-        // A later release does not add a key that looks like a typo. If the proxy is a newer patch release than the
-        // table knows, merely resembling a key isn't enough evidence.
+        // The weak evidence is usually enough. But if the image's tag names a patch release that is newer than the
+        // table, that release may have added a similar key, so the strong evidence is needed.
         let is_certain_typo =
             if self.version.is_newer_patch() { is_misspelled } else { looks_like_typo };
         if self.version.is_known() && is_certain_typo {

@@ -115,7 +115,9 @@ impl RawOptions {
             return 0;
         }
 
-        // Without `=`, the value is the next word. `needs_value` is `None` for an unknown option.
+        // Without `=`, an option that needs a value takes the next word, and a boolean or a section doesn't.
+        // `needs_value` is `None` for an unknown option, which is taken to own the next word unless that starts with
+        // `--`.
         let needs_value = TraefikKey::options()
             .find(flag)
             .map(|it| it.is_value() && it.kind != TraefikKeyType::Boolean);
@@ -125,6 +127,8 @@ impl RawOptions {
                 self.set(flag, at, value, value_at);
                 return 1;
             }
+            // The value is missing. If another option follows, as in `--log.level --api`, Traefik uses that up as the
+            // value, so it is skipped here too.
             (Some(true), None) => {
                 let effect = match after {
                     [] => FaultEffect::DoesNotStart,

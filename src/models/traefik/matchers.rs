@@ -309,6 +309,9 @@ impl<'a> Judge<'a> {
     /// `self.syntax` is the major version of the rule syntax, if known. Version 2 has named patterns such as
     /// `/{id:[0-9]+}`, where version 3 has plain regular expressions. A rule that was written for the other version
     /// often loads, but does not match.
+    ///
+    /// The first arm that applies decides. A path without its `/` disables the router, so that is tested before the
+    /// mistakes that make it miss requests.
     fn check_value(&self, name: &str, value: &str) -> Option<TraefikFault> {
         // The matchers for headers have no named patterns, so braces in their values are not taken for one.
         let has_pattern = has_named_pattern(value) && !name.starts_with("Header");
@@ -321,6 +324,7 @@ impl<'a> Judge<'a> {
             ("Path" | "PathPrefix", _) if !value.starts_with('/') => {
                 self.disables(format!("Traefik needs a `/` before the path {}", shown())).help("start the path with `/`")
             }
+            // `Host` and `HostSNI` take a literal name, so they are left to `check_host` in the next arm.
             (_, Some(3)) if has_pattern && !matches!(name, "Host" | "HostSNI") => self
                 .misses(format!("Traefik 3 does not replace the pattern in {}", shown()))
                 .help("write a plain regular expression, or add the option `rulesyntax` with the value `v2`"),
@@ -332,9 +336,11 @@ impl<'a> Judge<'a> {
                 .disables("Traefik 2 needs `NAME=VALUE` in `Query`".to_owned())
                 .help("write ``Query(`NAME=VALUE`)``")
                 .cap_certainty(FaultCertainty::Likely),
+            // In version 2, a regular expression only counts inside braces, so `^.+\.example\.com$` is plain text.
             ("HostRegexp", Some(2)) if !value.contains('{') && value.contains(['^', '\\', '*', '+', '[']) => self
                 .misses(format!("Traefik 2 takes {} literally", shown()))
                 .help("write each variable part as `{name:pattern}`"),
+            // With an unknown syntax, the fault is only likely, because the rule may be meant for version 2.
             (_, Some(3) | None) if name.ends_with("Regexp") && !has_pattern => self
                 .disables(format!("Traefik cannot read the regular expression in `{name}`, which {}", regex_problem(value)?))
                 .help("use the syntax of Go, in which `.+` stands for any text")

@@ -116,7 +116,9 @@ pub(super) fn check(
     // Only labels are compared. A definition from a file has no entry.
     let entry = own.entry?;
     let object = own.object;
-    // Only a definition that is complete, in effect and under a fixed name can be shown to conflict.
+    // A conflict can't be shown if a definition may have keys that we don't see (`is_open`), or if a variable can
+    // change its name (`is_fixed`). Its service must also be active, which one without tasks or with
+    // `traefik.enable=false` is not.
     let can_conflict = |TraefikDefinition { object, entry }: TraefikDefinition| {
         !object.is_open
             && entry.is_some_and(|it| it.is_active() && it.is_fixed(&object.node.name_at, stack))
@@ -134,6 +136,8 @@ pub(super) fn check(
             continue;
         }
 
+        // The entries of the checked stack have no `stack`. A later definition there reports this pair when its own
+        // turn comes.
         let is_in_own_stack = other.entry.is_some_and(|it| it.stack.is_none());
         let reports_itself = is_report && is_after_own && is_in_own_stack;
         if reports_itself || !can_conflict(other) {

@@ -157,7 +157,8 @@ impl TraefikProxy {
     fn choose_source(&mut self, mut flags: RawOptions, container: &ContainerFiles) -> RawOptions {
         let mut variables = RawOptions::of_variables(&self.service);
         let has_flags = !flags.tree.children.is_empty() || !flags.faults.is_empty();
-        // Take `--configFile` out, so that it is not reported as an ignored flag. It still counts for `has_flags`.
+        // Take `--configFile` out, so that it is not reported as an ignored flag. `has_flags` was set before this, so
+        // if the file isn't found, that flag alone still makes the command win over the variables.
         let config_file_flag = flags.tree.children.extract_if(.., |it| it.is("configfile")).last();
 
         if let Some((path, tree)) = self.find_file(config_file_flag.as_ref(), container) {
@@ -169,8 +170,8 @@ impl TraefikProxy {
             return self.options_of_file(tree);
         }
 
-        // If neither flags nor variables give an option, a custom image may have its own. `is_open` records that there
-        // may be options that we don't see.
+        // There is no file in sight. `is_open` records that there may be options that we don't see: in an unknown part
+        // of the command, or in a custom image if neither flags nor variables give any option.
         let has_variables = !variables.tree.children.is_empty();
         let is_empty = flags.tree.children.is_empty() && !has_variables;
         let may_be_in_image = is_empty && !self.is_stock;
@@ -249,6 +250,8 @@ impl TraefikProxy {
         let mut possible_path = None;
         for (path, is_named) in named.into_iter().chain(usual) {
             let path = self.absolute(&path);
+            // The search ends at the first file that exists. If we can't tell whether it does, as below a mounted
+            // volume (`Possible`), a file that the user names is trusted to exist, but a usual path is not.
             let tree = match container.read(&path, TraefikTreeKind::Options) {
                 PathContent::Read(tree) => Some(*tree),
                 PathContent::Refused(fault) => {
@@ -259,12 +262,14 @@ impl TraefikProxy {
                 // Only the public image certainly lacks a named file that is not mounted.
                 PathContent::Absent if self.is_stock && !has_unknown_part(&path) => continue,
                 PathContent::Possible if !is_named => {
-                    // The `.toml` path is tried first, but the unread file is listed as `.yml`.
+                    // Remember the first such path, and search on. It has the ending `.toml`, which is tried first, but
+                    // is listed in `unread` with `.yml`.
                     let [toml, _, yml] = ENDINGS;
                     possible_path.get_or_insert(path.replace(toml, yml));
                     continue;
                 }
-                // Traefik is taken to use this file, although we cannot read it.
+                // The file exists but its text is unknown, or it is named and may be in a volume or in a custom image.
+                // Traefik is taken to use it.
                 _ => {
                     self.unread.push(path.clone());
                     None

@@ -118,7 +118,8 @@ impl RoutingTable {
         let faults = view.faults_of(router, &parts, stack);
         let served = view.routes_of(router, &parts, stack_name);
 
-        // A lost route finds these faults by the name of its router, or by its address.
+        // A lost route finds these faults by the name of its router, or by its address. The name is recorded even
+        // without faults, to show that the router still exists.
         let owner = router.entry.map(|it| it.id(stack_name));
         let mut scopes =
             vec![DisabledScope::Router(owner.clone(), router.object.name().to_owned())];
@@ -134,7 +135,8 @@ impl RoutingTable {
             self.disabled.add(scope, faults.iter().map(TraefikFault::id));
         }
 
-        // With no Traefik in sight, only a broken rule counts as disabling the router.
+        // An outage is a fault that certainly costs the router. With no Traefik in sight, its version and its files are
+        // unknown, so only a broken rule counts as disabling the router.
         let is_disabled = match view.proxy() {
             Some(_) => faults.iter().any(TraefikFault::is_outage),
             None => matchers::check(router.object, None).is_some_and(|it| it.is_outage()),
@@ -228,7 +230,8 @@ impl ProxyView {
         });
         faults.extend(of_proxy.cloned());
 
-        // An unknown part can be a middleware that an entry point adds to its routers.
+        // A name that didn't resolve can come from an entry point, whose `http.middlewares` apply to each HTTP router
+        // on it. That fault is in the proxy's options instead of the router's labels, so check those options too.
         if router.object.protocol == TraefikProtocol::Http && !parts.unknown.is_empty() {
             let resolver = ReferenceChecker { view: self, stack, user: None };
             for options in proxy.entry_points_of(router.object).iter().filter_map(|it| it.options) {
@@ -273,7 +276,13 @@ impl ProxyView {
     /// Returns the route for some `requests` of a router that listens on these entry `points`.
     ///
     /// A route has what is compared before and after a deploy: its address, target, login, client filter and TLS.
-    /// Entry points matter because their `http` options apply to every HTTP router on them.
+    /// Entry points matter because their `http` options apply to every HTTP router on them. `parts` has the definitions
+    /// that the router uses (`known`), and the names that didn't resolve (`unknown`).
+    ///
+    /// Two fields describe redirects. `is_redirection` means that the route serves no content: it sends plain HTTP on
+    /// to HTTPS, or leads to `noop@internal`. The comparison ignores it if a route with content has the same address.
+    /// `may_lead_away` is weaker: some requests may go to another URL. Such a route is compared as usual, but isn't
+    /// reported as a new way around a login.
     fn route(
         &self,
         router: TraefikDefinition,
@@ -294,7 +303,9 @@ impl ProxyView {
         let may_have_tls = self.proxy().is_none_or(|it| it.is_open)
             && !matches!(listed_entry_points(object), "web" | "http");
 
-        // A middleware that we cannot see, such as `https-redirect@file`, is judged by its name.
+        // The name of a middleware that we cannot see, such as `https-redirect@file`, doesn't say where it redirects
+        // to, so it counts for both fields. On a router without TLS, it is taken to redirect to HTTPS. On one with TLS,
+        // the clients already use HTTPS, so just `may_lead_away` remains.
         let has_unknown_redirect = parts.unknown.iter().any(|it| it.name.contains("redirect"));
         let middleware_redirects =
             has_unknown_redirect || parts.middlewares().any(|it| it.is("redirectscheme"));
@@ -307,8 +318,10 @@ impl ProxyView {
         let is_read = entry.is_none_or(|it| it.selection == ProviderSelection::Read);
         let filter_in_rule = if requests.has_client_filter { Presence::Yes } else { Presence::No };
         let target = self.target_of(router, service, stack_name);
-        // A definition without an `entry` comes from a file. The `http` options of an entry point count too, because
-        // like a file, they belong to the proxy and not to the router's labels.
+        // `uses_file` says that the route depends on the proxy's own configuration: a definition from a file, which has
+        // no `entry`, or the `http` options of an entry point, even if those are flags. If a change makes that
+        // configuration unreadable, the route may seem to lose something that it still has, so `Comparison::explain`
+        // checks this flag.
         let uses_file = parts.known.iter().any(|it| it.entry.is_none())
             || points.iter().any(|it| point_has(it, "http"));
 

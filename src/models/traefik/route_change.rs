@@ -65,8 +65,9 @@ pub(crate) struct OtherStacks {
 
 /// Returns what a deploy of `stack` does to the routes, by comparing the swarm's routing tables before and after it.
 ///
-/// `earlier` has the proxies of the old stack files, if there are any. If `others` is given, route changes that
-/// another stack causes are left out, because they are reported for that stack.
+/// `earlier` has the proxies of the old stack files, if there are any. `others` is given if the same change also covers
+/// the other stacks of the swarm. Route changes that one of those causes are then left out, because they are reported
+/// for that stack.
 pub(crate) fn of_deploy(
     diff: &Diff,
     earlier: &DerivedCache,
@@ -84,8 +85,8 @@ pub(crate) fn of_deploy(
         stack.context.neighborhood = neighbors.clone().into();
         (stack, neighbors.all())
     });
-    // `before` also updates `new` with the labels of the running services, so it is called even if its result is
-    // replaced.
+    // `new.before` derives the old state from the running services. It also updates the labels in `new` from the specs,
+    // so it is needed even if `in_old_swarm` then replaces its result.
     let mut new = RoutingState::of_files(stack, diff.name, &neighbors);
     let mut old = new.before(diff, earlier);
     if let Some((stack, neighbors)) = &in_old_swarm {
@@ -214,7 +215,9 @@ impl<'s, 'a> Comparison<'s, 'a> {
             return true;
         }
 
-        // Only a new fault explains a loss.
+        // `faults` has what disables the route after the change. Only those that the old table lacks explain the loss.
+        // If a service was edited, that explains it better than a setting that the proxy ignores, so `edited.is_some()`
+        // leaves such settings out.
         let faults = self.after.disabled.faults_of(&change.route, edited.is_some());
         change.faults = &faults - &self.before.disabled.faults_of(&change.route, edited.is_some());
         // With no Traefik in sight, an uncertain loss can come from a new name that `traefik-name-unconfirmed` reports.
@@ -225,10 +228,13 @@ impl<'s, 'a> Comparison<'s, 'a> {
             change.faults.insert(RouteFault::UnconfirmedName(owner.service.clone()));
         }
 
-        // If no service was edited and the new proxy can't be read in full, the route may still exist, unless a fault
-        // disables it. A lack of providers is no such fault if another program has replaced Traefik.
+        // The route has only gone out of sight if three things hold: none of its services was edited, the loss is
+        // uncertain or the route depends on the proxy's own configuration (`uses_file`), and we can't read all of the
+        // new proxy's configuration.
         let may_depend_on_proxy = *uses_file || !change.certain;
         let is_out_of_sight = edited.is_none() && may_depend_on_proxy && self.has_unread_proxy();
+        // Even then, an address is really gone if a known fault disables it. `NoProvider` doesn't count if the proxy's
+        // service now runs another program (`was_replaced`), which may still serve the address.
         let is_disabled =
             faults.iter().any(|it| !self.was_replaced || *it != RouteFault::NoProvider);
         let goes_by_fault = change.change == RouteEvent::Goes && is_disabled;

@@ -151,7 +151,9 @@ impl ReferenceChecker<'_> {
             );
         }
 
-        // Missing TLS options are a certain fault only in an HTTP router, and since Traefik 2.11.
+        // Missing TLS options are a certain fault only if an HTTP router names them, in Traefik 2.11 or newer. They are
+        // just a likely one for TCP, for an older or unknown version, and if the proxy's own options name them (no
+        // `user`).
         let is_lenient = self.protocol() == TraefikProtocol::Tcp
             || !self.view.proxy().is_some_and(|it| it.version.is_since([2, 11, 0]));
         let may_be_tolerated =
@@ -236,8 +238,9 @@ impl ReferenceChecker<'_> {
     /// Completes the fault of a name whose provider is neither `file`, `internal` nor the one that reads this view's
     /// labels, such as `auth@consul`.
     ///
-    /// We can't see what such a provider defines. So this returns `None` if no proxy is in sight, and usually if the
-    /// provider may be on.
+    /// If the provider is off, the name can't resolve, and the fault stands. If it may be on, we can't see what it
+    /// defines, so this returns `None`, as it does with no proxy in sight. The exception is `auth@docker` while a
+    /// service or a file defines `auth`: that is probably the wrong suffix, and is reported with less certainty.
     fn of_other_provider(
         &self,
         reference: TraefikReference,
@@ -247,7 +250,8 @@ impl ReferenceChecker<'_> {
         let proxy = self.view.proxy()?;
         // Traefik 2 has no Swarm provider, whatever its options are.
         let is_impossible = provider == "swarm" && proxy.version.major() == Some(2);
-        // An option's name need not equal the suffix, so match loosely. Any Kubernetes provider counts for any suffix.
+        // The suffix can be longer than the option's name, so a prefix is enough. With a Kubernetes provider, any
+        // suffix is accepted.
         let may_provide = |option: &TraefikNode| {
             let name = option.name.to_ascii_lowercase();
             provider.starts_with(&name) || name.starts_with("kubernetes")
@@ -256,8 +260,8 @@ impl ReferenceChecker<'_> {
             && (proxy.is_open || proxy.options.below("providers").iter().any(may_provide));
 
         if may_be_on {
-            // `auth@docker` is suspect if another provider defines `auth`. It is not certainly wrong, because a
-            // container may define the name too.
+            // `with_right_provider` finds a definition of the same name under another suffix. `auth@docker` is still
+            // not certainly wrong, because a container may define the name too.
             let is_of_service =
                 provider == "docker" && self.with_right_provider(reference).is_some();
             // The suspicion counts for less if the proxy is known to read the labels of Swarm services.

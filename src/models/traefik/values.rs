@@ -244,7 +244,8 @@ fn check_type(
     let has_list = |name: &str| kind.get_non_empty(name).is_some_and(|it| !it.is_unknown());
     match key.name {
         "basicauth" | "digestauth" => check_users(kind, proxy),
-        // An explicit `0` counts as a setting here, whereas `false` and an empty value don't.
+        // Traefik can't build a `headers` middleware that sets nothing, as with just `frameDeny=false`. `is_zero` also
+        // holds for an explicit `0`, as in `stsSeconds=0`, but that is counted as a setting.
         "headers" if kind.children.iter().all(|it| is_zero(it) && it.text() != Some("0")) => Some(
             fault("sets no header", "remove the middleware").cap_certainty(FaultCertainty::Likely),
         ),

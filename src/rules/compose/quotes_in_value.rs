@@ -75,7 +75,8 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     texts::each(stack, &mut |path, item| {
         let KeyOrText::Text(text, node) = item else { return };
         let Some((name, unquoted)) = without_quotes(path, text) else { return };
-        // Quotes can be intended where a shell reads the value later, as in `JAVA_OPTS`.
+        // `is_literal` says that the quotes reach a program that takes them for ordinary characters. They can be
+        // intended where a shell reads the value later, as in `JAVA_OPTS`.
         if !is_literal(path, name, stack) {
             return;
         }

@@ -69,11 +69,13 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         return;
     }
 
+    // A policy without a `condition` has Swarm's default, `any`.
     let condition = match text(policy.condition.as_ref()) {
         "" => "any",
         it => it,
     };
-    // Translate it into a condition. In `on-failure:3`, the number of attempts is not compared.
+    // Translate `restart` into the condition that means the same. In `on-failure:3`, the number of attempts is not
+    // compared.
     let condition_of_restart = match restart.value.split(':').next().unwrap_or_default() {
         "always" | "unless-stopped" => "any",
         "no" => "none",
@@ -83,7 +85,8 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         return;
     }
 
-    // If Swarm restarts a service that is meant to end, removing the key would only hide that.
+    // With `restart: "no"` and the condition `any`, Swarm restarts a service that may be meant to end. Removing
+    // `restart` would only hide that, so there is no fix for this condition.
     let patch = if condition == "any" {
         None
     } else {

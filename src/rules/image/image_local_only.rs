@@ -56,8 +56,10 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// Reports an image that is in no registry, such as `myapp:1`. Other nodes can't pull it, and rebuilding it under
-/// the same tag doesn't update the service.
+/// Reports an image that is in no registry, such as `myapp:1`, with at most one of two findings.
+///
+/// If the deploy rebuilds it under the same tag, Swarm sees no change and keeps the old tasks, even on a single node.
+/// Otherwise, the problem is that other nodes can't pull it.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some((written, image)) = parsed_image_reference(service) else { return };
     if stays_on_old_build(service, written, stack) {
@@ -78,13 +80,15 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     if can_move == HoldsOnNodes::No {
         return;
     }
-    // The lookup has found the image in the registry. With `build`, that one isn't what is built here.
+    // If the registry has an image of this name, the nodes can pull it. That doesn't help a service with `build`,
+    // because they would get that image instead of the one that is built here.
     if service.build.is_none() && stack.images.facts(service).is_some_and(ImageFacts::exists) {
         return;
     }
 
     let name = image_repository_name(&written.value);
-    // A variable before the tag, as in `${REGISTRY}app`, could add a registry, so only a literal name counts.
+    // Without `build`, the image is local if Docker Hub has no official image of that name. The name must be literal,
+    // because a variable before the tag, as in `${REGISTRY}app`, could add a registry.
     let problem = if service.build.is_some() {
         "is built on this machine"
     } else if !is_official(name) && has_literal_name(context.text(written.span())) {

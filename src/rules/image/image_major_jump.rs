@@ -106,6 +106,9 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
 /// Reports a service whose new image cannot read the data that an old image wrote.
 ///
 /// An example is `postgres:17` on the volume of `postgres:16`.
+///
+/// The service must run a known program with a mount for its data. An old spec counts if it used the same data and was
+/// able to start, and `major_jump` then compares the versions of the two images.
 fn check_change(
     change: &Change,
     diff: &Diff,
@@ -150,7 +153,8 @@ fn check_change(
         writers.find_map(|old| major_jump(&old.task_template.container_spec.image, image))
     {
         let span = image_change.and_then(|it| it.span).unwrap_or(image.span());
-        // Swarm may have forgotten the version before a failed upgrade, which this deploy would restore.
+        // A downgrade from a version that has never worked may just undo a failed upgrade, whose earlier spec Swarm has
+        // forgotten. The data would then fit, so the finding is less certain.
         let may_be_return =
             jump.to < jump.from && running.is_some_and(|it| it.versions().has_never_worked());
         report(span, &known, &jump, may_be_return, context).service.clone_from(&change.key);

@@ -93,8 +93,9 @@ struct Mismatch<'a> {
 /// Reports an image that can't run on nodes which the service may use, such as an `amd64` image on an ARM node.
 fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut RuleContext) {
     let Some(mismatch) = mismatch(service, deployment) else { return };
-    // `is_total` means that no eligible node fits, and `is_avoided` that Swarm knows the image's platforms and
-    // skips the unfit nodes. If it does, one node that fits is enough.
+    // `is_total` means that no eligible node fits, and `is_avoided` that Swarm knows the image's platforms and skips
+    // the unfit nodes. A partial mismatch isn't reported if the tasks may stay off those nodes, either for that reason
+    // or through a constraint with an unknown value. Nor is a service without tasks.
     let Mismatch { facts, platforms, is_total, is_avoided } = mismatch;
     let may_be_avoided = is_avoided || has_unknown_constraint(service);
     let may_use_other_nodes = may_be_avoided && !is_total;

@@ -74,15 +74,17 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some((written, image)) = parsed_image_reference(service) else { return };
 
     let name = || backticked(&image.familiar_name());
-    // With `None`, it is unknown whether the deploy has the flag, so the finding is only info.
+    // With `None`, it is unknown whether the deploy has the flag. `is_likely` keeps the finding a warning, and needs
+    // both a deploy that is known to lack the flag and an image that is probably private. Otherwise, it is info.
     let lacks_flag = deploy.with_registry_auth == Some(false);
     let (message, is_likely) = match stack.images.facts(service).map(|it| it.access) {
         Some(Access::Private) => (
             format!("{} is private, so nodes can pull it only with credentials", name()),
             lacks_flag,
         ),
-        // A name without a slash cannot be a private image. `image-local-only` reports such names. An image that the
-        // repository builds may just not be pushed yet.
+        // `Denied` means that the image is private or doesn't exist. The second is more likely for a name without a
+        // slash, which `image-local-only` reports, and for an image that the repository builds and may not have pushed
+        // yet.
         Some(Access::Denied) if written.value.contains('/') && !stack.images.is_built(service) => (
             format!(
                 "{} is private or does not exist, so nodes need credentials to pull it",
@@ -90,6 +92,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             ),
             lacks_flag,
         ),
+        // The registry wasn't asked, or gave no usable answer, so the script's `docker login` is the evidence.
         None | Some(Access::Unknown)
             if lacks_flag && may_need_script_login(service, image, stack) =>
         {
@@ -97,8 +100,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             let message = format!(
                 "the deploy logs in to {registry}, but the nodes will not get the credentials"
             );
-            // The image may be public, which makes the finding info: either its lookup was skipped for an unknown
-            // variable, or its registry mostly has public images (`PUBLIC`).
+            // That evidence is too weak for a warning in two cases. Other images were looked up (`deploy.images`), but
+            // this one was skipped for an unknown variable. Or its registry mostly has public images (`PUBLIC`).
             let was_skipped = stack.is_unknown(written.span()) && !deploy.images.is_empty();
             (message, !was_skipped && !PUBLIC.contains(&image.domain.as_str()))
         }

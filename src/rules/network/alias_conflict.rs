@@ -190,7 +190,8 @@ fn report_calls(
     finding.help(with_file_edit_caveat(calls[0], stack, help));
     point_at_other_calls(finding, calls);
 
-    // Services of one stack can share an alias on purpose, to migrate clients from one to the other.
+    // The finding stays info if services of one stack merely share an alias, which can be on purpose, to migrate
+    // clients from one to the other. It is a warning across stacks, or if the name is one service's own name.
     if !is_in_one_stack || owners.iter().any(|it| it.service.eq_ignore_ascii_case(name)) {
         finding.at_least(Severity::Warning);
     }
@@ -300,7 +301,8 @@ fn check_names_across_stacks(stack: &Stack, context: &mut RuleContext) {
 /// Reports that `service` shares its `name` on a `network` with services of other stacks, such as two `db`s. `stacks`
 /// has the names of all stacks involved, including this one.
 ///
-/// Each of those stacks finds the same conflict. They give it the same subject, so that the report shows it once.
+/// This stack doesn't call the name, so the finding is info, unless a service of another stack does. Each of the
+/// `stacks` finds the same conflict. They give it the same subject, so that the report shows it once.
 fn report_shared_name(
     service: &Named<Service>,
     name: &str,
@@ -309,11 +311,11 @@ fn report_shared_name(
     stack: &Stack,
     context: &mut RuleContext,
 ) {
-    // This stack doesn't call the name, but another one might. That makes the conflict a warning, which is best shown
-    // at that call, so `on_other_side` gives the caller's finding precedence.
+    // Look for a call from another stack that the shared name makes ambiguous. `target` has what that call reaches.
     let call = incoming::on_network(stack, network, name).find(|it| conflict(it).is_some());
     let target = call.as_ref().and_then(conflict);
-    // That call reaches another stack instead of the caller's own service, which the caller's stack reports.
+    // With `passed_over`, the call misses the caller's own service and reaches another stack's. The caller's stack
+    // reports that, so nothing is added here.
     if target.is_some_and(|it| it.passed_over.is_some()) {
         return;
     }
@@ -329,6 +331,8 @@ fn report_shared_name(
         backticked(network)
     );
 
+    // The conflict is best shown at the call. So use the subject of the caller's finding (`claim`), and give that
+    // finding precedence with `on_other_side`.
     let finding = if let Some((call, target)) = call.as_ref().zip(target) {
         let caller_name = backticked(&call.caller.full_name());
         context

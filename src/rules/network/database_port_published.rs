@@ -98,7 +98,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             };
         }
 
-        // With an address such as `127.0.0.1`, another rule has the same remedy. It covers a finding at its location.
+        // Swarm ignores the address in `127.0.0.1:5432:5432`, which another rule reports with the same remedy. That
+        // rule's finding covers one at the same location, so move there to avoid showing both.
         if let Some(span) = ignored_address(port, stack) {
             place.span = span;
         }

@@ -79,15 +79,16 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             continue;
         };
 
-        // Only two cases get a warning, both in the routing mesh: SSH, and DNS if the node keeps its port, because that
-        // node then publishes none of the service's ports.
+        // A warning needs the routing mesh, which publishes the port on every node. Port 22 over TCP then either locks
+        // users out of SSH or breaks the service, depending on the version. Port 53 is a warning if the node keeps its
+        // port, because it then publishes none of the service's ports. The rest is info.
         let is_ingress = !FieldValue::of(&port.mode).may_be(|it| it == "host");
         let is_harmful = match *number {
             SSH_PORT => is_ingress && is_tcp(port),
             DNS_PORT => is_ingress && node_keeps_port == Some(true),
             _ => false,
         };
-        // This can only be SSH, since DNS is harmful only if the node keeps the port.
+        // A harmful port that the mesh takes from the node must be 22, since 53 is only harmful if the node keeps it.
         let message = if is_harmful && node_keeps_port == Some(false) {
             "publishing port 22 will block SSH access to every node".to_owned()
         } else {

@@ -74,6 +74,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for balancer in objects(TraefikSection::Services) {
         let Some(port) = balancer.node.get("loadbalancer.server.port") else { continue };
         let Ok(number) = port.written().parse() else { continue };
+        // For an unknown image, the port suggests the program, as 5432 does PostgreSQL.
         let guess_by_port = || program_for_image(serving(number)?.names.first()?);
         let Some(server) = known.map(|it| it.program()).or_else(guess_by_port) else { continue };
 
@@ -88,6 +89,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         let label = format!("traefik.http.services.{}.loadbalancer.server.scheme", balancer.name());
 
         let speaks_only_http = || has_default_setup && !may_use_tls(service, server);
+        // `Native` is a protocol other than HTTP, which no `scheme` can repair. The other two cases depend on whether
+        // the port uses TLS, so they need the default setup.
         let (message, help) = match server.protocol(number) {
             Some(Protocol::Native) => (
                 format!("Traefik sends HTTP to {target}, which speaks {}", server.speaks),

@@ -58,6 +58,8 @@ const OWN_PORT: u16 = 8080;
 
 /// Reports a health check of Traefik that needs `/ping`, if the server or the check itself lacks that option.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+    // Options that we couldn't read (`is_open`) may turn `ping` on. If Traefik doesn't start, its health check doesn't
+    // matter.
     let Some(proxy) = proxy_of(service, stack).filter(|it| !it.is_open && it.starts()) else {
         return;
     };
@@ -67,11 +69,13 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         return;
     }
 
+    // Two kinds of check need `ping`: `traefik healthcheck`, and a request such as `wget localhost:8080/ping`.
     let is_built_in = command.program() == Some("traefik") && command.runs("healthcheck");
     let call = health_calls(service, context).find(|it| it.is_loopback());
     let requests_ping = call.is_some() && command.words().any(|it| it.ends_with("/ping"));
     let needs_ping = is_built_in || requests_ping;
-    // `traefik healthcheck` is a process of its own, which doesn't see the flags in the service's `command`.
+    // `traefik healthcheck` is a process of its own. It reads the same file and variables as the server, but not the
+    // flags in the service's `command`. So if the options are flags, the check needs its own `--ping`.
     let lacks_flag =
         is_built_in && proxy.form == OptionsSyntax::Flag && !may_get_ping(&command, service);
 
@@ -90,7 +94,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         return;
     };
 
-    // A router can answer on another port, and only `wget` is known to fail for a 404.
+    // Without `ping`, a request gets a 404 at best. That certainly fails the check only with `wget` on Traefik's own
+    // port: `curl` can succeed despite a 404, and on another port, a router may answer `/ping`.
     let fails_with_404 =
         command.program() == Some("wget") && call.is_some_and(|it| it.port == Some(OWN_PORT));
     let is_certain = is_built_in || fails_with_404;

@@ -87,20 +87,25 @@ fn check(stack: &Stack, context: &mut RuleContext) {
 /// Reports a Traefik that ignores `deploy.labels`, although services have routes there. With only `--providers.docker`,
 /// it reads the labels of containers instead, so those routes return 404.
 ///
-/// The caller has already ruled out that any Traefik in sight reads the labels of services.
+/// A Traefik with the Docker provider is reported if any `deploy.labels` for Traefik are in sight. One with neither
+/// provider may be meant to serve just its files, so it is only reported if the finding is certain.
+///
+/// The caller has already ruled out that a proxy in the routing table's `views` reads the labels of services.
 fn check_proxy(proxy: &TraefikProxy, stack: &Stack, context: &mut RuleContext) {
-    // Look for ignored routes: a label in this stack, or else another stack that has routes. `tie` is the best evidence
-    // that such a stack runs in the same swarm.
+    // Look for ignored labels. `label` is one in this stack, on a service that has none on its containers, where the
+    // Docker provider would read them. `tie` is the best evidence that another stack with routes runs in the same
+    // swarm.
     let mut services = stack.services.iter().filter(|it| !has_container_labels(it));
     let label = services.find_map(|it| labels_of(it, stack)?.place());
     let tie = closest_routed_stack(stack);
 
-    // `SameSwarmEvidence::Named` only suggests that two stacks share a swarm. The closer ties are a common deploy or
-    // the same nodes.
+    // An error needs more than a label: a route to a service's tasks, in this stack or in one that certainly shares the
+    // swarm. `SameSwarmEvidence::Named`, the weakest evidence, only suggests that.
     let serves_other_stack = tie > Some(SameSwarmEvidence::Named);
     let has_routed_service = serves_other_stack
         || stack.services.iter().any(|it| is_routed(it) && labels_of(it, stack).is_some());
-    // The routes might still work through a key-value store, or through another proxy that reads services.
+    // The routes might still work through options that we don't see, through a key-value store to which a program
+    // copies the labels, or through a proxy outside the `views` that reads services.
     let is_certain = has_routed_service
         && proxy.is_known()
         && !has_store(proxy)
@@ -111,7 +116,8 @@ fn check_proxy(proxy: &TraefikProxy, stack: &Stack, context: &mut RuleContext) {
         (Some(provider), _) if label.is_some() || tie.is_some() => {
             (provider, "Traefik reads only the labels of containers, and ignores `deploy.labels`")
         }
-        // Without a port, it is probably behind another proxy, which the labels are for.
+        // There is no provider to point at, so use `providers` or the first option. Skip a Traefik that doesn't start,
+        // and one without a published port, which is probably behind another proxy that the labels are for.
         (None, Some(first_option))
             if is_certain && proxy.starts() && !proxy.service.ports.is_empty() =>
         {

@@ -219,6 +219,7 @@ fn check_commands(service: &Named<Service>, stack: &Stack, context: &mut RuleCon
     let paths =
         paths.filter(|(_, path)| is_secret_path(path) || has_wrong_directory(path, service));
     for (word, path) in paths.take(MAX_PATHS) {
+        // The path may exist through a mount, or be a directory that holds one of the secrets.
         let may_be_there =
             may_exist(service, path) || mounted.iter().any(|it| path_contains(path, it));
         // `is_optional` skips a file that the script tests for, creates, or can do without.

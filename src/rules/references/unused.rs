@@ -84,7 +84,7 @@ fn report_one(
     };
 
     let site = context.editable_entry_at(name.span());
-    // Docker refuses an empty section.
+    // Docker refuses an empty section, so if this is its only entry, the help says to remove the section's key too.
     let siblings = site.as_ref().and_then(|it| it.container()?.as_map());
     let is_alone = siblings.is_some_and(|it| it.entries.len() == 1);
     let also = if is_alone { format!(" and the key `{word}s`") } else { String::new() };
@@ -93,7 +93,7 @@ fn report_one(
     let unless = if may_be_part { " unless another file of the stack uses it" } else { "" };
     let patch = site.and_then(|it| it.remove());
 
-    // The stack works as it is, so this is only info if the deploy may set variables that we don't know.
+    // An unused declaration breaks nothing. It is lowered to info if the deploy may set variables that we don't know.
     let finding = context
         .draft()
         .downgrade_if(stack.unknown.variables, Severity::Info)

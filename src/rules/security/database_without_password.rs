@@ -83,6 +83,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let command = service.command.iter().flatten().map(|it| it.value.as_str());
     let variables = service.environment.iter().map(|it| it.name.value.as_str());
     let line = commands(service);
+    // A command can set a variable too, as in `sh -c 'PASSWORD=… server'`.
     let variables = variables.chain(line.assignments.iter().map(|it| it.text.as_str()));
 
     // An entrypoint, a mounted configuration file or an unknown value could set a password that we can't see.
@@ -90,6 +91,8 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         || known.program().open.iter().flat_map(|it| &it.files).any(|it| may_exist(service, it))
         || has_unknown_option(service)
         || has_unknown_variable(service);
+    // Redis in protected mode refuses outside clients even without a password. `is_open` asks our table whether this
+    // image runs without a login, given these options and variable names.
     if may_have_password
         || is_in_protected_mode(service, &known)
         || !is_open(&image.value, command, variables)

@@ -180,7 +180,8 @@ fn is_inner(address: &str) -> bool {
 
 /// Reports the options that open a page or an API without a login, such as `--api.insecure` of Traefik.
 ///
-/// It is only info if outsiders can't reach the page, and an error if the dashboard's port is published.
+/// The finding is info if the service has no published port and no Traefik labels, or if the Traefik dashboard's port
+/// is neither published nor routed to. It is an error if the dashboard's port is published.
 fn check_options(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for (option, written) in &effective_startup_options(service, stack) {
         // An option without a value is switched on.
@@ -190,6 +191,8 @@ fn check_options(service: &Named<Service>, stack: &Stack, context: &mut RuleCont
         }
 
         let setting = backticked(&format!("--{name}"));
+        // Three kinds of option count: Traefik's `api.insecure`, `no-auth` for any image, and those that our table
+        // lists for this image. `opening` returns one of the last only if the port that it opens is published.
         let is_dashboard = name == "api.insecure";
         let (what, help) = if is_dashboard {
             ("opens the Traefik dashboard without a password", dashboard_help(service, stack))
@@ -205,8 +208,8 @@ fn check_options(service: &Named<Service>, stack: &Stack, context: &mut RuleCont
         };
 
         let place = texts::word(written, context);
-        // `TRAEFIK` is the port of the dashboard. Outsiders reach it only if it is published, or if a router leads
-        // to it.
+        // `TRAEFIK` is the port of the dashboard. A proxy usually publishes other ports, so this one is tested by
+        // itself. `is_routed_to` doesn't count routers with middlewares, which may ask for a login.
         let is_closed = is_dashboard
             && !is_published(service, TRAEFIK)
             && !is_routed_to(service, TRAEFIK, stack);

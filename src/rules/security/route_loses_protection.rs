@@ -103,7 +103,9 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             .draft()
             .with_subject(FindingSubject::named(&first.name))
             .with_acceptance_keys(routes.iter().map(|it| it.loss()));
-        // Unlike `report`, `report_known_part` keeps a finding that points at a value with an unknown variable.
+        // `report` discards a finding that points at a value with an unknown variable, since that value may keep the
+        // protection. `report_known_part` doesn't. It is used if the loss is certain, or if it comes from a new address
+        // that is known to have no login.
         let finding = if first.is_at_new_address() || first.certain {
             draft.report_known_part(span, message(&routes))
         } else {

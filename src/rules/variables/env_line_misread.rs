@@ -89,10 +89,12 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     let used: BTreeSet<&String> = stack.variables.iter().map(|it| &it.name).chain(passed).collect();
 
     for line in &stack.tool.misread_lines {
+        // Some lines also spoil other variables of the file (`affects_others`). It isn't recorded which, so such a line
+        // matters if the stack uses any variable.
         let may_affect_used = line.affects_others && !used.is_empty();
         let is_unused = !used.contains(&line.name) && !may_affect_used;
-        // For `TITLE=Corner Market`, the shell runs `Market`. That stops a script with `set -e`, whoever uses the
-        // variable.
+        // For `TITLE=Corner Market`, the shell runs `Market`, which stops a script with `set -e`. So such a line is
+        // reported even if its variable is unused, but is then info, except in the change that adds it.
         let runs_command = matches!(
             line.cause,
             Misreading::Space

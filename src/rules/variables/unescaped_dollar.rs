@@ -57,8 +57,13 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// Reports a `$` that Docker reads as a variable, although it is part of a password or is meant for the container.
+///
+/// The first loop goes through the secrets in plain text (`exposures`), and finds a password such as `k7$Vq9tLm2Xw4`,
+/// whose `$Vq9tLm2Xw4` is a *stray* variable. The second goes through the unset variables. It finds those inside a
+/// password hash, and those that a command expects from the container, as in `sh -c "serve --db $DB_NAME"`.
 fn check(stack: &Stack, context: &mut RuleContext) {
-    // A hash such as `$apr1$salt$digest` looks like several variables, and both loops can find it.
+    // A hash such as `$apr1$salt$digest` looks like several variables, and both loops can find it. So each finding
+    // about a hash covers all of it, and is reported once.
     let mut reported = FxHashSet::default();
     for exposure in &stack.exposures {
         let stray = exposure.stray_variables(context.whole_text(exposure.span));

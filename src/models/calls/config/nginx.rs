@@ -30,7 +30,8 @@ pub(super) fn read<'a>(content: &'a str, groups: &FxHashSet<String>) -> ConfigRe
     let mut reading = ConfigReading::default();
     let directives = directives(content, ConfigSyntax::Nginx, &mut reading);
 
-    // In `set $app web; proxy_pass http://$app;`, the address is taken from `set`.
+    // In `set $app web; proxy_pass http://$app;`, the address is taken from `set`, and the `proxy_pass` is skipped so
+    // that it doesn't count twice. A `set` whose variable isn't the host of a `_pass` directive is ignored.
     let is_pass = |name: &str| name.ends_with("_pass");
     let passed_variables = variables_after(&directives, is_pass);
     let assigned_variables = variables_after(&directives, |name| name == "set");
@@ -48,6 +49,7 @@ pub(super) fn read<'a>(content: &'a str, groups: &FxHashSet<String>) -> ConfigRe
     let mut is_table = false;
     for ConfigDirective { words, end } in &directives {
         match (&words[..], end) {
+            // `ip_hash` can come before or after the servers of its block, so they are marked at the next brace.
             (_, DirectiveEnd::Open | DirectiveEnd::Close) => {
                 if std::mem::take(&mut is_sticky) {
                     reading.make_sticky(block_start);

@@ -29,8 +29,10 @@ pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
         _ => return,
     };
 
-    // `is_harmless` means that the service works the same without the key, as with `expose`. `is_replaced` means that
-    // another setting of the service already does its job.
+    // There are three reasons why nothing may be lost. `is_default`: the value is empty, zero or false. `is_harmless`:
+    // that, or the service works the same without the key, as with `expose`. `is_replaced`: the key would matter, but
+    // another setting does its job, as a mount at `/dev/shm` does for `shm_size`. All three make the finding info, but
+    // the fix only removes a harmless key.
     let value = context.readonly_entry_at(problem.span).map(|it| it.node());
     let is_default = value.is_some_and(is_default);
     let is_harmless = is_default || value.is_some_and(|it| is_harmless(key, it));
@@ -41,11 +43,13 @@ pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
     };
     // An option such as `seccomp:unconfined` only turns a protection off, so ignoring it exposes nothing.
     let is_minor = is_harmless || is_replaced || has_only_security_options(is_unconfined);
-    // If the repository already deploys the stack (`is_established`), it evidently runs without these options. The
-    // finding is then only info, except in the change that adds them.
+    // Ignoring `no-new-privileges` (`hardens`) does lose a protection, so it isn't minor. But if the stack evidently
+    // runs as it is written (`is_established`), the finding is info, except in the change that adds the option.
     let is_dispensable = context.is_established()
         && has_only_security_options(|it| hardens(it) || is_unconfined(it));
 
+    // The help says how to get the key's effect in a swarm. `None` falls back to removing the key, which is all that is
+    // needed for a default or a replaced one.
     let help = match value {
         Some(links) if key == "links" && !is_harmless => as_alias(links).map(Help::from),
         Some(devices) if key == "devices" && !is_default => Some(for_devices(devices)),

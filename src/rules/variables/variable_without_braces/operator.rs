@@ -28,6 +28,8 @@ fn check_variable(variable: &VariableUse, place: ValueLocation, context: &mut Ru
     // If the text has spaces, it is probably an intended default or message.
     let is_intended = variable.argument.contains(char::is_whitespace);
     let has_bare_operator = !variable.braced && variable.operator.is_some();
+    // `written` is the name up to the first operator, and `name` is what Docker looks up. They differ if there are two
+    // operators, as in `$KEY:?a-b`, which is not reported here.
     let has_plain_name = !variable.written.is_empty() && variable.name == variable.written;
     if is_intended || !has_bare_operator || !has_plain_name {
         return;
