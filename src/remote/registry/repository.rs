@@ -58,8 +58,11 @@ impl<'a> ImageRepository<'a> {
 
     /// Returns the digest of an image. It first asks without the login, as a node would.
     ///
-    /// If only the request with the login succeeds, the image is private, and a deploy needs
-    /// `--with-registry-auth`.
+    /// If only the request with the login succeeds, the image is private, and a deploy needs `--with-registry-auth`.
+    ///
+    /// Registries answer 404 in two ways. `Missing` is for an unknown tag or digest. `NoRepository` is for an unknown
+    /// name, but some registries also hide a private repository behind it. The latter becomes `Missing` once a login is
+    /// ruled out as the cause.
     pub(super) fn find(&mut self, image: &Image) -> Result<String, RegistryError> {
         let reference = image.digest.as_ref().or(image.tag.as_ref());
         let path = format!("manifests/{}", reference.map_or("latest", |it| &it.text));
@@ -68,13 +71,14 @@ impl<'a> ImageRepository<'a> {
             answer => return answer,
         };
 
-        // A challenge is the `WWW-Authenticate` header that says how to log in. A rate-limited answer may lack it.
+        // An account has a higher pull limit, so a login can also help with `Limited`. It needs a *challenge*, the
+        // `WWW-Authenticate` header that says how to log in, which a rate-limited answer may lack.
         if anonymous_failure == RegistryError::Limited && self.challenge.is_none() {
             // Docker starts with this request. If it fails too, there is no challenge to answer.
             let _ = self.send_to("/v2/", false);
         }
 
-        // `log_in` returns whether there was a login to use.
+        // `log_in` returns `false` if the user has no login, or the registry has sent no challenge.
         let with_login = match self.log_in() {
             Ok(true) => self.digest(&path),
             // The registry asks for no login, so it does not hide the repository either.
@@ -92,8 +96,10 @@ impl<'a> ImageRepository<'a> {
         with_login.map_err(|failure| match failure {
             // Not even the login shows the repository, so it is taken not to exist.
             RegistryError::NoRepository => RegistryError::Missing,
-            // The repository is public, so a login that does not work changes nothing.
+            // The anonymous request has already shown that the tag is missing. A failure with the login does not change
+            // that.
             _ if anonymous_failure == RegistryError::Missing => RegistryError::Missing,
+            // The user has a login, so it is wrong or lacks access.
             RegistryError::LoginRequired => RegistryError::LoginRefused,
             other => other,
         })

@@ -140,7 +140,8 @@ impl StackDeclarations {
     /// entries are added, and an entry that was edited stays as it was. `tree` has the files of the base.
     ///
     /// Settings only describe a deploy. If a change adds a `[[stacks]]` entry for an existing file, the base needs that
-    /// entry too, or the two sides would differ although the deploy is the same.
+    /// entry too, or the two sides would differ although the deploy is the same. An entry that is edited or removed,
+    /// however, can stand for a real change, such as another file, so the base keeps its old version.
     fn apply_later_entries(
         &self,
         entries: &mut Vec<DiscoveredStack>,
@@ -148,7 +149,8 @@ impl StackDeclarations {
         tree: &Tree,
     ) {
         let earlier_indexes = earlier_versions(entries, &later);
-        // An entry with an excluded file is dropped, unless the later settings still list it.
+        // If the settings of either side `exclude` a file, the user does not want it checked, so its entry is dropped.
+        // The loop below keeps it after all if the later settings still list it.
         let mut is_kept: Vec<bool> = entries
             .iter()
             .map(|entry| !entry.stack.files.iter().any(|it| self.exclude(it)))
@@ -157,12 +159,14 @@ impl StackDeclarations {
         let mut added = Vec::new();
         for (entry, counterpart) in later.into_iter().zip(earlier_indexes) {
             let Some(index) = counterpart else {
+                // The entry is new. `as_it_was` limits it to the files that the base has, and gives `None` if the stack
+                // itself is new.
                 added.extend(self.as_it_was(entry, tree));
                 continue;
             };
             is_kept[index] = true;
-            // The one edit that applies to the earlier entry too is a new `rewritten_by`, which names a program that
-            // edits the stack files before the deploy.
+            // The one edit that applies to the earlier entry too is a new `rewritten_by`. It names a program that edits
+            // the stack files before the deploy, which is assumed to have done so before it was written down.
             if let Some(old) = &mut entries[index].facts.entry
                 && let Some(new) = entry.facts.entry
             {

@@ -24,6 +24,8 @@ pub(super) fn record(
     given_up: &[UnreadFilePart],
     stacks: &mut [DiscoveredStack],
 ) {
+    // Nothing is known about what the command deploys: no way to it leads to a stack file, and its gaps name no file of
+    // the repository, such as a template, from which its input is made.
     let lacks_source = |command: &DeployCommand| {
         let is_given_up =
             given_up.iter().any(|it| it.path == command.path && it.line == Some(command.line));
@@ -37,11 +39,12 @@ pub(super) fn record(
 
     for DiscoveredStack { stack, facts, .. } in stacks {
         facts.unknown.doubt = match (&stack.from, facts.evidence) {
-            // These two arms are for stacks that were guessed from their files. With several files, even their
-            // combination is a guess.
+            // No command names these files (`Origin::Look`). With several, as for `stack.yml` and `stack.prod.yml`,
+            // even their combination is a guess.
             (Origin::Look, DeployEvidence::Resembles) if stack.files.len() > 1 => {
                 Some(Doubt::GuessedMerge)
             }
+            // A single guessed file is in doubt only if there is such a command.
             (Origin::Look, DeployEvidence::Resembles) => {
                 unfollowed.map(|it| Doubt::UnfollowedDeploy(it.path.clone()))
             }

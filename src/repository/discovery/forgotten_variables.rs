@@ -54,10 +54,12 @@ fn compare_commands(world: &DiscoveryFiles, found: &mut DiscoveredStack) {
     let files = stack.files.iter().filter_map(|it| world.stack_files.get(it));
     let used_variables: BTreeSet<&String> = files.flat_map(|it| &it.variables).collect();
     let loaded = assignments(world.tree, commands.iter().flat_map(|it| &it.env_files));
-    // For example, a command loads an env file that is not in the repository.
+    // `given` has the `names` of the variables that a command is known to get. `others` says that it may get more, as
+    // when it loads an env file that is not in the repository.
     let loads_unseen_variables = commands.iter().any(|it| it.given.others);
     let is_exported_by_name = |name: &str| commands.iter().any(|it| it.given.names.contains(name));
 
+    // `commands` has an item for each way to a command, such as each branch of its script. Group them by file and line.
     let command_lines: BTreeSet<_> = commands.iter().map(|it| (&it.path, it.line)).collect();
     for (path, line) in command_lines {
         let ways_to_command = commands.iter().filter(|it| it.path == *path && it.line == line);
@@ -70,8 +72,9 @@ fn compare_commands(world: &DiscoveryFiles, found: &mut DiscoveredStack) {
                 continue;
             }
 
-            // The loss is certain if an env file of another command assigns the variable. If a command loads variables
-            // that we can't see, this one might be among them, unless a command is known to export it by name.
+            // This command lacks the variable. That is recorded only if another one seems to get it from an env file.
+            // It certainly does if a file that we can read assigns it. It might if some command loads variables that we
+            // can't see, unless a command exports this one by name, and so accounts for it.
             let is_certain = env_file.is_some();
             let may_be_unseen = loads_unseen_variables && !is_exported_by_name(name);
             if is_certain || may_be_unseen {

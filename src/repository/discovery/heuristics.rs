@@ -250,8 +250,8 @@ impl Guesser<'_, '_> {
     fn stack_of(&self, file: &str, reason: Option<Reason>) -> Result<Vec<String>, Reason> {
         let summary = self.world.stack_files.get(file);
         let sibling = base(self.world, file);
-        // A file that is named like a stack and has no base is a stack with a missing image, not an
-        // overlay.
+        // `sibling` is the base that the name suggests, such as `stack.yml` for `stack.prod.yml`. A file that is named
+        // like a stack and has no such sibling is a stack with a missing image, not an overlay.
         let is_alone = sibling.is_none() && is_called_stack(file);
         // The sibling counts as the base only if no service in this file has an image or a build.
         let base = if summary.is_some_and(|it| it.lacks_images) { sibling } else { None };
@@ -268,7 +268,9 @@ impl Guesser<'_, '_> {
             let has_signs = summary.is_some_and(|it| it.signs > 0);
             let has_deploy = summary.is_some_and(|it| it.has_deploy);
             let is_stack_anyway = match reason {
-                // Compose loads `compose.override.yml` automatically, so that name suggests local use.
+                // An override counts if it is alone, if it adds `deploy` keys or signs to its base, or if it has signs
+                // and there is no other stack. A name such as `compose.override.yml` rules that out, because Compose
+                // loads it automatically, which suggests local use.
                 Reason::Override if !path::name(file).contains(".override.") => {
                     let adapts_base = base.is_some() && (has_signs || has_deploy);
                     let is_best_guess = has_signs && self.is_last_resort;

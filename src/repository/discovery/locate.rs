@@ -47,14 +47,17 @@ pub(super) fn find(
     among: SearchAmong,
 ) -> Vec<PathMatch> {
     let mut found = world.find(&source.folders, wanted, among);
-    // This is what the path means if it is taken as written, from the most likely working directory.
+    // This is what the path means if it is taken as written, from the most likely working directory. There is none for
+    // a glob, an unknown part, or a path outside the repository, and then every match stays.
     let Some(literal_path) = literal_paths(source, wanted).into_iter().next() else { return found };
+    // No match is in another directory, so there is nothing to rule out.
     if found.iter().all(|it| it.path == literal_path) {
         return found;
     }
 
-    // A path into a directory that the repository lacks may be on a server, and so can mean any of the matches. That is
-    // not so if the command certainly runs in this checkout.
+    // The command is taken to run in this checkout if it is not documentation, does not run on another host, and one of
+    // two signs holds. Either we know its working directory, as for a Makefile or a script that uses `dirname`, and the
+    // path has no variable. Or Git ignores the path, which shows that the file is expected here.
     let is_local = !deploy.is_document && deploy.run_state.host.is_none();
     let script = world.tree.text(&deploy.path).unwrap_or_default();
     let has_known_directory = has_own_directory(&deploy.path, &script)
@@ -62,16 +65,20 @@ pub(super) fn find(
         && source.folders.iter().all(|it| world.has_folder(it));
     let is_certainly_local = is_local
         && (has_known_directory || world.tree.texts.is_ignored(&world.tree.path(&literal_path)));
+    // Otherwise, a path into a directory that the repository lacks may be on a server, and can mean any of the matches.
     if !is_certainly_local && !world.has_folder(path::folder(&literal_path)) {
         return found;
     }
 
     let downloads = |line: &str| is_download(line) && line.contains(path::name(&literal_path));
     let is_fetched = || !deploy.is_document && script.lines().any(downloads);
-    // In these cases the script means exactly this path, so another file counts only if it is copied or downloaded.
+    // The script means exactly this path if it runs in this checkout, if the repository has a template for the path,
+    // such as `stack.yml.j2`, or if the script downloads a file of that name.
     let means_literal_path =
         is_certainly_local || is_generated(world, &literal_path) || is_fetched();
 
+    // A file that the script copies or downloads can end up at the path, and so stays. Any other stays just if the path
+    // is open to interpretation, and leads to the file from a directory in which the script might be started.
     found.retain(|file| {
         is_transferred(&script, &file.path, downloads)
             || (!means_literal_path && is_within_reach(&deploy.path, source, wanted, &file.path))

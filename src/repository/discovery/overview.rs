@@ -99,11 +99,14 @@ impl DeployGap {
             }
         }
 
+        // Walk back from the deployed paths to the files from which they are made. `seen` keeps a source from being
+        // queued twice.
         let mut seen = FxHashSet::default();
         while let Some(source) = pending.pop() {
             let written = placeholder::settled(&source.path).unwrap_or(source.path.as_str().into());
             let name = path::name(&written);
-            // A name is specific if it tells something about the file, unlike `$FILE`.
+            // `written` has the defaults filled in, as for `${FILE:-stack.yml}`. A name is specific if it tells
+            // something about the file. One such as `$FILE` would match every file, and is not looked up.
             let is_specific = is_specific(name);
             if is_specific {
                 let found = world.find(&source.folders, &source.path, SearchAmong::Files);
@@ -124,6 +127,7 @@ impl DeployGap {
         Self {
             script: deploy.path.clone(),
             line: deploy.line,
+            // The caller adds the scripts and jobs that reach the command.
             runs: BTreeSet::new(),
             reads,
             products,

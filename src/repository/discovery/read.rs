@@ -113,7 +113,9 @@ fn classify(tree: &Tree, path: &str, kind: ScriptFormat) -> Option<FileClass> {
     let kind_by_name = discover::kind_of(path::name(path).as_ref());
     let is_called_stack = kind_by_name == Some(discover::Kind::Stack);
 
-    // A large file is read only if its name shows that it is a script or a stack file.
+    // A large file is read only if its name shows that it is a script, such as `deploy.sh` or `Makefile`, or a stack
+    // file, such as `compose.yml` (`kind_by_name`). Any file without an extension has the kind `Shell`, even a binary,
+    // so that kind alone is not enough.
     let has_shell_ending = kind == ScriptFormat::Shell && path::name(path).contains('.');
     let is_script = has_shell_ending || matches!(kind, ScriptFormat::Make | ScriptFormat::Just);
     if !is_script && tree.texts.size(&tree.path(path)).is_ok_and(|it| it > MAX_SCRIPT as u64) {
@@ -131,11 +133,14 @@ fn classify(tree: &Tree, path: &str, kind: ScriptFormat) -> Option<FileClass> {
     }
 
     let script = ScriptFile { path: path.to_owned(), kind, text };
+    // A script is relevant if it mentions a deploy, a build, Compose or `swarm join`. Without that, a file such as a
+    // workflow or a Makefile can still call one that does.
     let is_relevant = has_relevant_command(&script);
     if !is_relevant && may_be_caller(&script, is_called_stack) {
         Some(FileClass::PossibleCaller(script))
     } else if is_called_stack && StackFile::is_meant(&script.text) {
-        // Keep a stack file that could not be summarized, so that its mistakes are reported.
+        // A file such as `stack.yml` that seems to have services could not be summarized above. Keep it as a stack
+        // file, even if it mentions a deploy, so that its mistakes are reported.
         Some(FileClass::StackFile(StackFile::broken(), None))
     } else if is_relevant {
         Some(FileClass::Script(script))

@@ -250,18 +250,22 @@ impl Resolver<'_, '_> {
             return None;
         }
 
+        // The candidates have the wanted file name. For a relative path such as `app/stack.yml`, they must end with all
+        // of it. An absolute path on a server says nothing about the directory in the repository.
         let ending = format!("/{}", wanted.trim_start_matches("./"));
         let is_meant = |file: &&String| {
             path::name(file) == path::name(wanted)
                 && (wanted.starts_with(['/', '~']) || format!("/{file}").ends_with(&ending))
         };
         let namesakes: Vec<_> = self.world.stack_files.keys().filter(is_meant).collect();
+        // With one candidate, there is no choice to make, and the caller's ordinary search applies.
         if namesakes.len() < 2 {
             return None;
         }
 
         let script = &self.deploy.path;
-        // A workflow can also copy files with an action, which leaves no record of a command.
+        // Map each script to the sources of the files that it copies or writes. Workflows are listed even without any,
+        // because they can copy with an action, which leaves no record. `sends` then searches their text.
         let workflows =
             self.world.tree.files.iter().filter(|it| it.starts_with(".github/workflows/"));
         let mut senders: FxHashMap<_, Vec<_>> = workflows.map(|it| (it, Vec::new())).collect();
@@ -275,6 +279,7 @@ impl Resolver<'_, '_> {
             .filter(|(sender, copied)| *sender != script && self.sends(sender, copied, script))
             .collect();
 
+        // The result is the one candidate that those senders copy too.
         let mut sent = namesakes
             .into_iter()
             .filter(|file| senders.iter().any(|(sender, copied)| self.sends(sender, copied, file)));
@@ -571,8 +576,10 @@ impl Resolver<'_, '_> {
         let deploy = self.deploy;
         let is_literal =
             |text: &String| placeholder::settled(text).is_some_and(|it| !has_glob(&it));
+        // A script's command keeps its full weight, with two exceptions: the loop below, and a temporary directory.
         if deploy.evidence == DeployEvidence::Deployed {
-            // A loop over an unknown list may not deploy every file that its path matches.
+            // `for s in $STACKS; do … -c "$s.yml"` with an unknown list may not deploy every file that its path
+            // matches.
             if deploy.has_unread_list && !deploy.paths().all(is_literal) {
                 return Some(DeployEvidence::Resembles);
             }
@@ -581,6 +588,8 @@ impl Resolver<'_, '_> {
             }
         }
 
+        // What remains is a documented command, or a script's command for a temporary directory. Both are too weak to
+        // count for whatever a variable might match, so they must name their files.
         let names_a_file = |file: &String| {
             // A script may leave the directory open, but a document must spell out the whole path.
             is_literal(file) || (!deploy.is_document && placeholder::is_known(path::name(file)))
@@ -588,7 +597,8 @@ impl Resolver<'_, '_> {
         if !deploy.paths().all(names_a_file) {
             return None;
         }
-        // A documented command with a blank for the stack name, such as `<name>`, is only a pattern to follow.
+        // A documented command counts as `Described` if it can be run as it is. One with a blank for the stack name,
+        // such as `<name>`, or with a temporary directory, goes on to the last test.
         if deploy.evidence == DeployEvidence::Described
             && !reading.is_elsewhere
             && deploy.name.iter().all(is_literal)
@@ -596,7 +606,8 @@ impl Resolver<'_, '_> {
             return Some(DeployEvidence::Described);
         }
 
-        // The command still shows how files are combined that resemble a stack anyway.
+        // Such a command proves no deploy. It still shows which files belong together, so it supports a guess if one of
+        // them has `signs` of Swarm, such as `deploy.placement`.
         let has_signs =
             |file: &String| self.world.stack_files.get(file).is_some_and(|it| it.signs > 0);
         reading.files.iter().any(has_signs).then_some(DeployEvidence::Resembles)

@@ -323,7 +323,8 @@ impl ScriptFacts {
     /// Scripts are also interpreted without a caller. Then `-c "stacks/$1.yml"` matches every file in `stacks`,
     /// although the workflow that runs `./deploy.sh web` shows which one is meant.
     fn drop_uncalled(&mut self) {
-        // The indexes are kept to restore the order at the end.
+        // A command is `called` if another script or target led to it. `by_place` finds those by file and line. The
+        // indexes are kept to restore the order at the end.
         let (mut called, mut uncalled): (Vec<_>, Vec<_>) =
             self.deploys.drain(..).enumerate().partition(|(_, it)| it.reached == Reached::ByCall);
         let mut by_place: FxHashMap<(String, usize), Vec<usize>> = FxHashMap::default();
@@ -332,6 +333,7 @@ impl ScriptFacts {
         }
 
         uncalled.retain(|(_, direct)| {
+            // The others are calls that a document shows. They are neither replaced, nor do they replace anything.
             if direct.reached != Reached::Directly {
                 return true;
             }
@@ -339,7 +341,8 @@ impl ScriptFacts {
             let mut is_replaced = false;
             for &index in by_place.get(&(direct.path.clone(), direct.line)).into_iter().flatten() {
                 let (_, call) = &mut called[index];
-                // `absorb` holds if the direct command deploys the same stack as the call, or an unknown one.
+                // `absorb` holds if the direct command deploys the same stack as the call, or has unknown parts. It can
+                // also update the call, so the loop does not stop at the first match.
                 is_replaced |= call.absorb(direct);
             }
             !is_replaced
@@ -360,8 +363,9 @@ impl ScriptFacts {
         last: &'f GeneratedFile,
         deploy: &DeployCommand,
     ) -> Vec<&'f ProgramOutput> {
-        // A *rendering* is a replacement of variables, as by `envsubst`. Without one, or without a known time of
-        // writing (`moment`), only one version is followed.
+        // Versions differ in the values that replace their variables, as in `envsubst`, which is called a *rendering*.
+        // A file that is not rendered, such as a plain copy, has one version. So does one without a `moment`, the point
+        // in a script at which it is written.
         if last.moment.is_none() || last.from.renderings.is_empty() {
             return vec![&self.latest_write(last, deploy).from];
         }
@@ -374,12 +378,16 @@ impl ScriptFacts {
         };
         let mut writes: Vec<&GeneratedFile> = self.made.iter().filter(renders_same_file).collect();
 
-        // The latest writes before the deploy replace earlier ones. If none precedes it, all stay.
+        // The position of a write is the number of deploys before it in the same script or CI job. It is `None` if the
+        // write does not lead to this deploy, as for another job or an excluded branch. Keep the writes with the
+        // highest position, since those before were for earlier deploys. If all have `None`, all stay.
         let position_before_deploy = |it: &GeneratedFile| it.moment.as_ref()?.before(deploy);
         let latest = writes.iter().filter_map(|it| position_before_deploy(it)).max();
         writes.retain(|it| position_before_deploy(it) == latest);
 
-        // Prefer the writes with the env files of the deploy, or else those with the sources of the last write.
+        // A write that loaded the same env files as the deploy, such as `prod.env`, is taken to be meant for it.
+        // Without one, the last write decides which source files count, and the versions are all renderings of those.
+        // That is the last remaining write if they precede the deploy, and otherwise `last`.
         let has_same_env_files = |made: &&GeneratedFile| {
             !deploy.env_files.is_empty()
                 && made.from.renderings.iter().all(|it| it.exported.env_files == deploy.env_files)
@@ -391,7 +399,7 @@ impl ScriptFacts {
             writes.retain(|it| it.from.sources == last_write.from.sources);
         }
 
-        // Keep only the last `MAX_VERSIONS`.
+        // Each version is resolved separately, so their number is limited. The last ones stay.
         let excess = writes.len().saturating_sub(MAX_VERSIONS);
         writes.into_iter().skip(excess).map(|it| &it.from).collect()
     }

@@ -55,6 +55,7 @@ impl Search {
     /// A result holds if every file that the script read (its `questions`), and every search that it made (its
     /// `lookups`), gives the same answer. This takes the file lists out of `self`, and drops its outdated `answers`.
     fn unaffected(&mut self, world: &DiscoveryFiles) -> FxHashMap<String, Rc<Followed>> {
+        // Rebuild the previous search's view of the repository, so that each lookup can be repeated in both views.
         let tree = Tree::new(self.root.clone(), std::mem::take(&mut self.files), world.tree.texts);
         let old_world = DiscoveryFiles::new(
             &tree,
@@ -66,9 +67,12 @@ impl Search {
             self.answers = AccessRecord::default();
             return FxHashMap::default();
         }
+        // `answers` has what the file system returned last time. Keep those that still hold, so that `covers` below
+        // fails for a script that has read a changed file.
         self.answers.keep_those_of(world.tree.texts);
 
-        // With the same files, only the text of a script can make a lookup differ.
+        // This is a shortcut. If the lists of files and the summaries of the stack files are unchanged, only a lookup
+        // of a script's text can differ, and the others need not be repeated.
         let has_same_files = tree.files == world.tree.files
             && old_world.stack_files == world.stack_files
             && old_world.scripts.keys().eq(world.scripts.keys());
@@ -155,7 +159,8 @@ pub(super) fn follow(
         return Rc::default();
     }
 
-    // The previous search on this thread has results that can be reused.
+    // The previous search on this thread has results that can be reused. `outlines` reduces the summaries of the stack
+    // files to what scripts need, so that most edits of a stack file invalidate no result.
     let mut last_search = LAST.take();
     let unaffected = last_search.unaffected(&DiscoveryFiles::new(
         world.tree,
@@ -163,7 +168,8 @@ pub(super) fn follow(
         world.scripts.clone(),
     ));
 
-    // This copy of the world records what each script reads, for the next search.
+    // This copy of the world records what each script depends on, for the next search: the files that it reads
+    // (`questions`), and its searches for paths (`lookups`).
     let recording = RecordingFiles::new(world.tree.texts, last_search.answers);
     let tree = Tree::new(world.tree.root.clone(), world.tree.files.clone(), &recording);
     let mut recorded_world = DiscoveryFiles::new(&tree, outlines(world), world.scripts.clone());

@@ -58,12 +58,16 @@ pub(super) struct DiscoveryResults<'a, 't> {
 }
 
 impl DiscoveryResults<'_, '_> {
-    /// Returns the paths of the skipped files that are not known to be undeployed.
+    /// Returns the paths of the skipped files that a real deploy might still use. Skipping such a file leaves a gap in
+    /// the check, whereas skipping a sample doesn't.
     ///
-    /// Skipping such a file leaves a gap in the check, whereas skipping a sample doesn't.
+    /// The reason for skipping a file decides. The first three arms take precedence over the rest, which guess from its
+    /// path and content.
     pub(super) fn possibly_deployed(&self, left_out: &[ExcludedStackFile]) -> BTreeSet<String> {
         // A deploy command whose inputs were not found could use any file.
         let has_unknown_source = self.gaps.iter().any(|it| it.reads.is_empty());
+        // If a script, a document or the settings name every stack, a file that none of them names is unlikely to be
+        // one.
         let knows_all_deploys = !has_unknown_source
             && !self.stacks.is_empty()
             && self.stacks.iter().all(|it| it.facts.evidence > DeployEvidence::Resembles);
@@ -76,26 +80,35 @@ impl DiscoveryResults<'_, '_> {
 
         let may_be_deployed = |ExcludedStackFile { path: file, reason }: &&ExcludedStackFile| {
             let summary = self.world.stack_files.get(file);
+            // The file has something that means nothing to Compose, or is named for a swarm.
             let is_for_swarm = summary.is_some_and(|it| needs_swarm(file, it));
             let is_unlisted = self.declarations.are_complete_at(file);
             match reason {
+                // The user has ruled it out, or it has nothing to run.
                 Reason::Excluded | Reason::NoServices => false,
                 // A command deploys it, together with a file that exists only at deploy time.
                 Reason::MadeBase(_) => true,
                 // With `discover = false`, a file that needs a swarm may have been forgotten in the list.
                 _ if is_unlisted && is_for_swarm => true,
                 Reason::Sample => false,
+                // The file could not be parsed, so its text decides: it must describe containers, and not be an example
+                // or a test.
                 Reason::Template | Reason::Unreadable => {
                     !self.context.purposes.is_illustration(file)
                         && has_containers(file, &self.world.stack_text(file))
                 }
-                // Compose loads a file such as `compose.override.yml` by itself, so its name suggests local use.
+                // An override might be merged into a deploy. The exception is a default name of Compose, such as
+                // `compose.override.yml`, which suggests local use unless the file needs a swarm.
                 Reason::Override => is_for_swarm || !is_read_by_compose(file),
-                // The file has no hint of Swarm. It is ruled out only if it has a default name of Compose and all
-                // deploys are known.
+                // The file has no hint of Swarm. It is ruled out only if it has a default name of Compose, all deploys
+                // are known, and `discover = false` does not apply to it.
                 Reason::NoSign => is_unlisted || !(knows_all_deploys && is_read_by_compose(file)),
+                // The file seems to be for Compose. That is believed if all deploys are known, or its path has a word
+                // such as `dev` or `local`.
                 Reason::Development if knows_all_deploys || is_named_local(file) => false,
-                // A `compose.yml` that looks local can still be the base of a skipped `compose.prod.yml`.
+                // Otherwise, it can be deployed in two ways. A `compose.yml` can be the base of a skipped
+                // `compose.prod.yml`. Or no script starts it with Compose, and it needs a swarm or might be the input
+                // that a command lacks.
                 Reason::Development => {
                     let is_started_by_compose = self.context.started.contains(file);
                     let may_be_base = is_read_by_compose(file)

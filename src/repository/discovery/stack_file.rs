@@ -153,7 +153,8 @@ impl StackFile {
         let has_services = has_key(text, "services");
 
         // Invalid YAML may be a template. If it has placeholders (*marks*) such as `{{ tag }}`, parse it again with
-        // those taken for plain words.
+        // those taken for plain words, which `needs_marks` records. The parser also gets the other Jinja that is not
+        // YAML, such as statements and comments.
         let mut document = yaml::parse(SourceId::default(), text);
         let mut placeholders =
             if document.errors.is_empty() { Vec::new() } else { template_marks(text) };
@@ -168,10 +169,13 @@ impl StackFile {
         }
 
         let is_unreadable = !document.errors.is_empty();
+        // Even that failed, so it is a template that must be rendered first. Without `services`, it is some other file.
         if is_unreadable && needs_marks {
             let stack_file = Self { has_services, is_template: true, ..Self::default() };
             return has_services.then_some(stack_file);
         }
+        // A stack file is a mapping. Anything else counts only if the text has `services`, and a mistake may have
+        // hidden it.
         let Some(root) = document.root.as_map() else {
             let stack_file = Self { has_services, is_unreadable, ..Self::default() };
             return (has_services && is_unreadable).then_some(stack_file);
@@ -192,7 +196,7 @@ impl StackFile {
 
         let mut stack_file = Self { needs_marks, is_unreadable, ..Self::of(root, services) };
         if is_unreadable {
-            // A missing key may be in the part that could not be parsed.
+            // Both flags say that a service lacks an `image`, which may just be in the part that could not be parsed.
             stack_file.is_partial = false;
             stack_file.builds = false;
         }

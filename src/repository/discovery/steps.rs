@@ -21,8 +21,8 @@ pub(super) struct UnreadStep {
     pub(super) moment: RunMoment,
 }
 
-/// Returns whether we know what the filter command `words` does to a stack file: nothing, or it only replaces variables
-/// or *marks*, which are placeholders such as the `__TAG__` in `sed s/__TAG__/1/`.
+/// Returns whether we know what the filter command `words` does to a stack file: nothing, or it replaces variables or
+/// text that we can identify, such as the `__TAG__` in `sed s/__TAG__/1/`. Such text is called a *mark*.
 ///
 /// A filter that is not understood could change anything, which makes errors in the file uncertain.
 pub(super) fn is_understood(words: &[String]) -> bool {
@@ -32,11 +32,15 @@ pub(super) fn is_understood(words: &[String]) -> bool {
         arguments.iter().filter(|it| !it.starts_with('-') && it.contains(['/', ' ', '|']));
 
     match ProgramAction::of(program) {
+        // `envsubst` and Ansible's `template` fill in variables and marks. `base64` and `ssh` are taken to pass the
+        // content on.
         ProgramAction::Renders
         | ProgramAction::FillsMarks
         | ProgramAction::Recodes
         | ProgramAction::RunsRemotely => true,
-        // Every `sed` script replaces only a word or a mark.
+        // A `sed` with at least one script, each of which replaces just a word or a mark. This arm is needed for
+        // `s/{{DOMAIN}}/x/` in a CI file. There, the whole pattern has become an unknown value, which the last arm
+        // rejects.
         ProgramAction::Edits
             if program == "sed"
                 && scripts.clone().next().is_some()
@@ -45,8 +49,9 @@ pub(super) fn is_understood(words: &[String]) -> bool {
             true
         }
         _ => {
-            // Otherwise, it must be `sed` or `perl` with patterns that we can read, and each argument must be a
-            // substitution or a relative path.
+            // Otherwise, it must be `sed` or `perl` with at least one substitution, and no pattern that we can't read.
+            // `substitutions` ignores other commands, such as `/debug/d`, so each script is tested too: it must start
+            // with `s`, be a path such as `./stack.yml`, or have a substitution after an address.
             substitutions(program, arguments).is_some()
                 && scripts.all(|script| {
                     script.starts_with(['s', '.'])
@@ -104,10 +109,11 @@ impl<'f> UnreadSteps<'f> {
     ) -> Vec<String> {
         let steps_with_name_of =
             |path: &str| self.by_name.get(path::name(path)).into_iter().flatten().copied();
+        // A step can get a copy that is deployed, such as the `out.yml` of `envsubst < stack.yml > out.yml`.
         let mut steps: Vec<_> =
             processing.saved_as.iter().flat_map(|it| steps_with_name_of(it)).collect();
 
-        // A step can get the file itself, or its directory.
+        // A step can also get the file itself, or its directory, which it can name as `.`.
         for file in files {
             let gets_folder = |UnreadStep { file: argument, .. }: &&UnreadStep| {
                 argument
@@ -130,6 +136,7 @@ impl<'f> UnreadSteps<'f> {
         // The references point into one list that is in execution order, so sorting by address restores that order.
         steps.sort_by_key(|it| std::ptr::from_ref(*it));
 
+        // Filters in the pipeline count too, unless their effect is known, as that of `envsubst` is.
         let filters = processing.filters.iter().filter(|it| !is_understood(it));
         let programs =
             filters.filter_map(|it| it.first()).chain(steps.iter().map(|it| &it.program));

@@ -41,7 +41,8 @@ pub(super) fn record(
     left_out: &[ExcludedStackFile],
     stacks: &mut [DiscoveredStack],
 ) {
-    // This matches both `replace(` and `Replace(`.
+    // Programs such as `deploy.py` can replace placeholders in a stack file. The text matches both `replace(` and
+    // `Replace(`.
     let replacing_programs: Vec<_> = scripts
         .iter()
         .filter(|it| it.kind == ScriptFormat::Code && it.text.contains("eplace("))
@@ -51,9 +52,11 @@ pub(super) fn record(
     let (candidates, candidate_count) = candidates(world, left_out);
     let shared = shared_files(stacks, left_out);
     let rewrites = Rewrites::of(world, script_facts);
+    // These two are caches that the stacks share.
     let anchors = OnceCell::new();
     let mut downloads = Downloads::default();
 
+    // Tell each stack if another command deploys other files under its name.
     record_namesakes(stacks);
     for found in stacks {
         // Marks are placeholders such as `__TAG__`.
@@ -114,13 +117,17 @@ fn files_elsewhere<'s>(
     // A sample such as `app.env.example` suggests that the user creates the real file.
     may_exist.extend(missing.iter().filter(|it| has_sample(world, it)).map(|it| tree.path(it)));
     may_exist.extend(files_beside_copy(world, scripts, stack, missing));
-    // A path that is wrongly written from the root is a mistake wherever the deploy runs.
+    // `misplaced` has paths such as `stacks/app.env` in `stacks/web.yml`, which Docker resolves to
+    // `stacks/stacks/app.env`. That is a mistake, which none of the reasons above excuses.
     may_exist.retain(|it| !misplaced.contains(it));
 
+    // For a guessed stack, or one that a script of the repository generates, we don't know from which directory its
+    // paths are resolved. A missing file then counts as possible if a directory above has it.
     if may_be_part(found) {
         may_exist.extend(files_in_other_directory(world, stack));
     }
-    // The root stands for every path in the repository.
+    // A script that downloads its stack file runs outside this repository, where any file might exist. The root stands
+    // for every path below it.
     if runs_elsewhere(scripts, stack, downloads) {
         may_exist.push(tree.root.clone());
     }

@@ -684,16 +684,18 @@ impl Revision {
         let is_normalized = |content: &Vec<u8>| {
             differs_only_by_crlf(content, &blob) && self.objects.normalizes(conversion)
         };
-        // Filters are never run, so a filtered file counts as unchanged. So does one that differs only in line endings
-        // that Git normalizes.
+        // A filter such as `git-crypt` makes the content from the blob. We never run such programs, so the file counts
+        // as unchanged. So does one that differs from the blob only in line endings that Git normalizes.
         if conversion.is_filtered || today.as_ref().is_ok_and(is_normalized) {
             return today;
         }
 
-        // `core.autocrlf` converts without an attribute.
+        // A checkout may still convert the blob's line endings or encoding. The signs are that its attributes say so
+        // (`is_converted`), or that today's version has a CR, which suggests `core.autocrlf`.
         let may_differ = conversion.is_converted || today.is_ok_and(|it| it.contains(&b'\r'));
-        // Ask Git only if a conversion is likely. If the attributes cannot be read, the file might have a filter, which
-        // the command below would run.
+        // Without such a sign, the blob is the result, and no Git process is needed. The blob is also used if the
+        // attributes cannot be read (`is_unknown`), because the file might have a filter, which the command below would
+        // run.
         if conversion.is_unknown || !may_differ {
             return Ok(blob);
         }

@@ -33,12 +33,15 @@ pub(super) fn mark_ambiguous(stacks: &[StackDefinition], facts: &mut [DeployFact
         // These deploys would overwrite this one on the same swarm, so they must be meant for another.
         let mut alternatives = namesakes.filter(|it| it.is_alternative_to(&variant));
 
-        // A script that runs plain `docker` on the user's machine does mean the current context, unless the script for
-        // another swarm does the same.
+        // `method.swarm` is set if a script runs the Docker client on the user's machine or in CI. If that script names
+        // no host, context or CI environment (`has_target`), it does mean the current context. That is ambiguous only
+        // if an alternative selects no swarm either, since one context can't be right for both.
         let has_target = facts.routes.iter().any(|it| it.target.is_given());
         let is_ambiguous = if facts.method.swarm.is_some() && !has_target {
             alternatives.any(|it| !it.selects_swarm)
         } else {
+            // The deploy runs over SSH, by a tool, for a CI environment, or from no script at all. Nothing ties it to
+            // the current context, so any sign of a second swarm is enough.
             has_several_swarms || alternatives.next().is_some()
         };
         if is_ambiguous {

@@ -139,7 +139,8 @@ pub(crate) fn related_stacks(
             groups.entry(bond).or_default().push(index);
         }
     }
-    // The indexes in a group ascend, so the first shows whether it has a chosen member.
+    // A bond matters if two stacks have it, and, unless all are needed, one of them is chosen. The indexes in a group
+    // ascend, so its first one shows that.
     groups.retain(|_, group| group.len() > 1 && (needs_swarms || group[0] < chosen));
 
     let to_load: BTreeSet<usize> = if needs_swarms {
@@ -150,8 +151,9 @@ pub(crate) fn related_stacks(
     let (stacks, traits) = load_members(&members, &Vec::from_iter(to_load), load);
     let bonds = number_bonds(groups, &stacks);
 
-    // A network of unknown name can join any two stacks, so rules may look at those without a bond. They also need
-    // neighbors for a stack that uses an undeclared network, which another stack can show to be shared.
+    // A chosen stack gets neighbors in three cases: it has a bond; some loaded stack has a network of unknown (empty)
+    // name, which could join any two stacks; or it uses an undeclared network, which another stack can show to be
+    // shared.
     let mut names = stacks.iter().flat_map(|it| &it.services).flat_map(|it| &it.names);
     let has_unknown_network = names.any(|(network, _)| network.is_empty());
     let needs_neighbors: Vec<bool> = (0..chosen)
@@ -164,6 +166,8 @@ pub(crate) fn related_stacks(
     let mut relations = Ties::new(members, traits, bonds);
     let swarms = if is_grouped { relations.assign_swarms() } else { Vec::new() };
 
+    // `left_out` marks the members that have weaker evidence than most, such as a guessed file among deployed stacks.
+    // The directory compares two stacks on demand, through the closure.
     let left_out = left_out(&relations.members);
     let directory = StackDirectory::new(
         stacks,
@@ -310,30 +314,39 @@ impl Ties {
 
     /// Whether two members are planned on one swarm.
     ///
-    /// Stacks on one swarm compete for its nodes and ports, so planning `shop-staging` next to `shop-prod` could
-    /// report conflicts that never happen.
+    /// Stacks on one swarm compete for its nodes and ports, so planning `shop-staging` next to `shop-prod` could report
+    /// conflicts that never happen. The rule is that two stacks meet, unless something shows that they run in different
+    /// places, or that just one of them is meant to run.
+    ///
+    /// Each has a level of evidence: a script or the settings deploy it (`Deployed`), a document does (`Described`), or
+    /// it is guessed from its file (`Resembles`).
     fn can_meet(&self, index: usize, other_index: usize) -> bool {
         let one = &self.members[index];
         let other = &self.members[other_index];
         let traits = self.traits[index].as_ref().zip(self.traits[other_index].as_ref());
+        // The stacks differ in the environments that their names and paths mention, or share a file.
         let is_other_environment =
             || traits.is_some_and(|(one, other)| one.is_other_environment(other));
+        // A service has the same full name in both, so that one deploy would overwrite the other's.
         let replaces = || traits.is_some_and(|(one, other)| one.replaces(other));
         let shares_port = || traits.is_some_and(|(one, other)| one.shares_port(other));
+        // They have different inventories or targets, or just one runs on a developer's machine.
         let are_apart = || one.site().is_apart_from(other.site());
 
         let weaker_evidence = one.evidence.min(other.evidence);
-        // Variants, such as a draft and its original, are alternatives if only one can be meant to run. That is assumed
-        // on known nodes, where they would take room from each other and cause an error. It requires that both have the
-        // `strongest` evidence of any member, because a stack with less counts only as a guess there.
+        // Two similar stacks are *alternatives* if just one is meant to run. Besides the signs above, that is assumed
+        // if an inventory lists the nodes, where the two would take room from each other and cause an error. That
+        // assumption is made only if both have the `strongest` evidence in the repository, since a stack with less is
+        // at most a probable neighbor.
         let compete_for_nodes = one.home.nodes.is_some() && weaker_evidence == self.strongest;
         let are_alternatives = || compete_for_nodes || is_other_environment() || replaces();
 
-        // A tie is the evidence that both share a swarm. There is none if they have the same name, or are known to run
-        // in different places.
+        // `tie` is `None` if the stacks have the same name, or are apart. The `Some` arms are for all other pairs.
         match one.tie(other) {
+            // They look like versions of one stack, such as `traefik.yml` and `traefik-old.yml`.
             Some(tie) if self.are_variants(index, other_index, tie) => !are_alternatives(),
-            // Unrelated commands that need the same port must have different targets.
+            // Both are really deployed, but they have no *bond*, such as a common script, inventory or network. If both
+            // publish port 80, they can't both work on one swarm, so they are taken to go to different ones.
             Some(_)
                 if weaker_evidence == DeployEvidence::Deployed
                     && !self.have_bond(index, other_index) =>
@@ -341,11 +354,12 @@ impl Ties {
                 !shares_port()
             }
             Some(_) => true,
-            // A guessed name does not say that two files are one stack.
+            // One is a guess, so an equal name may be a coincidence. The other signs decide.
             None if weaker_evidence == DeployEvidence::Resembles => {
                 !(are_alternatives() || are_apart())
             }
-            // Entries with one name are parts of one stack, unless they have a service in common.
+            // With `discover = false`, settings that list one name twice describe parts of one stack, unless those have
+            // a service in common, or are apart.
             None if one.is_declared && other.is_declared => !(replaces() || are_apart()),
             // Otherwise they meet only if one run deploys different files under one name, and so adds to one stack.
             None => one.adds_to(other),

@@ -159,14 +159,17 @@ impl CommandScope {
             self.state.set_literal(name, is_literal.then_some(value));
         }
 
-        // A filter may remove the quotes, which GitHub would keep.
+        // GitHub takes each line as it is, including quotes (`Lines`). If a filter such as `sed` has changed the text,
+        // it may have removed them, so the file is read as a tool for env files would read it (`Dotenv`).
         let syntax = if written.is_changed { EnvFileSyntax::Dotenv } else { EnvFileSyntax::Lines };
-        // The values of a file stay known only if it passes through no other programs than these.
+        // The values of a file stay known if it passes through no other programs than `sed`, `xargs` and those that
+        // just read, such as `grep`. Those are assumed to tidy the lines, and to leave their values alone.
         let mut programs = written.processing.filters.iter().filter_map(|it| it.first());
         let is_certain = is_certain
             && programs.all(|it| matches!(it.as_str(), "sed" | "xargs") || only_reads(it, &[""]));
 
-        // Files that it appends, as in `cat prod.env >> "$GITHUB_ENV"`. An uncertain one may set any variable.
+        // Files that the step appends, as in `cat prod.env >> "$GITHUB_ENV"`. If the file is missing, its path has a
+        // variable, or its values are not certain, any variable may be set (`is_open`).
         for source in &written.sources {
             let found = world.find_without_namesakes(&source.folders, &source.path);
             match found.first() {

@@ -286,6 +286,8 @@ impl<'r, 't> Reader<'r, 't> {
         }
 
         let action = map.get("uses").and_then(Node::as_text).unwrap_or_default().to_lowercase();
+        // A step can log in to a registry or deploy a stack through its action. `read_action` returns `true` for a
+        // deploy action, whose inputs need no further reading.
         self.record_login(&action, map.get("with"), &scope);
         if let Some(inputs) = map.get("with")
             && self.read_action(&action, inputs, &scope)
@@ -300,6 +302,9 @@ impl<'r, 't> Reader<'r, 't> {
             self.record_deploy(uses, &scope, None, "", &DeployMethod::default());
         }
 
+        // Each of these does nothing unless the mapping has its shape. In order, they look for an action or module that
+        // may edit a stack file, an Ansible module that writes a file, one that creates a network, secret or config,
+        // and an entry in a list of stacks.
         self.record_step(map, &action, name, &scope);
         self.record_module_writes(map, name, &scope);
         self.record_module_object(map, name, &scope);
@@ -623,7 +628,8 @@ impl<'r, 't> Reader<'r, 't> {
             let key = entry.key.text.as_str();
             // The variables of an Ansible role can list stacks with `name` and `compose`.
             let is_ansible_entry = key == "compose" && has("name") && parent_key.contains("stack");
-            // A key such as `compose_file` needs another sign that the entry is for Swarm.
+            // A key that starts with `compose`, such as `compose_file`, is as likely to be for plain Compose. It counts
+            // only beside a key that suggests a list of stacks to deploy. The other `KEYS` suffice by themselves.
             let is_file_key = KEYS.contains(&key)
                 && (has_swarm_hint || !key.to_lowercase().starts_with("compose"));
             if !is_ansible_entry && !is_file_key {
@@ -639,7 +645,7 @@ impl<'r, 't> Reader<'r, 't> {
                 .and_then(Node::as_text)
                 .map(replace_template_expressions);
             let stack_name =
-                // An entry with a `repo` can be named by its key.
+                // Without a name, an entry with a `repo` is named by its key, as in `shop: {repo: …}`.
                 stack_name.or_else(|| (has("repo") && !parent_key.is_empty()).then(|| parent_key.to_owned()));
 
             let mut scope = scope.clone();

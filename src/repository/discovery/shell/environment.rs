@@ -63,8 +63,12 @@ impl ShellInterpreter<'_, '_> {
 
     /// Interprets `NAME=value` or `NAME[key]=value`, in a script or in an env file that it sources.
     ///
-    /// The state keeps two forms of a value. The one in `variables` can have placeholders, and is used to expand
-    /// later commands. The *literal* is the exact value, which is used to interpolate the stack files.
+    /// The state keeps two forms of a value. The one in `variables` can have placeholders for unknown parts, and is
+    /// used to expand later commands. The *literal* is the exact value, which is used to interpolate the stack files.
+    /// `TAG=1` has both forms, while `TAG=v$1` with an unknown `$1` has no literal.
+    ///
+    /// A value from an env file is also attributed to that file. `self.env_file` has its path while it is being
+    /// sourced.
     fn run_assignment(&mut self, state: &mut ShellState, assignment: Assignment) {
         let Assignment { name, key, right, .. } = assignment;
 
@@ -84,24 +88,29 @@ impl ShellInterpreter<'_, '_> {
             state.give(name);
         }
 
-        // A value such as `$(date +%s)` is unknown, but differs in every deploy. A named placeholder preserves that
-        // fact.
+        // A *fresh* value, such as `$(date +%s)`, is unknown, but is known to differ in every deploy. It gets a special
+        // placeholder in `variables`, from which a later deploy command learns that.
         let fresh_placeholder = if literal.is_none() { state.fresh_value_in(right) } else { None };
         let fresh_placeholder =
             fresh_placeholder.map(|it| placeholder::variable(it.variable(), None));
-        // These shortcuts are for scripts only. An assignment in an env file must record the file that it comes from.
+        // A script's own assignment can end early in two cases. One in an env file can't, because it must get to
+        // `set_from_file` below.
         if self.env_file.is_none() {
-            // `NAME=${NAME:-value}` leaves the value of an env file as it is.
+            // The variable came from an env file, and gets the same value again, as with `TAG=${TAG:-latest}`. Storing
+            // it anew would erase the record of that file.
             let is_unchanged = literal.is_some() && state.literal(name) == literal;
             if is_unchanged && state.from_files.get(name).is_some() {
                 return;
             }
-            // A variable that affects no command only needs its exact value, for the stack file.
+            // `relevant` has the variables that can affect a command of the deploy, such as a path. Any other just gets
+            // its literal, and stays out of `variables`, where each value that differs between two branches would
+            // double the paths to follow. Its fresh placeholder is the exception.
             if !self.relevant.contains(name) {
                 if let Some(fresh_placeholder) = &fresh_placeholder {
                     state.variables.insert(name, fresh_placeholder);
                 } else if !uses_itself && state.fresh_value_of(name).is_some() {
-                    // The old value was new in every deploy, which must not carry over to this one.
+                    // After `TAG=$(date +%s); TAG=1`, the value is no longer fresh. With a right side that uses the old
+                    // value, as in `TAG=${TAG:-1}`, it still is.
                     state.variables.remove(name);
                 }
                 state.set_literal(name, literal);
@@ -119,6 +128,7 @@ impl ShellInterpreter<'_, '_> {
 
         let mut value = self.assigned_value(state, assignment, literal);
         if let Some(fresh_placeholder) = &fresh_placeholder {
+            // `v1-$(date +%s)` has expanded to `v1-` and an unknown part. Mark that part as the fresh one.
             value = value.replacen(&placeholder::unknown(), fresh_placeholder, 1);
         }
         // This fails for an overlong value, or if the work limit for the script is reached.
@@ -271,7 +281,8 @@ impl ShellInterpreter<'_, '_> {
         for field in self.fields(&mut state, word) {
             // The field is the output of a command that reads files, such as `$(cat .env)`.
             if let Some(output) = self.output_in(&state, &field) {
-                // In quotes, the output of `$(cat .env)` is not split into assignments.
+                // `export $(cat .env)` exports each assignment of the file. In quotes, the output is not split into
+                // assignments, so the file's variables get unknown values.
                 return if word.starts_with('"') {
                     self.load(state, &output, LoadedTextUse::Unknown)
                 } else {
@@ -280,7 +291,8 @@ impl ShellInterpreter<'_, '_> {
             }
 
             match field.split_once('=') {
-                // An assignment that appears only after expansion is exported with an unknown value.
+                // An assignment that appears only after expansion, as with `export $PAIR`, is exported with an unknown
+                // value.
                 Some((name, _)) if is_shell_identifier(name) => state.forget(name),
                 None if is_shell_identifier(&field) => state.give(&field),
                 // Other known text exports nothing.
@@ -291,7 +303,8 @@ impl ShellInterpreter<'_, '_> {
                     return self.load(state, &input, LoadedTextUse::Unknown);
                 }
                 _ => {
-                    // `export $(command)` can add any variable, and overwrite those whose values we know.
+                    // An unknown word may overwrite the variables whose values we know. If nothing at all is known
+                    // about it, as for `export $(command)`, it may also add variables, which `others` records.
                     state.others |= field == placeholder::unknown();
                     state.forget_literals();
                 }

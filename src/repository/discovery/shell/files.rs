@@ -31,7 +31,8 @@ impl ShellInterpreter<'_, '_> {
         let mut output = state.input.take();
         self.record_edits(state, program, words);
 
-        // If the exact output is known, nothing else needs to be tracked. `tee` goes on, because it also writes files.
+        // For a known input and a modeled filter, as in `echo a.b | tr . _`, the exact output is all that is needed.
+        // `tee` goes on, because it also writes files.
         if let Some(text) = self.filtered_text(program, words, &output)
             && program != "tee"
         {
@@ -55,15 +56,16 @@ impl ShellInterpreter<'_, '_> {
             output.renderings.push(self.rendering(state, Renderer::Envsubst(names)));
         }
 
-        // These are the files that the program writes itself. `captures` counts the pipes, redirections and
-        // substitutions that receive its output.
+        // `targets` are the files that the program writes itself, as with `-o`. `captures` counts the pipes,
+        // redirections and substitutions that receive its output. Without either, the output can't reach a deploy.
         let targets = self.targets(program, words);
         let only_reaches_terminal = self.captures == 0 && targets.is_empty();
         if only_reaches_terminal {
             return;
         }
 
-        // Remember the command without its YAML files, to work out later what it does to them.
+        // Remember the command without its YAML files, to work out later what it does to them. `cat` and `tee` change
+        // nothing, and so are no filters.
         if !matches!(program, "cat" | "tee") {
             let arguments = words.iter().filter(|it| !is_yaml(it)).cloned();
             let command = [program.to_owned()].into_iter().chain(arguments).collect();
@@ -162,7 +164,8 @@ impl ShellInterpreter<'_, '_> {
     /// After `python render.py stack.yml`, Docker may get another text than the repository has, so errors in that
     /// file are uncertain.
     fn record_unread_step(&mut self, state: &ShellState, program: &str, words: &[String]) {
-        // The step `python render.py` is named after its script.
+        // The step `python render.py` is named after its script, because `python` would tell the user little.
+        // `is_own_program` holds for interpreters, and for scripts, which have a dot in their name.
         let is_interpreter = is_own_program(program) && !program.contains('.');
         let is_script = |it: &str| it.contains('.') && !it.contains([' ', '=']) && !is_yaml(it);
         let step_name = match words.first() {
@@ -170,8 +173,9 @@ impl ShellInterpreter<'_, '_> {
             _ => program,
         };
 
-        // The last word can be a directory, unless it is a target. Most tools that get `.` only read it.
-        // In `make deploy`, for example, `deploy` is not the directory of that name.
+        // A tool that gets a directory may change the files in it, so the last word is also recorded with a final `/`.
+        // That applies to `.` just with an option such as `--fix`, because most tools only read it. Any other word must
+        // have no dot, which would suggest a file, and must not be a target, as `deploy` is in `make deploy`.
         let has_targets = matches!(ProgramAction::of(program), ProgramAction::RunsTargets(_));
         let is_current_directory = |word: &str| matches!(word, "." | "./");
         let directory = match words.last() {
@@ -187,7 +191,8 @@ impl ShellInterpreter<'_, '_> {
         for word in words.iter().filter(|it| !is_current_directory(it)).chain(&directory) {
             self.facts.unread_step(state, step_name, word);
 
-            // It may also create a file that a stack needs.
+            // If a word such as `--out=app.env` names a file that a stack needs and the repository lacks, the program
+            // is taken to create it, from unknown sources.
             let file = word.rsplit('=').next().unwrap_or(word);
             if is_in_deploy
                 && file.contains('.')
@@ -200,19 +205,26 @@ impl ShellInterpreter<'_, '_> {
 
     /// Records a command that can edit the YAML files among its arguments.
     ///
-    /// An edit such as `sed -i s/__TAG__/1/ stack.yml` is kept with its words, to work out later what it replaces.
-    /// A command whose effect is unknown is recorded as an unread step.
+    /// There are two kinds of record, and a command can get both. An *edit* keeps the words of the command, to work out
+    /// later which text it replaces. An *unread step* says that the effect is unknown, which makes errors in the file
+    /// uncertain.
+    ///
+    /// `sed -i s/__TAG__/1/ stack.yml` is an edit, `some-tool stack.yml` is an unread step, and
+    /// `python render.py stack.yml` is both. `yamllint stack.yml` and a `sed` without `-i` are neither.
     fn record_edits(&mut self, state: &ShellState, program: &str, words: &[String]) {
         let has_in_place_option = || words.iter().any(|it| is_in_place_option(it));
         let is_in_place = matches!(program, "sed" | "yq" | "perl") && has_in_place_option();
+        // Without `-i`, a program such as `sed`, `yq` or `envsubst` prints its result, and leaves its files alone.
         let only_prints = matches!(
             ProgramAction::of(program),
             ProgramAction::Edits | ProgramAction::Queries | ProgramAction::Renders
         ) && !has_in_place_option();
+        // Whether an edit in place is an unread step too depends on its script, and is decided below.
         if !is_in_place && !only_prints && !only_reads(program, words) {
             self.record_unread_step(state, program, words);
         }
-        // Only an edit in place, or an interpreter or script such as `render.py`, is taken to change its files.
+        // The rest records edits. Those come from `-i`, and from an interpreter or a script such as `render.py`, which
+        // may write the files that it gets.
         if !is_in_place && !is_own_program(program) {
             return;
         }
@@ -231,6 +243,7 @@ impl ShellInterpreter<'_, '_> {
             if !self.facts.budget.spend(cost) {
                 continue;
             }
+            // An edit that is no readable substitution, such as `sed -i 3d` or `yq -i …`, could change anything.
             if is_in_place && !is_understood(&words) {
                 self.facts.unread_step(state, program, file);
             }

@@ -123,9 +123,11 @@ impl ShellInterpreter<'_, '_> {
         // Start tracking the variables that can affect the commands of this file.
         parsed.mentions.add_to(&mut self.relevant);
 
-        // This is on after `set -a`.
+        // Whether the script has run `set -a` before it sources the file, so that each assignment is exported.
         let exports = state.exports_all;
-        // Clear the flag for now, to see whether a command of this file sets it. That command is reported by its line.
+        // A command that we can't follow, such as `eval "$(some-tool)"`, sets this flag. It is cleared for now, so that
+        // `run_sourced` can return the offset of the first such command in this file. An env file keeps that as its
+        // `unread_line`.
         let had_unknown_variables = std::mem::take(&mut state.may_have_unknown_variables);
         // A sourced file can find its own directory with `dirname "$BASH_SOURCE"`.
         let outer_source = state.value("BASH_SOURCE");
@@ -139,17 +141,21 @@ impl ShellInterpreter<'_, '_> {
             file.unread_line.get_or_insert_with(|| readable[..at].matches('\n').count() + 1);
         }
 
-        // Return to the script that sourced the file.
+        // Return to the script that sourced the file. It continues on each path, even after a `return` or an `exit` in
+        // the file.
         for state in &mut states {
             state.flow = ShellFlow::On;
             state.may_have_unknown_variables |= had_unknown_variables;
             state.variables.insert("BASH_SOURCE", &outer_source);
 
-            // A shell may have stopped at a word that the parser skipped.
+            // Our parser skips a misplaced word, such as a stray `done`, and goes on. A real shell may stop there, so
+            // the values that are assigned from that line on are not certain.
             if is_env_file && let Some(at) = parsed.skipped {
                 let start = readable[..at].rfind('\n').unwrap_or_default();
                 state.forget_literals_in(&readable[start..]);
             }
+            // The variables after the syntax error get unknown values. They count as exported after `set -a`, or if
+            // that part has any `export`.
             state.doubt_assignments(unparsed, exports || unparsed.contains("export "));
             // The file as a whole counts as exported only after `set -a`. Otherwise, each line decides for its
             // variable.

@@ -46,15 +46,17 @@ impl OutputProcessing {
     /// For `docker compose config | sed … | docker stack deploy -c -`, the result has Compose as its tool, and what
     /// `sed` does to that output. `edits` are the commands of all scripts that edit a file, such as `sed -i`.
     ///
-    /// Without Compose, it only records whether variables are replaced twice, as when the output of
-    /// `docker stack config` is deployed.
+    /// Without Compose, it only sets `interpolates_twice`. `docker stack config` replaces the variables, and a deploy
+    /// of its output does so again, which affects each `$` that is left. `is_interpolated` means that the input is such
+    /// output.
     pub(in crate::repository::discovery) fn apply(
         &self,
         method: &DeployMethod,
         edits: &[FileEdit],
     ) -> DeployMethod {
         let Some(mut pipeline) = self.compose.as_deref().cloned() else {
-            // A command with a `$` in it may escape the dollar signs again, as `sed 's/\$/$$/g'` does.
+            // A script can prevent that by escaping the dollar signs again, as `sed 's/\$/$$/g'` does. To avoid a false
+            // report, any filter or edit with a `$` in it is assumed to do so, whichever file it edits.
             let is_escaped = self
                 .filters
                 .iter()
@@ -67,7 +69,8 @@ impl OutputProcessing {
             };
         };
 
-        // An edit of the saved output counts as one more filter.
+        // `saved_as` has the names of the files to which the output was written, as with `> out.yml`. An edit of such a
+        // file, as by `sed -i … out.yml`, counts as one more filter.
         pipeline.is_saved = !self.saved_as.is_empty();
         let edits = edits
             .iter()

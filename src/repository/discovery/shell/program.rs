@@ -25,7 +25,8 @@ impl ShellInterpreter<'_, '_> {
         command: &SimpleCommand,
     ) -> Vec<ShellState> {
         if self.is_quiet_program(command) {
-            // The program has no effect, but the expansions in its arguments can have one.
+            // This is a shortcut for a command such as `echo` whose output goes nowhere. Its arguments are still
+            // expanded, because `$(…)` runs a command, and `${TAG:=1}` assigns a variable.
             for word in command.words.iter().filter(|it| it.contains(['$', '`', '('])) {
                 self.string(&mut state, word);
             }
@@ -43,7 +44,8 @@ impl ShellInterpreter<'_, '_> {
                 for assignment in assignments {
                     self.assign(&mut state, assignment);
                 }
-                // `$(< FILE)` is the content of the file.
+                // A command with neither a program nor an assignment prints its input, as in `$(< FILE)`. With
+                // `> FILE`, no output is passed on.
                 if assignments.is_empty() && output_file.is_none() {
                     let content = ProgramOutput::clone(&state.input);
                     self.deliver(&mut state, content, None);
@@ -120,11 +122,15 @@ impl ShellInterpreter<'_, '_> {
         let mut end_states = self.expand_and_run(start_states, command);
         self.captures -= usize::from(output_file.is_some());
 
-        // A function, a sourced file or `eval` can set other variables for good, so only the assignments are undone.
+        // What is undone depends on where the command ran. A function, a sourced file or `eval` runs in this shell, and
+        // can set other variables for good, so just the `assignments` are undone. Any other command gets the whole old
+        // environment back, if it had assignments or an `env` prefix, which makes `command` shorter than `words`.
         let is_in_shell = matches!(words[0].as_str(), "." | "source" | "eval")
             || self.functions.contains_key(&words[0]);
         let has_own_environment = !assignments.is_empty() || command.len() < words.len();
         for outcome in &mut end_states {
+            // Put the earlier output back. `deliver` writes that of this command to `output_file`, or else adds it, if
+            // a pipe or a substitution receives it.
             let printed = std::mem::replace(&mut outcome.output, outer_output.clone()).take();
             self.deliver(outcome, printed, output_file);
             if is_in_shell {
@@ -244,14 +250,18 @@ impl ShellInterpreter<'_, '_> {
     /// through it. `words` must not be empty. `command` says where the program starts in them, after wrappers such as
     /// `sudo`.
     ///
-    /// The first of these that fits applies: a Docker command, a call of a script or Makefile of the repository, an
-    /// inline script as in `ssh host '…'`, and otherwise a program that copies or filters files.
+    /// The first of these that fits applies: a Docker command with a model of its own, such as `stack deploy` or
+    /// `compose`; a call of a script or Makefile of the repository; an inline script, as in `ssh host '…'`; and
+    /// otherwise a program that copies or filters files. Docker commands such as `build`, `secret create` and
+    /// `stack ls` end up in that last case too.
     fn external_program(
         &mut self,
         mut state: ShellState,
         words: &[String],
         command: &UnwrappedCommand,
     ) -> Vec<ShellState> {
+        // For `sudo cp a b`, the program is `cp`. In `sh -c '…'` and `sh < file`, no program follows the wrappers, so
+        // the first word of the command stands in for it.
         let (program, arguments) = match &words[command.start..] {
             [program, arguments @ ..]
                 if matches!(command.target, WrapperTarget::Program | WrapperTarget::ScriptFile) =>
@@ -260,6 +270,8 @@ impl ShellInterpreter<'_, '_> {
             }
             _ => (path::name(&words[0]), &words[1..]),
         };
+        // A command such as `read TAG` or `with-secrets docker …` makes known values unreliable. They are dropped
+        // first, so that a deploy in this very command is not recorded with them.
         doubt_variables(&mut state, program, words, command);
 
         if let Some(states) = self.docker(&state, words) {
@@ -274,8 +286,10 @@ impl ShellInterpreter<'_, '_> {
             return self.run_inline_script(state, words_before_script, &script);
         }
 
-        // A slow program gives an earlier `docker stack rm` time to finish. A command such as
-        // `docker secret create` doesn't count as slow.
+        // A deploy right after `docker stack rm` can fail, because the stack's networks take time to disappear. `wait`
+        // records that something slow ran in between, such as `sleep` or `docker build`. Instant programs such as `cat`
+        // don't count, and neither do quick calls such as `docker secret create` or `docker stack ls`. Those are
+        // recognized by their first argument alone, so `$DOCKER secret create` is covered too.
         let is_docker_object =
             |it: &String| matches!(it.as_str(), "stack" | "secret" | "config" | "network");
         if !is_instant(program) && !arguments.first().is_some_and(is_docker_object) {
@@ -302,16 +316,20 @@ impl ShellInterpreter<'_, '_> {
             |it: &String| ProgramAction::of(path::name(it)) == ProgramAction::LoadsEnvFiles;
         // The loader can be the second word, as in `npx dotenv …`.
         let has_loader = words[command.start..].iter().take(2).any(is_loader);
+        // `output` is the first word that comes from a substitution which reads a file, such as `$(xargs < .env)`.
         let mut first_words = words.iter().take(MAX_LEADING_WORDS).enumerate();
         let output = first_words
             .find_map(|(output_index, it)| Some((output_index, self.output_in(state, it)?)));
         if !has_loader && output.is_none() {
             return None;
         }
+        // The receiver is the first word that names Docker, a renderer such as `envsubst`, or a script or `make` of the
+        // repository. Without one, the index is 0, so that neither form below applies.
         let receiver_index =
             words.iter().position(|it| self.takes_variables(it)).unwrap_or_default();
 
-        // Env files can be arguments of a wrapper, as in `sudo $(xargs < .env) docker …`.
+        // The first form. The substitution must precede the receiver: in `docker run $(cat args)`, it is an ordinary
+        // argument. Its variables are exported, and the command is interpreted again without that word.
         if let Some((output_index, output)) = output
             && output_index < receiver_index
             && receiver_index < MAX_LEADING_WORDS
@@ -332,11 +350,13 @@ impl ShellInterpreter<'_, '_> {
             return Some(self.with_own_variables(state.clone(), loaded_states, &words));
         }
 
+        // The second form. The words up to the receiver are the loader and its options, which name the env files.
         if has_loader && receiver_index > command.start {
             let loader = &words[command.start..receiver_index];
             return Some(self.with_env_files(state, loader, &words[receiver_index..]));
         }
-        // The loader's command was not recognized, so assume that any variable may be set.
+        // A loader with an unknown receiver, as in `dotenv -- some-tool`, is not followed. `others` records that the
+        // environment may then have variables of unknown names.
         state.others |= has_loader;
         None
     }
@@ -472,27 +492,34 @@ fn doubt_variables(
     command: &UnwrappedCommand,
 ) {
     let action = ProgramAction::of(program);
-    // `others` says that the environment may have variables whose names we do not know.
+    // A tool such as `doppler` or `vault` supplies variables from outside the repository. `others` records that the
+    // environment may have variables whose names we do not know.
     state.others |= action == ProgramAction::ProvidesVariables;
 
+    // These assign the variables that their arguments name. Passing the other words too, such as `-r`, does no harm.
     if matches!(program, "read" | "getopts" | "mapfile") {
         for name in words {
             state.set_literal(name, None);
         }
     }
 
-    // Another program that starts Docker, as in `with-secrets docker …`, may give it other values.
+    // The values reach Docker reliably if it is the program itself, and no wrapper such as `su` may change them. If
+    // Docker is just mentioned in the arguments, as in `with-secrets docker …` or `sh -c 'docker …'`, whatever starts
+    // it may give it other values.
     let is_direct =
         action == ProgramAction::Docker && command.variables() != WrapperEnvironment::Unknown;
     if !is_direct
         && words[1..].iter().any(|it| it.contains("docker ") || path::name(it) == "docker")
     {
-        // `forget_literals` drops the exact values, but also changes these two fields, which are put back below.
+        // `forget_literals` drops the exact values, except those from env files. It has two side effects. It sets
+        // `may_have_unknown_variables`, which would hide a missing `export` in the rest of the script, although another
+        // process can't export anything there. It also clears the list of the variables that `sudo` has dropped.
         let had_unknown_variables = state.may_have_unknown_variables;
         let dropped = state.dropped_by_sudo.clone();
         state.forget_literals();
         state.may_have_unknown_variables = had_unknown_variables;
-        // Unlike an unknown wrapper, the shell in `sudo sh -c '…'` doesn't bring the variables back.
+        // An unknown wrapper behind `sudo` might set those variables again, so they no longer count as lost. The shell
+        // in `sudo sh -c '…'` doesn't, so its list is put back.
         if command.target == WrapperTarget::Script {
             state.dropped_by_sudo = dropped;
         }

@@ -26,12 +26,16 @@ pub(super) fn state_behind_sudo(
     // `outer` is the state of the script. Its `given` has the exported names, and `others` says that there may be more.
     let mut state = outer.clone();
 
-    // In `sudo $SETTINGS docker …`, the word that looks like the program can hold options or assignments.
+    // In `sudo $SETTINGS docker …`, the unknown word that looks like the program can hold options or assignments. With
+    // a `/` or a space, as in `$DIR/deploy.sh`, it is taken for a real program or script.
     let program = words.get(command.start).map_or("", String::as_str);
     let hides_arguments = may_pass_variables(program) && !program.contains(['/', ' ']);
-    // If we cannot tell what is preserved, no variable counts as lost, but the values become uncertain.
+    // With such a word, or with `--preserve-env=$NAMES`, we cannot tell what is preserved. No variable then counts as
+    // dropped, but the values that the script has set become uncertain.
     if hides_arguments || !preserved.iter().all(|it| placeholder::is_known(it)) {
         state.forget_literals();
+        // `forget_literals` also sets this flag, which means that a command may have exported more variables. That has
+        // not happened here.
         state.may_have_unknown_variables = outer.may_have_unknown_variables;
         return Some(state);
     }
@@ -43,14 +47,17 @@ pub(super) fn state_behind_sudo(
         state.unset(name);
         state.dropped_by_sudo.insert(name);
     }
-    // An env file that isn't in the repository might have set a preserved variable.
+    // A variable that `--preserve-env=` lists can be among those of unknown names, as when it comes from an env file
+    // that the repository lacks. `forget` exports it with an unknown value.
     if outer.others {
         for name in preserved.iter().filter(|it| !outer.given.contains(it)) {
             state.forget(name);
         }
     }
 
-    // `sudo TAG=$TAG docker …` passes a variable on. Restoring it also keeps the env file that it came from.
+    // Assignments after `sudo` reach the command. If one repeats the exported value, as `sudo TAG=$TAG docker …` does,
+    // the variable is restored, which also keeps the env file that it came from. Any other is exported without an exact
+    // value.
     let assignments = words[sudo.words.end..command.start].iter().filter(|it| is_assignment(it));
     for (name, value) in assignments.filter_map(|it| it.split_once('=')) {
         if outer.known_value(name) == Some(value) {
