@@ -91,8 +91,8 @@ impl DiscoveryResults<'_, '_> {
                 // With `discover = false`, a file that needs a swarm may have been forgotten in the list.
                 _ if is_unlisted && is_for_swarm => true,
                 Reason::Sample => false,
-                // The file could not be parsed, so its text decides: it must describe containers, and not be an example
-                // or a test.
+                // The file is not usable as it is, so its text decides: it must describe containers, and not be an
+                // example or a test.
                 Reason::Template | Reason::Unreadable => {
                     !self.context.purposes.is_illustration(file)
                         && has_containers(file, &self.world.stack_text(file))

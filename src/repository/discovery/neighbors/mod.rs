@@ -334,10 +334,10 @@ impl Ties {
         let are_apart = || one.site().is_apart_from(other.site());
 
         let weaker_evidence = one.evidence.min(other.evidence);
-        // Two similar stacks are *alternatives* if just one is meant to run. Besides the signs above, that is assumed
-        // if an inventory lists the nodes, where the two would take room from each other and cause an error. That
-        // assumption is made only if both have the `strongest` evidence in the repository, since a stack with less is
-        // at most a probable neighbor.
+        // Two similar stacks are *alternatives* if just one is meant to run: they are for different environments, or
+        // one replaces the other. That is also assumed if an inventory lists the nodes, where the two would take room
+        // from each other and cause an error. For that, both must have the `strongest` evidence in the repository,
+        // since a stack with less is at most a probable neighbor.
         let compete_for_nodes = one.home.nodes.is_some() && weaker_evidence == self.strongest;
         let are_alternatives = || compete_for_nodes || is_other_environment() || replaces();
 

@@ -511,9 +511,9 @@ fn doubt_variables(
     if !is_direct
         && words[1..].iter().any(|it| it.contains("docker ") || path::name(it) == "docker")
     {
-        // `forget_literals` drops the exact values, except those from env files. It has two side effects. It sets
-        // `may_have_unknown_variables`, which would hide a missing `export` in the rest of the script, although another
-        // process can't export anything there. It also clears the list of the variables that `sudo` has dropped.
+        // `forget_literals` drops the exact values, except those from env files. Two of its other effects matter here.
+        // It sets `may_have_unknown_variables`, which would hide a missing `export` in the rest of the script, although
+        // another process can't export anything there. And it clears the list of the variables that `sudo` has dropped.
         let had_unknown_variables = state.may_have_unknown_variables;
         let dropped = state.dropped_by_sudo.clone();
         state.forget_literals();
