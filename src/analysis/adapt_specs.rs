@@ -23,6 +23,7 @@ pub(super) fn adapt(
     stack: &Stack,
     context: &DeployContext,
 ) {
+    // Add what is known about each image, such as its platforms and its health check.
     images::apply(stack, specs, facts);
 
     // The remaining steps only matter if there is an earlier state to compare with.
@@ -38,8 +39,8 @@ pub(super) fn adapt(
         return;
     }
 
-    // `is_whole` holds for a real swarm. A state that comes from earlier stack files has none of the things that a tool
-    // adds, so whatever the new files lack is a real change.
+    // Keep what the deploy tool has added to the running services, because it will add that again. This needs a real
+    // swarm, which `is_whole` indicates. A state that is built from earlier stack files has no such additions.
     if running.is_whole {
         context.method.keep_additions(specs, stack, running, context.request.stack_name);
     }
@@ -48,8 +49,9 @@ pub(super) fn adapt(
         keep_images(specs, running);
     }
 
-    // In some tools, a switch in the web interface decides whether images are resolved. We cannot see it, and a guess
-    // could invent a restart.
+    // Add the digests that the deploy would look up, but only if we know whether it does. Some tools have a switch for
+    // that in their web interface, which we cannot see. Unless `--resolve-image` says how it is set, a guess could
+    // invent a restart.
     let is_resolution_known =
         context.flags.resolve_image.is_some() || !context.method.tool().has_switches();
     if is_resolution_known {

@@ -33,12 +33,16 @@ pub(super) struct Uncertainty<'a> {
 }
 
 impl<'a> Uncertainty<'a> {
-    /// Indexes the uncertain parts of a stack, so that `add_assumptions` can look up the span of each finding.
+    /// Builds three indexes of a stack, in which `add_assumptions` looks up the span of each finding to see what it
+    /// assumes.
     ///
-    /// A variable is uncertain if the deploy might give it another value than we have. A problem is certain if neither
-    /// another stack file nor a step before the deploy, such as `sed`, is likely to remove it.
+    /// `uses` has the variables to which the real deploy might give another value. `problems` says which problems no
+    /// further stack file can repair. `typos` has the problems that a step of the deploy, such as `sed`, is unlikely to
+    /// repair.
     pub(super) fn new(stack: &'a Stack, sources: &'a Sources) -> Self {
-        // The deploy might set the variable of `${PORT:-80}`, or not load the `.env` that we assume.
+        // A use is uncertain if its string has an unknown value. If the deploy may export variables that we do not see,
+        // which `unknown.variables` says, so is the default in `${PORT:-80}`, and a value from a `.env` that we only
+        // assume is loaded.
         let is_unset_or_assumed = |it: &VariableUse| !it.is_set || stack.assumed.contains(&it.name);
         let mut uses: Vec<_> = (stack.variables.iter())
             .filter(|it| {
@@ -64,8 +68,9 @@ impl<'a> Uncertainty<'a> {
         let mut typos = FxHashSet::default();
         if stack.unknown.may_be_repaired() {
             typos.extend(stack.problems.iter().filter(|it| rules::is_typo(it)).map(|it| it.span));
-            // An undeclared network or volume counts as a typo too, unless a deploy is known to pass the file through a
-            // program, which could add the declaration.
+            // A network or volume that is missing from the declarations counts as a typo too. The exception is a stack
+            // that a known command deploys through `steps`, which are programs that get the file first and could add
+            // the declaration.
             if stack.unknown.steps.is_empty() || stack.unknown.is_undeployed {
                 let forgotten =
                     stack.problems.iter().filter(|it| is_forgotten_declaration(it, stack));
@@ -195,15 +200,18 @@ impl<'a> Uncertainty<'a> {
                 && (names(rules::id::MISSING_FILE) || names(rules::id::ENV_FILE_MISSING))
     }
 
-    /// Returns what a finding of `rule` at `span` assumes about the unknown inputs, or `None` if it holds regardless,
-    /// as for a rule about the text as it is written.
+    /// Returns what a finding of `rule` at `span` assumes about the unknown inputs, or `None` if it holds regardless.
+    /// `level` is the severity that the rule reported.
     ///
-    /// It can assume that a default such as `${PORT:-80}` applies. In a *partial* stack, which seems to be merged
-    /// with further files, it can also assume that those do not resolve it, as by supplying a missing `image`.
+    /// A finding in a value such as `${PORT:-80}` assumes that the default applies. Any other finding in a *partial*
+    /// stack, which seems to be merged with further files, assumes that those do not resolve it, as by supplying a
+    /// missing `image`.
     ///
-    /// The kind of assumption decides what happens to the finding. `NotInOtherFiles` lowers it to info. `WholeStack`
-    /// lowers it to a warning, and with `is_unseen` can hide it. `level` is the severity that the rule reported.
+    /// The likelier the other files are to resolve it, the less of it is reported. `WholeStack` lowers it to a warning,
+    /// and `NotInOtherFiles` to info. `WholeStack` with `is_unseen` hides findings about missing settings, and most
+    /// errors.
     fn about_unknown_inputs(&self, rule: &Rule, span: Span, level: Severity) -> Option<Assumption> {
+        // Such a rule is about how the file is written, which no variable or other file changes.
         if rules::is_about_written_text(rule) {
             return None;
         }
@@ -218,18 +226,20 @@ impl<'a> Uncertainty<'a> {
             return None;
         }
 
-        // Whether to assume that a file which we have not seen can supply anything. With `SuppliedBy`, no deploy
-        // command merges the files, and they may just as well be separate stacks. So this is then false for warnings,
-        // and for the error about a network that was probably just left out of `networks`.
+        // `is_unseen` gives the stack the benefit of the doubt: another file may have anything that these lack. That is
+        // fair if the deploy reads a missing file, or could not be followed. `SuppliedBy` is weaker evidence: no
+        // command merges the files, but one of them has something that this one lacks. It only excuses errors, and not
+        // even the error about a network that was probably just left out of `networks`.
         let is_unseen = level == Severity::Error && !self.is_forgotten_network(span)
             || !matches!(partial, PartialStack::SuppliedBy(_));
 
-        // `WholeStack` would leave two kinds of findings as warnings, although the rest of the stack probably resolves
-        // them. One is a warning about a missing setting, which another file can add. The other would stop a deploy
-        // that we already suspect of working in spite of such errors, as when a step edits the files.
+        // Two kinds of findings would remain warnings with `WholeStack`, and are too doubtful for that.
         let is_probably_resolved = if rule.reports_absence() {
+            // A warning about a missing setting, such as a health check, that the `SuppliedBy` file may well add.
             !is_unseen && level == Severity::Warning
         } else {
+            // A refusal that is doubtful twice over: another file, or a step such as `sed`, can repair it.
+            // `about_steps` has usually lowered it to a warning already, which `is_unseen` does not hide.
             let stops_deploy = rule.impact.stops() == FailureScope::Deploy;
             is_unseen && stops_deploy && self.stack.unknown.may_be_repaired()
         };

@@ -54,7 +54,8 @@ pub(super) fn run(
     let Some(cluster) = prepared.swarm.as_deref() else { return };
     let runner = Runner { prepared, sources, scope, unparsed, refused: refused_services(stack) };
 
-    // This is `None` if the nodes are only assumed, and then nothing is simulated.
+    // `in_swarm` is this stack's place in a simulation of all stacks on its swarm. It is `None` if the nodes are only
+    // assumed, and the rules then run without a schedule.
     let in_swarm = prepared.in_swarm(sources);
     let deployment = StackOnCluster {
         cluster,
@@ -67,13 +68,14 @@ pub(super) fn run(
         schedule: in_swarm.map(|it| it.simulation().schedule()),
         diff: None,
     };
-    // A service of unknown size, as with `replicas: ${COUNT}`, must not cause errors in other services. The certain
-    // simulation leaves it out.
+    // The rules ask their questions of the *certain* simulation, which leaves out services of unknown size, as with
+    // `replicas: ${COUNT}`. A guessed size must not cause errors in other services.
     let view = in_swarm.map(|it| View::new(it, it.certain_simulation(), deployment));
 
     runner.check_placement(deployment, view.as_ref(), found);
 
-    // An error elsewhere in the file must not hide what the rest of it changes.
+    // If Docker refuses the files, compare the services that have no error, so that a typo in one does not hide what
+    // happens to the others. Without an earlier state, this is `None` too.
     let partial_diff = if diff.is_none() { runner.diff_of_rest() } else { None };
     if let Some(diff) = diff.or(partial_diff.as_ref()) {
         // The Git history shows which running values were changed by hand.
@@ -92,6 +94,7 @@ pub(super) fn run(
             // Add a note about the other stacks that take up the room.
             name_rivals(finding, in_swarm, in_swarm.simulation());
         }
+        // Add the shortages that this stack would have if it were deployed after the other stacks.
         runner.check_as_last(in_swarm, deployment, found);
     }
 }
@@ -230,11 +233,13 @@ impl Runner<'_> {
         found: &mut CollectedFindings,
     ) {
         let context = &self.prepared.context;
-        // Skip the extra simulation if the nodes are not fully known, or if pending tasks are already reported.
+        // If part of the inventory was not understood, no shortage is certain. If the stack already has a finding about
+        // pending tasks, it needs no second one.
         if context.is_inventory_half_read || found.listed.iter().any(is_of_pending) {
             return;
         }
-        // There is none if being deployed last cannot cost this stack any room.
+        // There is no such simulation if the order cannot matter, as when the stack reserves nothing. `is_certain` is
+        // false for a *weak* stack: there is less evidence that it is deployed than for the others.
         let Some((simulation_as_last, is_certain)) = in_swarm.deployed_last() else { return };
 
         let deployment =
@@ -244,14 +249,16 @@ impl Runner<'_> {
         let mut found_as_last = CollectedFindings::for_swarm(context.swarm);
         self.run(capacity_rules, deployment, Some(&view), &mut found_as_last);
 
+        // Keep the findings whose tasks still lack a node after the update, and that the stack does not have yet.
         drop_passing_waits(in_swarm, &simulation_as_last, &mut found_as_last);
         found_as_last
             .listed
             .retain(|new| found.listed.iter().all(|it| (it.rule, it.span) != (new.rule, new.span)));
 
         for finding in &mut found_as_last.listed {
-            // The failure is uncertain if this stack might not be deployed at all. Otherwise, `OtherSide` says that
-            // another stack has the better place for this conflict: the one that fails in the shared simulation.
+            // A certain shortage is also found in the stack that fails in the shared simulation. `OtherSide` makes a
+            // report that has both prefer that one, and a note names the stacks that take the room. For a weak stack,
+            // the finding is lowered instead, because the stack might not run on this swarm at all.
             if is_certain {
                 finding.origin = FindingOrigin::OtherSide;
                 name_rivals(finding, in_swarm, &simulation_as_last);

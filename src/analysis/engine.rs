@@ -44,14 +44,18 @@ pub(super) fn run_on_assumed(
 ) {
     let PreparedDeploy { stack, specs, context, calls, .. } = prepared;
     let levels = context.request.levels;
+    // `levels.engine` is the version that the user has given. With known nodes, `cluster_rules::run` runs these rules.
     if levels.engine.is_none() || context.inventory().known().is_some() {
         return;
     }
 
+    // Make up the fewest nodes that can run the stack, parse them like a `nodes.yml`, and give each of them that
+    // version.
     let nodes = assume([(stack, context.node_signs)].into_iter());
     let (swarm, _) = cluster::inventory::read(SourceId::default(), &nodes.inventory());
     let swarm = on_all_nodes(Cow::Owned(swarm), levels.engine);
 
+    // These rules only read the versions of the nodes, so nothing is scheduled.
     let deployment = StackOnCluster {
         cluster: &swarm,
         stack,

@@ -52,8 +52,11 @@ pub(super) fn identify(
             finding.subjects.push(subject);
         }
 
-        // *Rotation* gives a config or secret a new key, such as `site_v2` for `site_v1`. Most findings survive it.
-        // Docker rejects a wrong key itself, so another wrong key is another mistake.
+        // Docker cannot edit a config or secret, so users *rotate* it: `site_v1` becomes `site_v2`. To keep its
+        // findings from looking new, their identity also gets a hash of the file or target, which does not depend on
+        // that key. There are two exceptions. If Docker rejects the key itself, another wrong key is another mistake. A
+        // finding that points at a secret value gets no such hash either, so that a different value there is not taken
+        // for the old one.
         let survives_rotation = finding.stops != FailureScope::Deploy && !marked.is_secret;
         let mounted_file = if survives_rotation { hash_around(span, &mounted_files) } else { None };
         finding.subjects.iter().map(|it| identity(it, marked, mounted_file, &images)).collect()

@@ -224,14 +224,16 @@ impl<'a> Trial<'a, '_> {
         DeployAnalysis { diff, plan, report }
     }
 
-    /// Turns the raw findings in `self.found` into the final report of one deploy.
+    /// Turns the raw findings in `self.found`, which the rules about the files have made, into the report of one
+    /// deploy.
     ///
-    /// It adds the findings of the cluster rules and policies, decides each severity, joins findings that have one
-    /// cause, applies the ignore comments, and gives each finding an identity. The order matters: assumptions decide
-    /// the severities, and an ignore comment can only be called unused once all findings are known.
+    /// There are five stages, each of which needs the result of the one before. The first runs the rules that need
+    /// nodes. The second corrects the findings and records what they assume. The third decides each severity from those
+    /// assumptions, and leaves one finding for each cause. The fourth applies the ignore comments, which can only be
+    /// called unused once the other findings are final. The fifth prepares the list for comparison and printing.
     ///
     /// `diff` compares the deploy with the earlier state, if there is one. `observer` supplies what the change does
-    /// beyond its specs.
+    /// beyond its specs, such as the routes that it takes down.
     fn report(mut self, diff: Option<&Diff>, observer: Option<ChangeObserver>) -> DeployFindings {
         let Self { prepared, sources, scope, .. } = self;
         let Request { levels, environment, stack_name, .. } = prepared.context.request;
@@ -239,13 +241,19 @@ impl<'a> Trial<'a, '_> {
         let unparsed = UnparsedLines::new(stack, sources);
         let uncertainty = Uncertainty::new(stack, sources);
 
+        // Stage 1: add the findings about placement and about the change.
         let mut found = std::mem::take(&mut self.found);
         cluster_rules::run(prepared, diff, observer, &unparsed, sources, scope, &mut found);
+        // `cluster_rules::run` has stored the facts about the change in `found`. Keep them, because `into_vec` drops
+        // them.
         let change = found.change.clone();
+        // If the user names a Docker version but no nodes, the rules about versions run on assumed nodes.
         super::engine::run_on_assumed(prepared, sources, scope, &mut found);
 
+        // Stage 2: correct the findings, and record their assumptions.
         let mut findings = found.into_vec();
-        // Drop the findings and fixes that are wrong if a tool such as Compose reads the files too, or before Docker.
+        // The rules assume that only Docker reads the files. If Compose merges them first, some findings do not hold.
+        // If Compose also runs them, a fix must not remove a key that it needs.
         super::tool_findings::adjust_findings(&mut findings, stack);
         super::tool_findings::name_deploy_command(&mut findings, prepared.context.command_location);
         // Creating a missing secret in the swarm does not clear its finding while the inventory still lacks it, so a
@@ -260,15 +268,18 @@ impl<'a> Trial<'a, '_> {
             findings.extend(policy::check(&levels.active_policies(), stack, sources, environment));
         }
 
+        // Stage 3: decide the severities, and merge findings. Merging compares severities, so it comes second.
         let mut findings = explain_and_decide(findings, stack, sources, levels);
         join_by_cause(&mut findings, stack_name, change.as_deref());
         // Say where the variables behind a finding are set.
         if let Some(origins) = prepared.context.variable_origins {
             super::value_origin::add_notes(&mut findings, stack, sources, origins);
         }
+        // Stage 4: apply the ignore comments. This can add findings, such as `unused-ignore`.
         let SuppressedFindings { all: silenced, unnamed_impacts } =
             self.apply_comments(&mut findings, &unparsed, &uncertainty);
 
+        // Stage 5: give each finding the identity by which it is recognized in another commit, and sort the list.
         let findings = identify(findings, stack, sources, environment);
         // The findings beyond a rule's limit are kept apart, and the list only gets a summary of them.
         let unlisted = findings.iter().filter(|it| it.unlisted.is_some());

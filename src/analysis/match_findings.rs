@@ -196,8 +196,8 @@ impl<'a> FindingTally<'a> {
     ) -> Matches<'a> {
         let mut are_new = Vec::new();
         let mut later = Vec::new();
-        // Any later finding may have moved here from another home. The flag of the earlier entry decides whether such a
-        // pair is allowed.
+        // `can_leave` says that all later findings of an entry's home are being compared, so that a finding that is not
+        // among them has moved or is gone. It only restricts earlier entries, so the later ones all get `true`.
         let can_leave = true;
         for (index, (home, finding)) in findings.enumerate() {
             // A finding without an identity can match nothing.
@@ -219,10 +219,11 @@ impl<'a> FindingTally<'a> {
             likeness.remove_pairs(&mut earlier, &mut later, &mut are_new);
         }
 
-        // A fault that only got another value is not gone.
+        // An earlier entry without a partner is not fixed if a later one without a partner has the same rule, home and
+        // subject. The fault has then only got another value, as when one invalid port is replaced with another.
         let place = |it: &TallyEntry<'a>| (it.rule, it.home, it.identity.subject);
         let replaced: FxHashSet<_> = later.iter().map(|(_, entry)| place(entry)).collect();
-        // Only an entry that `can_leave` counts as gone. For the others, we may not have seen all later findings.
+        // Nor is it known to be fixed without `can_leave`, because we may not have seen all later findings of its home.
         earlier.retain(|it| it.can_leave && !replaced.contains(&place(it)));
 
         // The remaining entries have found no partner.

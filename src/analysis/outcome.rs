@@ -334,14 +334,17 @@ impl DeployStatus {
 
 /// Returns the status that a finding gives a deploy in which its service has this `fate`.
 ///
-/// A deploy is judged by what it adds or runs into. For example, a certain error that keeps tasks from starting fails
-/// a deploy that restarts the service. If the error is old and the tasks are left alone, it is only a risk.
+/// The rule is that a deploy answers for the problems that it adds or runs into. A problem that stops the command or
+/// the tasks, as `finding.stops` says, counts even if it is old, with exceptions for a service that the deploy leaves
+/// alone. A problem that stops neither counts if the change adds it, a restart sets it off, or it is a lack of room.
+/// One that counts is a `Risk`, or `Fails` if it is a certain error that breaks something.
 ///
-/// `fate` says whether the deploy leaves the service's tasks alone, may start some, or replaces them. `finding.stops`
-/// says what fails if the finding holds: the deploy command, the tasks, or neither.
+/// `fate` says whether the deploy leaves the service's tasks alone, may start some, or replaces them. For each value of
+/// `stops`, the special cases come first, and the last arm is the default.
 fn status_of_finding(finding: &TrackedFinding, fate: Fate) -> DeployStatus {
-    // Some info-level findings only say that the effect of the change is unknown. That does not count if any restart
-    // would bring the finding, because it then depends on the nodes and not on this change.
+    // Info-level findings do not affect the status, except for two that say that we could not check something. An
+    // *unchecked input* is a changed input whose effect is unknown. `is_doubt` adds data that a moved task might leave
+    // behind. That doubt is ignored if any restart would raise it, because it then says nothing about this edit.
     let is_of_any_restart = finding.origin == FindingOrigin::Restart;
     if rules::is_unchecked_input(finding.rule, finding.severity)
         || rules::is_doubt(finding.rule, finding.severity) && !is_of_any_restart
@@ -361,14 +364,17 @@ fn status_of_finding(finding: &TrackedFinding, fate: Fate) -> DeployStatus {
     let adds_outage = finding.is_new() && !finding.outages.is_empty();
 
     match finding.stops {
-        // The deploy starts none of the tasks that have this problem.
+        // The deploy starts none of the tasks that have this problem, so it does not fail. A serious problem is still
+        // worth a mention as a risk.
         FailureScope::Tasks if is_old_and_untouched => {
-            // `doubted_service` is set if tasks find no node, but that rests on a default such as `${ZONE:-a}`.
+            // `doubted_service` is set for tasks that find no node if we assume a default, as in `${ZONE:-a}`.
             let is_serious =
                 is_certain_error || lacks_capacity || doubted_service(finding).is_some();
             if is_serious { DeployStatus::Risk } else { DeployStatus::Works }
         }
-        // If both stacks of a conflict run, they are in different swarms.
+        // Two stacks claim the same thing, such as port 80, and Docker would reject the second on one swarm. If the
+        // conflict is old and the service is already deployed, the stacks are probably on different swarms. A certain
+        // error does not rest on a guess about the swarms, so it is left to the next arm.
         FailureScope::Deploy
             if is_old_and_untouched && !is_certain_error && finding.conflict().is_some() =>
         {
@@ -376,19 +382,22 @@ fn status_of_finding(finding: &TrackedFinding, fate: Fate) -> DeployStatus {
         }
         FailureScope::Deploy | FailureScope::Tasks => DeployStatus::of_problem(is_certain_error),
 
-        // The rule stops neither the command nor the tasks, but these two effects count as if it did.
+        // Nothing is stopped, but a lack of room or a route that goes down is as bad, so these two can fail the deploy.
         FailureScope::Nothing if lacks_capacity || adds_outage => {
             DeployStatus::of_problem(is_certain_error)
         }
+        // Any other problem is at most a risk. It is one if the change adds it.
         FailureScope::Nothing if finding.is_new() => DeployStatus::Risk,
-        // Any restart would bring this problem, so it isn't new. It is still a risk, because this deploy causes one.
-        // The next arm does the same for a rule whose impact recurs whenever the tasks are replaced.
+        // An old problem is a risk if a restart sets it off. With this origin, the rule has already judged that, and
+        // says that any restart would. In the next arm, the rule only reads the files, as for data in an anonymous
+        // volume, so `fate` has to show that this deploy restarts the service.
         FailureScope::Nothing if finding.origin == FindingOrigin::Restart => DeployStatus::Risk,
         FailureScope::Nothing
             if fate == Fate::Restarts && rules::definition(finding.rule).is_of_restart =>
         {
             DeployStatus::Risk
         }
+        // The problem is old, and the deploy does not set it off.
         FailureScope::Nothing => DeployStatus::Works,
     }
 }

@@ -255,9 +255,11 @@ fn convert(
     }
 
     let verdict = certain_verdict(stack, &specs, facts, sources, context);
+    // Report one problem for each mistake: drop those in a value that an earlier step has already refused.
     drop_consequences(&mut stack.problems);
 
-    // Set aside the problems that unset variables cause, because the file itself may be correct.
+    // Set aside the problems that unset variables cause, because the file itself may be correct. A problem stays if it
+    // would be there whatever value the variable had.
     (stack.incomplete, stack.problems) = std::mem::take(&mut stack.problems)
         .into_iter()
         .partition(|it| it.lacks_variable && !is_independent_of_variables(&it.fact));
@@ -284,7 +286,8 @@ fn certain_verdict(
         return None;
     }
 
-    // A refusal that is caused by the default of a variable is doubtful, unless it is among the `unavoidable` ones.
+    // A refusal of a default, as in `${PORT:-99999}`, is doubtful, unless it is `unavoidable`: it remains even if the
+    // variable is treated as unknown.
     let uncertainty = Uncertainty::new(stack, sources);
     let unavoidable = defaults::unavoidable_refusals(&refusals, &uncertainty, sources, context);
     let (doubtful, certain): (Vec<_>, Vec<_>) = refusals.into_iter().partition(|it| {
@@ -292,14 +295,16 @@ fn certain_verdict(
         needs_default || uncertainty.may_be_repaired(it)
     });
     for key in doubtful.iter().filter_map(|it| it.service.as_ref()) {
-        // The flag keeps the diff from predicting that Docker stops at this service, so a certain refusal rules it out.
+        // `has_refused_default` tells the diff not to predict that Docker stops at this service. So it must not be set
+        // if the service also has a certain refusal.
         let is_refused = certain.iter().any(|it| it.service.as_ref() == Some(key));
         if !is_refused && let Some(spec) = specs.services.get(key) {
             facts.entry(spec).has_refused_default = true;
         }
     }
 
-    // The other files of a partial stack can repair all that Docker finds after it has merged them.
+    // In a partial stack, an error only counts if Docker finds it before it merges the files, which is before
+    // `Step::Image`. The files that we have not seen could repair any later one.
     stack::verdict(certain).filter(|it| !is_partial || it.step < Step::Image)
 }
 

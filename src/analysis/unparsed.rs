@@ -137,7 +137,9 @@ impl<'a> UnparsedLines<'a> {
             return true;
         }
 
-        // The unparsed lines may define or use the name that the finding points at.
+        // A name can seem undeclared or unused because it is declared or used on an unparsed line. This applies to the
+        // rules about references, and to findings outside any service, as on a top-level volume. `marked` is then taken
+        // to be that name.
         let is_about_name = rule.group == Group::References || service.is_none();
         let marked = sources.get(span.source).text.get(span.range()).unwrap_or_default();
         is_about_name && self.texts.iter().any(|it| is_in(it, marked.trim_matches(['"', '\''])))

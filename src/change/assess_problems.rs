@@ -80,14 +80,19 @@ impl Scale {
         }
     }
 
-    /// Lists the problems of a deploy whose files Docker can load.
+    /// Lists the problems of a deploy whose files Docker can load, each with a weight from which `diff` gets its
+    /// verdict.
     ///
-    /// Each gets a weight: its effect on the deploy, and whether the change is to blame. A failure that no finding
-    /// reports, as when its rule is turned off, is returned as `unexplained`, so that it still counts.
+    /// A weight has an effect on the deploy, and a blame. The `Change` is to blame for a new finding. An old one
+    /// belongs to the `Past` if the deploy only fails as it did before, which `diff --new` lets pass, and else normally
+    /// to this `Deploy`.
+    ///
+    /// A failure that no finding reports, as when its rule is turned off, is returned as `unexplained`, so that it
+    /// still counts.
     pub(crate) fn weigh<'a>(self, outcome: &'a DeployAnalysis, diff: &Diff) -> WeighedDeploy<'a> {
         let is_against_swarm = matches!(self.old_side, OldSide::Swarm { .. });
-        // With `diff --live --new`, services that are already down are blamed on the past. That needs the state of a
-        // real swarm, which `is_whole` indicates.
+        // With `diff --live --new`, find the services that are already down and that the deploy leaves alone. That
+        // needs the state of a whole swarm. In all other cases, `outage` is empty.
         let outage = if self.old_side == (OldSide::Swarm { excuses_outage: true })
             && diff.running.is_whole
         {
@@ -95,7 +100,8 @@ impl Scale {
         } else {
             ExistingOutage::default()
         };
-        // Whether the deploy fails only for reasons that were there before, which `diff --new` lets pass.
+        // Whether the deploy fails only for reasons that were there before. A swarm shows that by its outage, and old
+        // files by having the same findings.
         let failed_before = if is_against_swarm {
             outage.is_only_failure(outcome)
         } else {
@@ -112,8 +118,10 @@ impl Scale {
                 (false, false) => blame_if_not_new,
             };
             let mut weight = ProblemAssessment::in_deploy(finding, status, blame);
-            // The diff refines a risk. It is worse if Docker might stop there. Between two versions of the files, an
-            // old risk does not count unless it affects tasks that this deploy starts.
+            // The diff can raise or lower a risk. It is raised if Docker might reject the update of the object that it
+            // is about. It is dropped if it `is_aside`: it is old, and does not endanger tasks that this deploy starts.
+            // That is only done between two versions of the files, where the edit is under review and not the state of
+            // the swarm.
             if weight.effect() == Effect::Risk && might_stop(finding, diff) {
                 weight = weight.with_effect(Effect::MightStop);
             } else if weight.effect() == Effect::Risk
@@ -125,6 +133,7 @@ impl Scale {
             findings.push((finding, weight));
         }
 
+        // This is set if the diff or the simulation shows a worse failure than any of the findings does.
         let mut failure = unexplained_failure(outcome, diff, &findings);
         // A service that the deploy leaves alone still makes it fail if its tasks find no node. Its finding only
         // counted as a risk above, so promote it to the first problem instead of leaving the failure unexplained.
@@ -153,12 +162,16 @@ impl Scale {
     /// returned as `unexplained`.
     pub(crate) fn weigh_rejected<'a>(self, outcome: &'a DeployAnalysis) -> WeighedDeploy<'a> {
         let candidates = self.candidates(outcome);
-        // If a change to the files adds no reason to fail, the earlier revision must have been rejected too.
+        // A new finding is a reason to fail if it certainly fails the deploy, or is a refusal of at least warning
+        // level. The latter covers a refusal that was lowered because a variable or a step of the deploy might avoid
+        // it.
         let adds_reason_to_fail = candidates.iter().map(|it| it.finding).any(|it| {
             it.is_new()
                 && (it.fails_deploy()
                     || it.stops == FailureScope::Deploy && it.severity >= Severity::Warning)
         });
+        // Without such a reason, the earlier revision must have been rejected too, so its mistakes belong to the past.
+        // This excuse is only given against a revision, and not against a running swarm or a single old file.
         let blame_if_not_new = self.blame_for_existing(
             !adds_reason_to_fail && matches!(self.old_side, OldSide::Revision { .. }),
         );

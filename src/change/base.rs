@@ -82,6 +82,7 @@ impl ChangeBase {
         // Pairing marks old stacks as matched. Without this call, the stacks that the user did not select would look removed.
         earlier.pair(&today.others);
 
+        // `missing` has the indexes of the old stacks in the requested directory that have no counterpart today.
         let mut missing = match &request.directory {
             Some(directory) => earlier.unmatched_below(directory),
             // With `-c shop.yml`, only the named stack is compared.
@@ -90,6 +91,8 @@ impl ChangeBase {
 
         let mut removed = Vec::new();
         if let Some(project) = project_if_first_parent {
+            // A stack is not gone just because a typo keeps discovery from recognizing it. If its files still exist,
+            // check it as one of today's stacks, so that the typo gets reported.
             let mut still_missing = Vec::new();
             for index in missing {
                 if let Some(mut deploy) = hidden_stack(&old_deploys[index], today, project) {
@@ -102,6 +105,8 @@ impl ChangeBase {
             }
             missing = still_missing;
 
+            // The rest are removed, unless one of today's stacks has taken over the name. If one only might have,
+            // `may_keep_name` keeps the report from suggesting `docker stack rm`.
             for &index in &missing {
                 match name_reuse(&old_deploys[index], today, &predecessors, project) {
                     NameReuse::No => removed.push(Removed { index, may_keep_name: false }),
@@ -197,7 +202,9 @@ impl ChangeBase {
             return InputComparison::Identical;
         }
 
-        // Adding an entry for an existing stack to `swarm-plan.toml` does not change how the stack is deployed.
+        // Try again without the differences that only describe the deploy, such as a new entry for an existing stack in
+        // `swarm-plan.toml`. `before` copies those from `new` to the old version. It is `None` if the base lacks the
+        // stack.
         let Some(old_with_new_settings) = self.before(index, new) else {
             return InputComparison::Different;
         };
@@ -205,6 +212,7 @@ impl ChangeBase {
             return InputComparison::Identical;
         }
 
+        // Try a third time, without the variables and objects whose names the stack files do not mention.
         let stack = StackText::of(new, tree);
         let used_part = |deploy: StackDeploy| deploy.used_part(|name| stack.may_use(name));
         if used_part(old_with_new_settings).has_same_inputs(&used_part(new.clone())) {
@@ -366,13 +374,16 @@ fn name_reuse(
     let name = old.stack_name();
     let old = with_relative_paths(old.clone());
 
-    // A script that we could not follow can deploy any name.
+    // Reuse cannot be ruled out if a script that we could not follow might deploy any name, or if the old name is only
+    // a guess or hidden in a variable.
     let has_unfollowed_script = !project.given_up.is_empty();
     let mut is_possible = has_unfollowed_script || !has_known_name(&old);
     for (index, new) in today.chosen.iter().chain(&today.others).enumerate() {
         let has_same_name = new.stack_name() == name;
         let are_names_known = has_known_name(new) && has_known_name(&old);
         let may_share_swarm = || !new.site().is_apart_from(old.site());
+        // Equal names prove reuse only if both are stated, and the stacks are not known to go to different swarms.
+        // Otherwise they just make it possible.
         if has_same_name && are_names_known && may_share_swarm() {
             return NameReuse::Certain;
         }

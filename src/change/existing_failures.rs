@@ -49,8 +49,13 @@ pub(crate) struct ExistingOutage<'a> {
 impl<'a> ExistingOutage<'a> {
     /// Finds the services that are down regardless of this deploy, so that `diff --live --new` does not blame an edit
     /// of `web` for a `worker` that was already crashing.
+    ///
+    /// `keys` gets those services, whose problems are excused. `waiting` is the part of them for which the deploy is
+    /// still blamed if it gets in the way of a pending task. `stopped` has the crashing services that the deploy scales
+    /// to zero: it does change them, but their clients lose nothing.
     pub(crate) fn of(diff: &'a Diff) -> Self {
-        // A deploy can resume a paused update without changing any field, and is then responsible for the result.
+        // A service is left alone if none of its fields changes. The exception is a paused update, which a deploy can
+        // resume without changing any field, and is then responsible for.
         let resumes_update = |it: &Remark| matches!(it, Remark::Resumes { .. } | Remark::MayResume);
         let is_left_alone =
             |it: &&Change| it.fields.is_empty() && !it.remarks.iter().any(resumes_update);

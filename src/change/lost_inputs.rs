@@ -102,6 +102,8 @@ fn broken_command(
         let file = stack.files.iter().find(|it| absent.is(it))?;
         Some((index, file))
     });
+    // The change is to blame in two cases: a stack of the base had the file, or the command has only now started to
+    // need it, as with the typo `-c stacks.yml`. In the second case, there is no old stack to name.
     let (stack, file) = match old_stack_and_file {
         Some((index, file)) => (Some(before.label(index)), file.as_str()),
         None if is_newly_needed(absent, before, base, today) => (None, absent.path()),
@@ -114,14 +116,17 @@ fn broken_command(
     }
 
     let change_removes_file = old_stack_and_file.is_some();
-    // The command might still work if it names a copy on the server, such as `/srv/shop/stack.yml`, or if the script
-    // is prepared for a missing file, as with `[ -f stack.yml ]`.
+    // The command is only certain to fail if the file used to be there, and a script really needs it: `is_needed` means
+    // that the command is run, and nothing generates the file. Even then, it might work if it names a copy on the
+    // server, such as `/srv/shop/stack.yml`, or if the script is prepared for a missing file, as with
+    // `[ -f stack.yml ]`.
     let is_relative = !absent.path().starts_with(['/', '~']);
     let script_fails_without_it =
         || is_required(file, &absent.script, &today.root, base, current_files);
     let is_certain =
         change_removes_file && absent.is_needed && is_relative && script_fails_without_it();
 
+    // If Git sees a rename, the finding can name the new file.
     let renamed = base.staged().renamed.iter().find(|(_, old)| *old == file);
     Some(BrokenCommand {
         script: display_path(&today.path(&absent.script)),
@@ -292,7 +297,8 @@ fn lost_files(
     let checkout = &current_files.checkout;
     let mut candidates = BTreeSet::new();
 
-    // An example in a README can name env files that were never meant to exist.
+    // Start with the env files that the deploy loads, and that have only now become absent. They do not count for an
+    // example in a README, which can name files that were never meant to exist.
     let newly_absent_env_files = if is_only_documented {
         BTreeSet::new()
     } else {
@@ -312,6 +318,7 @@ fn lost_files(
     let newly_unchecked = &new.unchecked_files() - &old.unchecked_files();
     candidates.extend(newly_unchecked.intersection(&old.report.files).cloned());
 
+    // Add a deleted deploy script that another file still calls, and deleted env files that the script still names.
     candidates.extend(removed_script_still_called(old.deploy, root, current_files));
     candidates.extend(removed_env_files_still_named(old.deploy, new.deploy, checkout));
 
@@ -323,6 +330,7 @@ fn lost_files(
             LostInput::File(display_path(file))
         }
     };
+    // A file that Git ignores, or that is outside the repository, is expected to be absent, so it is not lost.
     candidates.iter().filter(|file| is_missing(checkout, root, file)).map(describe).collect()
 }
 

@@ -204,11 +204,13 @@ impl OldState {
         let is_missing =
             |file: &PathBuf| !unversioned.contains(file) && inputs.tree().size(file).is_err();
         let has_docker_error = prepared.verdict.is_some();
-        // Even if the stack files load, the deploy fails if the `file:` of a config or secret is missing.
+        // `may_be_rejected` is a cheap, generous test, which says whether `Acceptance::of` has to look closer. Besides
+        // Docker's errors, it covers a config or secret whose `file:` is missing, empty or perhaps too large.
         let may_be_rejected = has_docker_error
             || object_names_by_file.keys().any(is_missing)
             || prepared.stack.problems.iter().any(is_doubtful_size);
 
+        // `is_refused` is narrower: Docker cannot even load the files. The state is returned in that case too.
         let load_error = RejectedFiles::require_loadable(prepared, &sources).err();
         let stack = OldStack {
             sources,

@@ -26,7 +26,8 @@ impl DeployInputs {
     /// the caller overrides it. Returns the first use of each such variable.
     pub(crate) fn overridden_edits(&self, stack: &Stack, old: &Self) -> Vec<VariableUse> {
         let shell = variables::of_process();
-        // The caller overrides a variable in the shell or with `--env-file`, which gives both versions the same value.
+        // A variable can be overridden if it is set in the shell or an `--env-file` is given. The sign of that is that
+        // both versions get the same value, whatever the repository says.
         let may_be_overridden = |used: &&VariableUse| {
             let has_named_env_files = !self.deploy.source.env_files.is_empty();
             let caller_may_set = shell.contains_key(&used.name) || has_named_env_files;
@@ -41,6 +42,7 @@ impl DeployInputs {
             return uses;
         }
 
+        // Of those variables, keep the ones whose value in the repository the change edits.
         let old_committed = old.committed_variables();
         let new_committed = self.committed_variables();
         // The old stack is only parsed if there are defaults to compare.
@@ -53,6 +55,7 @@ impl DeployInputs {
         let mut seen = BTreeSet::new();
         uses.retain(|used| {
             let is_edited = match (old_committed.get(&used.name), new_committed.get(&used.name)) {
+                // A committed `TAG=1` is changed or removed.
                 (Some(old_value), new_value) => new_value != Some(old_value),
                 // A newly committed `TAG=2` is only overridden if the deploy gets another value, such as `TAG=3`.
                 (None, Some(added_value)) => self.environment.get(&used.name) != Some(added_value),
@@ -79,6 +82,9 @@ impl DeployInputs {
     /// In `name: config-${VERSION}`, the variable is there to differ between deploys, but we only know today's value. So if
     /// `new` edits the content, the object is renamed to `config-${old VERSION}` in `running`, which `self` deployed.
     pub(super) fn rename_earlier_versions(&self, running: &mut DeployedState, new: &Self) {
+        // Avoid loading the stack if there is nothing to rename, or no name can have a variable. The old files must
+        // also come from a commit, because only a commit stands for an earlier deploy. `diff old.yml new.yml` compares
+        // the names as they are.
         let has_objects = !running.configs.is_empty() || !running.secrets.is_empty();
         let may_need_renaming =
             has_objects && self.may_have_variable_names() && self.is_from_commit();
@@ -112,6 +118,7 @@ impl DeployInputs {
                     .get(name)
                     .is_some_and(|old| new.edits_content(new_declarations, name, &old.content));
 
+                // An object with the same content keeps its name, so that it does not look like a change.
                 if is_edited && let Some(object) = objects.remove(name) {
                     for service in running.services.values_mut() {
                         rename_references(&mut service.spec, is_secret, name, &replacement);
@@ -122,14 +129,18 @@ impl DeployInputs {
         }
     }
 
-    /// Avoids false errors about immutable objects if the stack seems to have been renamed from `earlier_name`.
+    /// Removes from `running` what would make Docker seem to reject the deploy, if the stack appears to have been
+    /// renamed from `earlier_name`. `self` is the new version, and `running` was built from the old files.
     ///
-    /// Both sides are compared under today's name. If `shop` becomes `store` and its config `site` is edited, that
-    /// looks like an update of `store_site`, which Docker rejects. So the old object gets back its name `shop_site`
-    /// in `running`.
+    /// One of the two names is only inferred, so both sides are compared under today's name, and the diff shows the
+    /// edits instead of a whole new stack. But if `shop` really becomes `store`, Docker creates everything anew, and
+    /// cannot reject an update. So the two kinds of update that it would reject are turned into creations: a service
+    /// with another mode, and a config or secret with other content. Everything else keeps today's name, so that it is
+    /// still compared.
     pub(super) fn return_edited_objects(&self, running: &mut DeployedState, earlier_name: &str) {
         let stack = self.clone().load();
-        // Docker cannot change the mode of a service either. Without the old service, the new one is created.
+        // Docker cannot change the mode of a service, as from `replicated` to `global`. Drop the old service, so that
+        // the new one is created.
         for service in &stack.services {
             let name = Namespace(&self.name).qualify(&service.name.value);
             let mode = service.deploy.as_ref().and_then(|it| it.mode.as_ref());
@@ -142,6 +153,8 @@ impl DeployInputs {
             }
         }
 
+        // Docker cannot change the content of a config or secret. If `site` is edited, rename the old `store_site` to
+        // `shop_site`, also in the services that use it, so that `store_site` is created.
         for (is_secret, objects, declarations) in [
             (false, &mut running.configs, &stack.configs),
             (true, &mut running.secrets, &stack.secrets),

@@ -251,6 +251,8 @@ impl ChangedPaths {
     ) -> ChangeProximity {
         let mut changed_stack_files =
             deploy.source.files.iter().filter(|it| self.has(it)).peekable();
+        // For the Git hook, and without a base, any edit of the deploy script counts. Otherwise, `ChangeBase::relation`
+        // compares what the two versions of the script do.
         let is_script_changed = match &deploy.source.origin {
             Some(Origin::Deployed { path, .. }) if self.counts_any_script_edit => {
                 self.has(&deploy.source.root.join(path))
@@ -259,8 +261,9 @@ impl ChangedPaths {
         };
         // A stack from a pipe cannot be read again to find its inputs, so it counts as touched.
         if changed_stack_files.peek().is_some() || is_script_changed || !deploy.is_repeatable() {
-            // `pre-commit run --all-files` passes unchanged files, and expects all their findings. A merge is exempt,
-            // because `differs` compares with only one of its parents.
+            // `has` is true for each file that the hook was given, and `differs` only for one that was really edited.
+            // If a stack file is given but unedited, the user has run `pre-commit run --all-files`, and expects all
+            // findings. In a merge, that does not follow, because `differs` compares with only one of the parents.
             let names_unchanged_file =
                 !self.is_merge && changed_stack_files.any(|it| !self.differs(it));
             return if names_unchanged_file {

@@ -146,12 +146,14 @@ impl ChangeBase {
             let causing = compared.get(causing_name.as_str());
             let owner = change.route.owner.as_ref().and_then(|it| compared.get(it.stack.as_str()));
 
+            // Each change is reported once, preferably by the stack that causes it. Without a known cause, that is
+            // `stack`.
             let reporter = if let Some(causing) = causing {
                 causing
             } else {
-                // The cause is outside this comparison, as when an edit of `proxy` breaks a route of `shop`. The owner
-                // of the route reports the change only if the causing stack is not still to be compared, and no change
-                // with this cause has been reported.
+                // The cause is a stack outside this comparison, as when an edit of `proxy` breaks a route of `shop`.
+                // Skip the change if that stack is still to be compared, or if a change with this cause has been
+                // reported. Otherwise, it falls to the stack that owns the route.
                 let will_be_reported = pending.iter().any(|it| it.name == *causing_name);
                 let was_reported = changes_by_stack
                     .values()

@@ -79,6 +79,7 @@ impl ChangedDeploy<'_> {
         let mounts = not_restarted
             .flat_map(|service| service.volumes.iter().map(move |mount| (service, mount)));
         for (service, mount) in mounts {
+            // Skip a mount that does not come from the repository, such as a named volume.
             let Some(source) = self.source_of(mount, Some(old)) else { continue };
             // Several services can mount the same source, which is compared only once.
             let edited_files = edits_by_source
@@ -103,9 +104,11 @@ impl ChangedDeploy<'_> {
                 // either.
                 let uptake = file.uptake(stack);
                 let name = &service.name.value;
+                // Whether a command of the deploy script makes the service read this file again.
                 let applies_edit = |reload| match reload {
                     ReloadKind::Restart => true,
-                    // Git replaces a file, but a container keeps the old one if it mounts that file alone.
+                    // A reload without a restart fails for a file that is mounted alone: Git replaces the file, and the
+                    // container keeps the old one. A request such as `/-/reload` must also be enabled in the program.
                     ReloadKind::Signal => !file.is_alone,
                     ReloadKind::Request => !file.is_alone && file.accepts_reload_request(stack),
                 };
@@ -114,7 +117,9 @@ impl ChangedDeploy<'_> {
                     continue;
                 }
 
-                // A command such as `docker restart "$id"` might restart any service.
+                // The file counts as stale if the program keeps its old settings, and no command with an unknown
+                // target, such as `docker restart "$id"`, might reload it. Otherwise, the effect of the edit is
+                // unknown.
                 let is_certainly_stale = uptake == ConfigUptake::Stale
                     && !reloads.of_unknown_service().any(applies_edit);
                 if is_certainly_stale {

@@ -34,7 +34,8 @@ impl DeployInputs {
 
         let mut unshown = Vec::new();
         for (before, after) in self.versions_of_files(old) {
-            // These variables can cause edits of the second kind.
+            // Edits of the second kind need an unset variable with a default, such as `${TAG:-1}`, that one version
+            // uses more often than the other.
             let optional_variables = self.changed_optional_variables(before.text, after.text);
             let may_have_unshown_edits = is_preprocessed || !optional_variables.is_empty();
             if !may_have_unshown_edits {
@@ -47,6 +48,8 @@ impl DeployInputs {
                     || has_unread_line(&edit.removed, before, &old_stack)
             };
             for edit in yaml_text_diff::edits(before, after) {
+                // The first kind: the diff does not show the edit, and a line of it was not understood in one of the
+                // versions.
                 if is_preprocessed
                     && is_missing_from_diff(&edit, diff)
                     && touches_unread_line(&edit)
@@ -55,7 +58,8 @@ impl DeployInputs {
                     continue;
                 }
 
-                // The diff already shows an edit from `web:1` to `web:${TAG:-2}`, because the value changes.
+                // The second kind: keep the lines whose value stays the same while no variable is set. The diff already
+                // shows an edit from `web:1` to `web:${TAG:-2}`.
                 let edit = without_changed_values(edit, before, after);
                 let variables = used_in(&edit, before, after, &optional_variables);
                 if !variables.is_empty() {

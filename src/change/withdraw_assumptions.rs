@@ -83,13 +83,14 @@ fn stacks_with_disputed_ports(
     relations: &[ChangeProximity],
 ) -> Vec<usize> {
     let deploys: Vec<_> = today.chosen.iter().chain(&today.others).collect();
-    // Stacks that one script deploys are known to belong together, whatever their ports are.
+    // There is no guess to withdraw if one script deploys all stacks, because they are then known to belong together.
     let have_one_script =
         deploys.iter().all(|it| it.script().is_some() && it.script() == deploys[0].script());
     if deploys.len() < 2 || have_one_script {
         return Vec::new();
     }
 
+    // Only a stack whose specs can differ from those in the base can gain a port.
     let touched =
         (0..relations.len()).filter(|index| relations[*index] == ChangeProximity::Touched);
     let gains = in_parallel(touched.collect(), |index| PortGain::of(index, base, today));

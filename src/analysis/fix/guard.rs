@@ -188,8 +188,9 @@ fn check_specs(
         return if same { Ok(()) } else { Err("a deploy would send something else".to_owned()) };
     }
 
-    // An edit outside a single service, as in `networks`, can affect any service. After the repair of a syntax error,
-    // we do not know which parts have changed.
+    // In two cases, there is no telling which specs may differ, so this check passes. An edit outside a single service,
+    // as in `networks`, can affect any service. After the repair of a syntax error, we do not know which parts have
+    // changed.
     if edited.has_others || edited.is_repaired {
         return Ok(());
     }

@@ -85,7 +85,8 @@ fn symptom_rank(finding: &JudgedFinding) -> Option<usize> {
 /// The results are indexes into `file.rows`. In valid YAML, they come from *symptoms*: findings that a misplaced key
 /// can cause, such as a service called `deploy` that has no image.
 fn suspect_rows(file: &SuspectFile, findings: &[JudgedFinding], stack: &Stack) -> Vec<usize> {
-    // The findings of a file that does not parse are unreliable, so only the first misaligned row is tried.
+    // If the rows do not line up or the file does not parse, its findings are unreliable. The only suspect is then the
+    // first misaligned row, and there is none if the syntax error has another cause.
     if file.alignment.first_misfit.is_some() || !file.document.errors.is_empty() {
         return file.alignment.first_misfit.into_iter().collect();
     }
@@ -100,17 +101,20 @@ fn suspect_rows(file: &SuspectFile, findings: &[JudgedFinding], stack: &Stack) -
 
         let line = line_at(file.text, finding.span.start());
         let row_index = file.row_at(line)?;
+        // Wrong indentation is only suspected if the finding has no simpler explanation.
         let can_be_misplaced = if finding.rule == id::IMAGE_MISSING {
-            // The service is really a key such as `deploy` or `networks`.
+            // A service without an image is suspect if its name is a key of the schema, such as `deploy`.
             file.rows[row_index].key.is_some_and(|it| !places(it, NEWEST).is_empty())
         } else if has_word_below(file, row_index) {
-            // The word is probably an unfinished key, but any mapping of free names would accept it as a value.
+            // The key has a bare word on the next line, which is probably an unfinished key. A shift would only hide
+            // that: under `environment`, for example, the two would pass as a variable and its value.
             false
         } else {
             // A typo explains the unknown key better than its indentation does.
             !rules::is_misspelled_key(finding.span, stack)
         };
-        // The YAML structure must also have a fault, on this line or the next.
+        // A shift can only help if the structure has a fault here, such as an unknown key or a value of the wrong form.
+        // That can be on this line or the next.
         (can_be_misplaced && file.faults.lines.range(line..=line + 1).next().is_some())
             .then_some(row_index)
     });

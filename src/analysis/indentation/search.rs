@@ -70,6 +70,7 @@ impl<'a> SuspectFile<'a> {
     /// A *shift* moves a run of lines left or right, as in indenting `replicas` under `deploy`. The one that leaves the
     /// fewest *faults* wins: repeated or unknown keys, values of the wrong form, and so on.
     pub(super) fn find_correction(&self, row_index: usize) -> Option<Reindentation> {
+        // These are the shifts after which all rows line up, the likeliest first. So the earlier one wins a tie.
         let shifts = Shift::near(&self.rows, row_index, &self.alignment);
         // Trying a shift parses the file again, so the results are cached.
         let trials = self.trials();
@@ -86,6 +87,8 @@ impl<'a> SuspectFile<'a> {
 
             let count = faults.count();
             let is_best = best.as_ref().is_none_or(|(_, best_faults)| count < best_faults.count());
+            // Being the best so far is not enough: `is_improved` compares with the unshifted file, so that a shift does
+            // not just trade one fault for another.
             if is_best && self.is_improved(faults, row_index) {
                 best = Some((shift, faults.clone()));
                 if count == 0 {
@@ -143,12 +146,14 @@ impl<'a> SuspectFile<'a> {
         let allowed_keys = known(&path_to(&self.rows, shift.first), NEWEST);
         let is_valid_before_shift = allowed_keys.iter().any(|it| row.key == Some(it.name));
         if !shift.is_to_the_right(&self.rows) {
-            // Any empty key would be a valid name for a network or a volume, so do not unindent a valid key that has
-            // neither a value nor children.
             let has_children = moved.get(shift.first + 1).is_some_and(|it| row.contains(it));
+            // A shift to the left is believable, except for a key that is valid where it is, and has neither a value
+            // (`is_open`) nor children. Such an empty key would pass as the name of a network or a volume, whatever it
+            // was meant to be.
             return !is_valid_before_shift || !row.is_open || has_children;
         }
-        // There is no reason to indent a key that is valid where it is, or lines that have no fault.
+        // The rest is about shifts to the right. There is no reason to indent a key that is valid where it is, or lines
+        // that have no fault.
         if is_valid_before_shift
             || self.faults.lines.range(shift.lines(&self.rows)).next().is_none()
         {

@@ -43,10 +43,11 @@ pub(super) fn locate(
         }
     }
 
-    // The second segment names the item, as in `environment.NAME`.
+    // `best_depth` is the number of segments of `path` that a stack file has. With fewer than two, as for
+    // `environment.NAME` without `NAME`, no stack file was found to have the item itself.
     let is_item_written = best_depth >= 2;
     match item {
-        // The variable comes from an env file.
+        // Use the place that the loader has recorded instead, such as the line of an env file.
         Some(place) if !is_item_written => Located { key: place, value: place },
         _ => best,
     }

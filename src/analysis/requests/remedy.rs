@@ -34,10 +34,12 @@ pub(crate) struct OutageRemedy<'a> {
 }
 
 impl InboundRoutes {
-    /// Returns the remedy for those of the services that lose requests even while a task runs.
+    /// Returns the edits that keep the `services` from losing requests during an update, each with the services that
+    /// need it.
     ///
-    /// That happens if Traefik notices new tasks late, or if a task without a health check gets requests before it is
-    /// ready. The remedy lists each edit with the services that need it.
+    /// A service gets edits if it loses requests even while a task runs. Either Traefik keeps sending them to a stopped
+    /// task, or a task without a health check gets them before it is ready. The edits for such a service also close its
+    /// *gap*, the time without any task, where that is safe. Otherwise `is_partial` says that an outage remains.
     pub(crate) fn remedy<'a>(
         &self,
         services: impl IntoIterator<Item = &'a ServiceSpec>,
@@ -46,11 +48,12 @@ impl InboundRoutes {
         for spec in services.into_iter().filter(|it| !it.mode.is_job()) {
             // This says how requests reach the service, and whether it has a health check, if that is known.
             let entrance = self.of(spec);
-            // The gap is a time without any task, as when the only replica is updated with `order: stop-first`.
+            // For example, there is a gap if the only replica is updated with `order: stop-first`.
             let has_gap = stops_all_tasks(spec);
             let lacks_only_health_check = entrance.has_health_check == Some(false) && !has_gap;
+            // Select the services, and start with the edit of their routing.
             let mut edits = match &entrance.way {
-                // Traefik learns of new tasks late, which its own `edit` corrects.
+                // Traefik polls so rarely that it still uses a task after it has stopped, which `edit` corrects.
                 RequestPath::Traefik { edit, .. } if entrance.lag().is_some() => vec![edit.clone()],
                 // The routing needs no edit. The missing health check is added below.
                 RequestPath::Traefik { .. } | RequestPath::VirtualAddress
@@ -58,10 +61,13 @@ impl InboundRoutes {
                 {
                     Vec::new()
                 }
+                // Skip the rest: they have a gap and no lag, are not known to lack anything, or get requests in another
+                // way.
                 _ => continue,
             };
 
-            // Only `start-first` closes the gap, and it needs the old and the new task to run together.
+            // Only `start-first` closes the gap, and it needs the old and the new task to run together. If that is
+            // unsafe, as with a writable volume, the service only gets the edit of its routing.
             if has_gap && !can_overlap(spec) {
                 remedy.is_partial = true;
             } else {

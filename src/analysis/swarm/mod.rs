@@ -60,9 +60,11 @@ impl SwarmMember {
         let PreparedDeploy { stack, context, .. } = prepared;
         let unparsed = UnparsedLines::new(stack, sources);
 
-        // Omitting a service causes no false error: what does not fit without it does not fit with it.
+        // Leaving a service out causes no false error: what does not fit without it does not fit with it. `incomplete`
+        // has the problems that unset variables cause. `refuses_service` makes the exception for comparisons.
         let problems = stack.problems.iter().chain(&stack.incomplete);
         let refused = problems.filter(|it| refuses_service(it, prepared));
+        // This also counts a service that only lacks a secret or config, although that stays in the simulation.
         let has_refused_services = refused.clone().next().is_some();
         let left_out = refused.filter(|it| !lacks_file_object(it));
         let left_out: FxHashSet<&str> = left_out.filter_map(|it| it.service.as_deref()).collect();
@@ -342,14 +344,16 @@ impl StackInSwarm {
     pub(super) fn rivals_of(&self, key: &str, simulation: &Simulation) -> BTreeSet<&str> {
         let swarm = &self.swarm;
         let run = &self.entry().run;
-        // Only the stacks that one run of a script deploys have a known order. Any other can be a rival, unless it is
-        // *weak*: the evidence that it is deployed is worse than for the rest.
+        // `ordered` has this stack and those that the same run of a script deploys, whose order is known. The
+        // `unordered` rest are the possible rivals. `strong` leaves out the stacks with less evidence of being deployed
+        // than the others.
         let (ordered, unordered): (Vec<usize>, Vec<_>) = swarm.strong().partition(|index| {
             *index == self.index || run.is_some() && swarm.entries[*index].run == *run
         });
         let schedule = simulation.schedule();
         let service =
             self.member().specs.services.get(key).and_then(|it| schedule.service(&it.name));
+        // Skip the second simulation if the service is not scheduled, or if no stack can be a rival.
         let Some(service) = service.filter(|_| !unordered.is_empty()) else {
             return BTreeSet::new();
         };

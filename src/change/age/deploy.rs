@@ -29,9 +29,9 @@ pub(in crate::change) fn set_ages(
     let findings = &mut report.findings;
 
     if let Some(old_files) = &old.stack {
-        // `diff` must agree with `check`, so start from the findings that checking the files gives. For a revision,
-        // `RepositoryChange::compare` has decided their ages. Otherwise, they are computed here if there is an
-        // inventory.
+        // `diff` must agree with `check --new`, so start from `decided`: the findings of `check`, already marked as new
+        // or existing. If the old side is a revision, `impact` has them. For `diff old.yml new.yml`, they are computed
+        // here, and only if there is an inventory.
         let on_listed_nodes;
         let decided: Vec<_> = if let Some(impact) = &old.impact {
             impact.findings.iter().map(|it| &it.tracked).collect()
@@ -39,11 +39,13 @@ pub(in crate::change) fn set_ages(
             on_listed_nodes = findings_on_listed_nodes(inputs, old_files);
             on_listed_nodes.iter().collect()
         };
-        // The deploy can have further findings, such as those of the simulation.
+        // The deploy can have findings that `check` lacks, such as those of the simulation. Look for those in the old
+        // files. Then carry over the new findings of `check`, which the deploy may lack or not have marked.
         compare_remaining(findings, &decided, old_files, least);
         adopt_new_findings(findings, &decided, &report.silenced);
     } else {
         let edits = SwarmEdits::new(diff, sources, inputs);
+        // `highest_level` is the severity that a finding gets if it turns out to be new.
         for finding in findings.iter_mut().filter(|it| it.highest_level() >= least) {
             // A finding of a rule about changes is new from the start, and stays so.
             let age = if finding.is_new() { finding.age } else { edits.age_of(finding) };

@@ -54,11 +54,13 @@ impl RepositoryChange {
 
     /// Returns the age of a finding before the base is checked. `relation` says how the change affects its stack.
     ///
-    /// `AbsentFromBase` is provisional: a later step takes it back if the base has the finding too. In a bystander,
-    /// that comparison is skipped for a finding that a baseline accepts or that is below the severity `least`.
+    /// A finding that could be new gets `AbsentFromBase`, which a later step takes back if the base has it too.
+    /// Checking the base is slow, so findings that cannot be new, or whose age does not matter, are marked as existing
+    /// at once.
     ///
-    /// A *bystander* is an unedited stack that the rest of the change can still affect. `only_neighbors_differ` means
-    /// that this can only happen through other stacks, and not through its own scripts or settings.
+    /// That shortcut is taken in a *bystander*, an unedited stack that the rest of the change can still affect.
+    /// `only_neighbors_differ` means that this can only happen through other stacks, and not through scripts or
+    /// settings.
     fn initial_age(
         &self,
         finding: &RepositoryFinding,
@@ -73,6 +75,8 @@ impl RepositoryChange {
             {
                 Age::Existing(WhyExisting::FilesAreUnchanged)
             }
+            // The user has accepted this finding in a baseline, and the next is below `least`, the lowest severity of
+            // interest.
             ChangeProximity::Bystander if finding.is_accepted => {
                 Age::Existing(WhyExisting::AcceptedByBaseline)
             }
@@ -82,6 +86,7 @@ impl RepositoryChange {
             ChangeProximity::Bystander
             | ChangeProximity::Reconfigured
             | ChangeProximity::Touched => Age::New(WhyNew::AbsentFromBase),
+            // There is no base, or the user wants all findings, as with `pre-commit run --all-files`.
             ChangeProximity::CountsInFull => Age::New(WhyNew::WholeStackCounts),
         }
     }

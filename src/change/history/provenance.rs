@@ -109,13 +109,13 @@ struct BestMatch {
 }
 
 impl BestMatch {
-    /// Takes one commit into account in the search for the commit from which a running service was deployed.
-    /// `comparison` says how the service differs from that `commit`. Commits must be added from the newest to the
-    /// oldest.
+    /// Takes one `commit` into account in the search for the commit from which a running service was deployed.
+    /// `comparison` says how the service differs from it. Commits are added from the newest to the oldest, until
+    /// `exact` is set.
     ///
-    /// It keeps the newest commit with the running image in `with_image`, and a commit that matches in all fields in
-    /// `exact`. `keep_closest` tracks the fewest fields that any plausible commit leaves unexplained, which suggest a
-    /// change by hand. The caller adds no more commits once `exact` is set.
+    /// There are three results. `exact` is a commit that matches the service. `with_image` is the newest commit with
+    /// the running image. `keep_closest` remembers the differing fields of the nearest match: if no commit matches,
+    /// those fields were probably changed by hand, as with `docker service scale`.
     fn add_commit(&mut self, comparison: CommitComparison, commit: &CommitLabel) {
         let CommitComparison {
             other_fields,
@@ -124,6 +124,7 @@ impl BestMatch {
             differs_outside_git,
             committed_values,
         } = comparison;
+        // The plain values of all commits are collected, so that a report can show them instead of their hashes.
         self.committed_values.extend(committed_values);
         // `has_image` says whether the commit has the running image, and is `None` if the commit does not determine it.
         self.has_unknown_image |= has_image.is_none();
@@ -138,10 +139,11 @@ impl BestMatch {
             self.differs_outside_git = differs_outside_git;
         }
 
-        // A commit is *superseded* if it has another image than the last deploy, and is older than a commit that may be
-        // that deploy. It does not count as a near match: a service that was scaled to 1 is not explained by an old
-        // release that also had one replica. Newer commits do count, because an undo restores the image and keeps their
-        // other settings.
+        // Not every commit may count as the nearest match: a service that was scaled to 1 by hand is not explained by
+        // an old release that also had one replica. `may_be_last_deploy` says that the commit might have the image that
+        // `docker stack deploy` last sent. Once the search has passed such a commit, older ones with another image are
+        // *superseded*, and are skipped. Newer ones still count, because an undo can restore an old image and keep
+        // their settings.
         let is_superseded = self.has_reached_deployed_image && !may_be_last_deploy;
         self.has_reached_deployed_image |= may_be_last_deploy;
         if is_exact || !is_superseded {
@@ -248,6 +250,7 @@ fn compare_object(
     inputs: &DeployInputs,
     sources: &Sources,
 ) -> CommitComparison {
+    // Collect the API paths of the settings that a deploy of the commit would certainly change.
     let differing_settings = drift::certain_fields(change).filter(|it| is_setting(it));
     let mut differing_fields: BTreeSet<_> = differing_settings.map(|it| it.path.clone()).collect();
     // The image and the values from outside Git are recorded apart from the other fields. A variable from the shell
@@ -257,6 +260,8 @@ fn compare_object(
         .into_iter()
         .partition(|it| is_from_outside_git(it, change, prepared, inputs));
 
+    // The diff can miss another image: with `--resolve-image never`, Docker keeps one that was set by hand. So the
+    // images are also compared directly. The result is `None` for a config, and for an image such as `app:${TAG}`.
     let image = compare_image(change, diff, prepared);
     let service = change.key.as_ref().and_then(|it| prepared.stack.service(it));
     CommitComparison {
@@ -264,8 +269,10 @@ fn compare_object(
             .map(|it| committed_values(it, &prepared.stack, inputs, sources))
             .unwrap_or_default(),
         other_fields: fields_in_git,
-        // `None` means that the commit does not say, as with `app:${TAG}`.
+        // Whether the image runs now. `None` means that the commit does not say.
         has_image: if would_change_image { Some(false) } else { image.map(|it| it.is_running) },
+        // Whether `docker stack deploy` last sent this image, even if `docker service update` has replaced it since. An
+        // unknown image cannot rule that out.
         may_be_last_deploy: image.is_none_or(|it| it.was_last_deployed),
         differs_outside_git: !fields_outside_git.is_empty(),
     }

@@ -146,6 +146,7 @@ impl OldState {
     /// Docker rejects either the files of the base, or only the update to the base, as when a config is edited without
     /// being renamed. Sets `fixed_rejection` if the base is replaced, or if its rejected files have no replacement.
     pub(crate) fn skip_rejected_versions(&mut self, new: &DeployInputs, workspace: &Workspace) {
+        // There is no history to search unless this is the base of a change that edits the stack.
         let Some(history) = self.edited_history().cloned() else { return };
         let are_base_files_rejected = Acceptance::of(self) == Acceptance::Rejected;
         // Searching the history is slow. A rejected update is only worth looking for if this change renames a config or
@@ -157,6 +158,7 @@ impl OldState {
         }
 
         let Some(mut timeline) = history.timeline_of_errors(new) else { return };
+        // The change does not repair the rejection, so it is still compared with the base itself.
         let are_new_files_rejected = timeline.versions[NEW].acceptance() == Acceptance::Rejected;
         if are_new_files_rejected {
             return;

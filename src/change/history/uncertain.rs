@@ -55,8 +55,13 @@ impl UncertainBase {
         (!base.warnings.is_empty()).then_some(base)
     }
 
-    /// Handles errors that only come from reverting a commit which failed the same check, such as going back to PostgreSQL
-    /// 16 after CI blocked 17. Each becomes a warning, and the rest of the analysis assumes that the commit never ran.
+    /// Turns the errors among `findings` into warnings if they only come from reverting a commit that probably never
+    /// ran.
+    ///
+    /// For example, CI blocks a commit that upgrades PostgreSQL 16 to 17. The commit that goes back to 16 looks like a
+    /// downgrade, but 16 is what still runs. The warnings are added to `self`, and `self.specs`, which starts as the
+    /// specs of the base, is corrected to what probably runs. `diff` and `findings` come from deploying `new` after the
+    /// base.
     fn add_reverts(
         &mut self,
         new: &DeployInputs,
@@ -64,6 +69,7 @@ impl UncertainBase {
         diff: &Diff,
         findings: &[TrackedFinding],
     ) {
+        // The earlier versions are only judged by the rules that fail now, which keeps the search short.
         let failing = findings.iter().filter(|it| would_fail(it));
         let rules = failing.clone().map(|it| it.rule).collect();
         let filter =
@@ -72,9 +78,10 @@ impl UncertainBase {
 
         for finding in failing {
             let failure = FailureKey::of(finding, diff);
-            // The change is a revert if it returns to an earlier version, and the versions in between have this same
-            // failure. It also is if it restores the specs exactly, and Docker might have stopped the one version in
-            // between.
+            // Look for the version that this change returns to. There are two signs that the versions after it never
+            // ran. The first is that they fail in the same way as this change. The second is that the change restores
+            // the specs exactly, and Docker might have stopped the one deploy in between. Without either sign, the
+            // error stands.
             let with_same_failure = timeline.restored_by(NEW, &failure);
             let restored = with_same_failure.or_else(|| timeline.restored_exactly_by(NEW));
             let Some(restored_index) = restored else { continue };
@@ -85,8 +92,8 @@ impl UncertainBase {
                 "this reverts {reverted_commit:.8}, which fails this check and probably never ran; if it did"
             );
             self.add_warning(finding, &message_prefix);
-            // In the first case, only the failing object is known to have kept its spec. In the second, all are assumed
-            // to.
+            // The first sign only concerns the failing object, which gets its earlier spec if Docker would reject its
+            // update. With the second, the whole restored version is taken to run.
             if with_same_failure.is_some() {
                 self.assume_not_updated(changed_object(finding, diff), restored_specs);
             } else {
@@ -97,6 +104,9 @@ impl UncertainBase {
 
     /// Handles a base at which Docker stops partway, so that each service runs either the base or the last version that
     /// Docker accepts in full. A finding that applies after only one of those two becomes a warning.
+    ///
+    /// For example, the manager rejects `web` in the base, so `db` may or may not have been updated before the deploy
+    /// stopped. `diff` and `findings` come from deploying `new` after the base, and the warnings are added to `self`.
     fn add_partial_deploy(
         &mut self,
         new: &DeployInputs,
@@ -114,6 +124,7 @@ impl UncertainBase {
         let Some(accepted_index) = timeline.deployable_before(BASE, Acceptance::Accepted) else {
             return;
         };
+        // These are the failures that deploying `new` would have if that accepted version were what runs.
         let accepted_to_new = timeline.reportable_transition(accepted_index);
 
         // Some errors occur only if the base runs. A warning will replace each of them. The caller then simulates the

@@ -103,9 +103,9 @@ impl ChangeReach {
     /// Returns the places from which to search for the scripts and files that a deploy depends on. Each is a file with
     /// a text that selects its jobs, such as `Makefile` and `release`.
     ///
-    /// These are the *runs* that discovery found, the job with the deploy command, and the jobs in changed scripts that
-    /// call the deploy script. If no deploy command was recognized, the jobs that refer to the last stack file replace
-    /// the latter two.
+    /// The search starts at every place that may lead to the deploy. The *runs*, which are the ways to start it that
+    /// discovery found, always count. If the deploy command is known, so do its own job and the jobs of changed scripts
+    /// that call its script. If it is not, the jobs that name the stack file are the best guess.
     pub(super) fn entry_points(&self, unknowns: &DeployUnknowns) -> BTreeSet<FileCall> {
         let mut entry_points = BTreeSet::new();
         // A run is a file with an optional job, such as `deploy.sh` or `Makefile release`.
@@ -315,6 +315,10 @@ impl ChangeReach {
     }
 
     /// Returns the files of the repository that `word`, a word of a command in `script`, might refer to.
+    ///
+    /// The directory in which the command runs is unknown, so this starts with all files of that name, and narrows them
+    /// down. An exact path from the script's folder or one above it wins. Failing that, an ambiguous bare name needs a
+    /// sign that the script enters the file's folder. For any other word, it is enough that the paths end alike.
     fn resolve_path(&self, script: &str, word: &str) -> Vec<&String> {
         // A task runner refers to its default file: the word `make` means `Makefile`.
         let mut runner_files = ProgramAction::of(word).command_files().iter().copied();
@@ -337,6 +341,7 @@ impl ChangeReach {
         let is_bare_name = !wanted.contains(['/', '*']);
         // `build` and `make` might not be file names at all, unlike `web.conf` and `VERSION`.
         let is_ordinary_word = !word.contains('.') && word.contains(char::is_lowercase);
+        // A name without a folder is ambiguous if it may be no file name at all, or if several files have it.
         let is_ambiguous = is_bare_name && (is_ordinary_word || candidates.len() > 1);
         if is_ambiguous {
             // Keep `sizes/web.conf` for `cd sizes; cat web.conf`. Requiring a dot rules out `tools/build` for

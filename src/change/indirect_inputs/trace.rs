@@ -111,6 +111,7 @@ pub(super) fn find_affecting_files(
 
     let mut trace = Trace::new(reach, unknowns);
     let variables = variables_to_trace(unknowns);
+    // These are changed files such as `.envrc`, which can set variables even if no script names them.
     let changed_settings: Vec<_> =
         reach.changed_settings().iter().filter(|file| trace.may_set_variables(file)).collect();
 
@@ -122,6 +123,7 @@ pub(super) fn find_affecting_files(
         return BTreeMap::new();
     }
 
+    // A script can serve several stacks, so leave out the files that belong to the others, and samples.
     let chain_files: Vec<_> = chains
         .iter()
         .flat_map(|chain| &chain.files)
@@ -129,11 +131,13 @@ pub(super) fn find_affecting_files(
         .map(|(path, usage)| (reach.versions(path), usage))
         .collect();
     trace.trace_dependencies(&variables, &chain_files);
+    // Some edits matter without touching a definition, as when a script now loads another settings file.
     trace.record_indirect_changes(&chain_files);
     // With `render parts/`, any file in that directory might be the source of the stack.
     if unknowns.is_stack_source_unknown {
         trace.record_changes_in_directories(&script_chain);
     }
+    // This needs `trace_dependencies` to have found the variables that the scripts inherit instead of setting them.
     trace.record_settings_outside_chain(&changed_settings, &chain_files);
     trace.affecting_files
 }
@@ -515,16 +519,23 @@ impl<'a> Trace<'a> {
         statement: &Statement,
         chain_files: &[(Arc<FileVersions>, &ChainFile)],
     ) {
-        // `CONFIG=app.conf` reads no file. But a helper variable such as `FILE=VERSION` can lead to `TAG=$(cat $FILE)`.
+        // A plain value such as `CONFIG=app.conf` names a file without reading it, so an edit of that file does not
+        // matter. The exception is a *helper* variable, which is not one of the stack's unknown variables, but is used
+        // to compute one. In `FILE=VERSION; TAG=$(cat $FILE)`, only the assignment to `FILE` names the file that is
+        // read.
         let is_literal = dependency.is_single_value() && !may_run_command(&statement.text);
         if is_literal && !self.is_helper_variable(dependency) {
             return;
         }
 
-        // `STACK_FILE=compose.dev.yml` selects a Compose file without reading a value from the file.
+        // Even in a helper variable, `STACK_FILE=compose.dev.yml` selects a Compose file without reading a value from
+        // it.
         let is_only_selected = |file: &FileVersions| is_literal && file.is_container_manifest;
         let reach = self.reach;
         let referenced = reach.referenced_paths(script, statement);
+        // The inputs are the named files, and the changed files that the scripts among them refer to. `edit_may_affect`
+        // drops those whose edit is beside the point: for `TAG=$(jq .version site.json)`, only the key `version`
+        // matters.
         let inputs = self.inputs_in_chain(dependency, &referenced.files, chain_files);
         let changed_inputs = inputs
             .into_iter()
