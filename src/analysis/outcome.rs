@@ -389,8 +389,8 @@ fn status_of_finding(finding: &TrackedFinding, fate: Fate) -> DeployStatus {
         // Any other problem is at most a risk. It is one if the change adds it.
         FailureScope::Nothing if finding.is_new() => DeployStatus::Risk,
         // An old problem is a risk if a restart sets it off. With this origin, the rule has already judged that, and
-        // says that any restart would. In the next arm, the rule only reads the files, as for data in an anonymous
-        // volume, so `fate` has to show that this deploy restarts the service.
+        // says that any restart would. In the next arm, the rule does not look at the deploy, as for data in an
+        // anonymous volume, so `fate` has to show that the service restarts.
         FailureScope::Nothing if finding.origin == FindingOrigin::Restart => DeployStatus::Risk,
         FailureScope::Nothing
             if fate == Fate::Restarts && rules::definition(finding.rule).is_of_restart =>

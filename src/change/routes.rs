@@ -146,8 +146,7 @@ impl ChangeBase {
             let causing = compared.get(causing_name.as_str());
             let owner = change.route.owner.as_ref().and_then(|it| compared.get(it.stack.as_str()));
 
-            // Each change is reported once, preferably by the stack that causes it. Without a known cause, that is
-            // `stack`.
+            // The stack that causes a change should report it. Without a known cause, that is `stack`.
             let reporter = if let Some(causing) = causing {
                 causing
             } else {

@@ -86,7 +86,7 @@ fn symptom_rank(finding: &JudgedFinding) -> Option<usize> {
 /// can cause, such as a service called `deploy` that has no image.
 fn suspect_rows(file: &SuspectFile, findings: &[JudgedFinding], stack: &Stack) -> Vec<usize> {
     // If the rows do not line up or the file does not parse, its findings are unreliable. The only suspect is then the
-    // first misaligned row, and there is none if the syntax error has another cause.
+    // first misaligned row, if there is one.
     if file.alignment.first_misfit.is_some() || !file.document.errors.is_empty() {
         return file.alignment.first_misfit.into_iter().collect();
     }
