@@ -268,6 +268,7 @@ impl MaskingClues {
             }
         }
 
+        // Reports quote `nodes.yml` too, which can have secrets if it was copied from another tool.
         if let Some(inventory) = self.possible_inventory(sources) {
             spans.extend(in_inventory(inventory, sources).spans);
         }

@@ -32,6 +32,7 @@ fn cpu_count() -> usize {
 /// Calls `each` on every item in parallel, and returns the results in the order of `work`.
 pub fn in_parallel<T: Send, R: Send>(work: Vec<T>, each: impl Fn(T) -> R + Sync) -> Vec<R> {
     let count = work.len();
+    // The calling thread is one of the workers, so one less is started.
     let extra_threads = if count > 1 { cpu_count().min(count).min(MAX_THREADS) - 1 } else { 0 };
 
     let queue = Mutex::new(work.into_iter().enumerate());

@@ -165,17 +165,19 @@ fn assume_service(
 ) -> Option<(ServiceSpec, ServiceUnknowns)> {
     let names = written.names.and(&old_unknown.names);
     let before = to_json(spec);
+    // Normalize the running spec, so that what the Engine has added, such as a digest, doesn't hinder a match.
     let old = to_json(&comparable(old, spec));
     let mut json = before.clone();
     // Free text, such as an image, still has its `${NAME}` in the spec. Other unknown values, such as
     // `replicas`, were taken out of it, and are in `written.parts`.
     fill(&mut json, &old, &names);
 
-    // A part stays unknown if the old spec has no known value for it.
+    // A part stays unknown in two cases: the old spec comes from a stack file in which it is unknown too, or
+    // `assume_part` finds that it can't have the old value.
     let mut still_unknown = Vec::new();
     for part in &written.parts {
-        // A part is either a field, such as `replicas`, or an item of a list, such as a port. The pointer of an item
-        // names its whole list, so an item must match as a whole.
+        // A part is either a field, such as `replicas`, or an item of a list, such as a port. A field is recognized by
+        // its JSON pointer. All items of a list share one pointer, so an item must be equal as a whole.
         let was_field_unknown = !part.is_item && old_unknown.has(part.pointer);
         let was_unknown = was_field_unknown || old_unknown.parts.contains(part);
         if was_unknown || !assume_part(part, &old, &names, &mut json) {

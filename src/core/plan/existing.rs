@@ -48,7 +48,9 @@ impl ExistingService {
         let effect = effect(&before, &after);
         let fields = changed_keys(&before, &after);
 
-        // The spec that a simulation starts from. Changes that replace no task are already in it.
+        // Choose the spec that a simulation takes the existing tasks to have. If Swarm replaces them, that is the old
+        // one. Otherwise it is the new one, so that the simulation keeps them too, but with the old `mode`, which holds
+        // the number of replicas before the deploy.
         let spec = match effect {
             Effect::Replace => old,
             // Keep the old placement, so that the simulation replaces the tasks whose nodes no longer match.

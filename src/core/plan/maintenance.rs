@@ -80,8 +80,8 @@ impl Plan<'_> {
         nodes.sort_by_cached_key(|node| swarm.activated(*node).is_none());
 
         let mut steps = Vec::new();
-        // The services whose moves use up `max_attempts`, and the slots that have already left their data on
-        // another node.
+        // `limited` collects the services for which a move uses one of their `max_attempts`. `without_data` collects
+        // the slots that have moved away from their local data, so that a later move doesn't report that loss again.
         let mut limited = BTreeSet::new();
         let mut without_data = BTreeSet::new();
         for node in nodes {
@@ -91,7 +91,8 @@ impl Plan<'_> {
             steps.push(swarm.apply_step(node, drain));
         }
 
-        // Swarm does not move tasks back, so a service can end up crowded on fewer nodes.
+        // Swarm does not move tasks back, so a replicated service can end up crowded on fewer nodes. `crowding` grows
+        // when that happens.
         let before: Vec<TasksPerNode> = self.services.iter().map(placement).collect();
         let after: Vec<TasksPerNode> = swarm.services.iter().map(placement).collect();
         let is_uneven = |index: &usize| {

@@ -103,7 +103,8 @@ pub(super) fn remedies(
         // `leaves` is the number of tasks that stay pending with the remedy.
         remedies.extend(fix.map(|fix| Remedy { fix, leaves: 0 }));
     };
-    // First, try to keep another service off a node that the affected one needs.
+    // Each `fixes` method searches the orders again with its change, and suggests it only if all tasks fit. First, try
+    // a constraint that keeps another service off a node that the affected one needs.
     add_remedy(fixes.keep_off(affected, &schedule));
 
     let cpus =
@@ -126,6 +127,7 @@ pub(super) fn remedies(
         most,
     }));
 
+    // Last, try deploying the affected service on its own, before the others.
     if fixes.is_safe_first(affected) {
         add_remedy(Some(Fix::DeployFirst { service: affected }));
     }

@@ -164,6 +164,7 @@ fn final_tasks<'a>(
         first.services.iter().filter_map(|it| Some(Service::of(it, specs.get(it.name)?))).collect();
 
     for service in &mut services {
+        // For a service that already runs, record what the deploy changes in it.
         service.change = expected_change(service.name, existing, cluster);
     }
 
@@ -174,11 +175,13 @@ fn final_tasks<'a>(
     });
 
     for service in &mut services {
-        // This needs the number of replaced tasks, so it follows the simulation.
+        // Record the services that lack tasks now and that the deploy won't repair, because it replaces none of their
+        // tasks. The simulation sets that number, so this must follow it.
         service.down = current_shortfall(service, cluster);
     }
 
-    // Without a rollout, a second pass gives pending tasks the room that removed tasks release.
+    // In the `first` schedule, a removed task still holds its room. A simulation lets it stop, and retries the pending
+    // tasks. Without one, schedule once more to the same effect.
     if timeline.is_none() && may_free_room_for_pending(&services) {
         let specs: Vec<&ServiceSpec> = services.iter().map(|it| it.spec).collect();
         let settled = settled_cluster(&services, cluster, &BTreeMap::new());

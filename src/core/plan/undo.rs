@@ -74,9 +74,12 @@ impl<'a> UndoTarget<'a> {
 
     /// Chooses the version to return to: the last one that served, or else the previous spec.
     ///
-    /// The two differ after two failed releases in a row. Swarm keeps only one previous spec, so `docker
-    /// service rollback` would restore the first failure. The working version is then rebuilt from the template
-    /// of its tasks.
+    /// The two differ after two failed releases in a row. Swarm keeps only one previous spec, so
+    /// `docker service rollback` would restore the first failure. The working version is then rebuilt from the template
+    /// of its tasks, and the rest of the current spec.
+    ///
+    /// In the result, `is_previous` says that a rollback restores the spec, and `has_served` that tasks prove it to
+    /// work. Returns `None` if there is neither a working version nor a previous spec that differs.
     fn choose(service: &'a RunningService, cluster: &Cluster) -> Option<Self> {
         // Returning to a spec with the same tasks would repair nothing.
         let previous = service.previous.as_ref().filter(|it| !has_same_tasks(it, &service.spec));
@@ -87,15 +90,15 @@ impl<'a> UndoTarget<'a> {
             has_served,
         };
 
-        // No task shows a working version that a release has replaced, so only the previous spec is left. Without one,
-        // the result is `None`. `has_served` says whether tasks prove that the chosen version works.
+        // If no task shows a working version that a release has replaced, only the previous spec is left.
         let Some(working_version) = replaced_version(service) else {
             let versions = service.versions();
             let serves = versions.state(&previous?.task_template) == VersionState::Serves;
             return Some(to_previous(previous?, serves));
         };
 
-        // A task survives new constraints that its node meets, so it can have older ones than its spec had.
+        // A task survives new constraints that its node meets, so its template can have older ones than the last
+        // working spec had. `is_placed_alike` therefore doesn't insist on equal constraints.
         let mut spec =
             ServiceSpec { task_template: working_version.clone(), ..service.spec.clone() };
         let working_nodes = service.versions().nodes_of(working_version);
@@ -112,10 +115,11 @@ impl<'a> UndoTarget<'a> {
         {
             return Some(to_previous(previous, true));
         }
-        // The current constraints suit that version too, so they need not be undone.
+        // Otherwise, return the rebuilt spec. If the current placement suits the working version too, keep it, so that
+        // the undo changes less.
         if is_placed_alike(&service.spec) {
             spec.task_template.placement.clone_from(&service.spec.task_template.placement);
-            // The platforms belong to the image.
+            // Docker derives the platforms from the image, so they must be those of the working version.
             if let Some(placement) = &mut spec.task_template.placement {
                 placement.platforms = platforms(working_version).to_vec();
             }

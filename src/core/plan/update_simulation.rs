@@ -148,8 +148,11 @@ impl UpdateSimulator<'_> {
     /// This shows what a bad release would do under the service's `update_config`. The result is
     /// `Crash::default()` if nothing is simulated.
     ///
-    /// `existing` is the running service. Its `outdated` tasks are those that an unfinished update has left on
-    /// another spec. `tasks` counts the tasks in the deploy's timeline.
+    /// The simulator makes containers crash by their image. The new version therefore needs an image that the old tasks
+    /// don't have. `old_specs` are the versions that count as old in the result.
+    ///
+    /// `existing` is the running service. Its `outdated` tasks are those that an unfinished update has left on another
+    /// spec. `tasks` counts the tasks in the deploy's timeline.
     fn crash_in_deploy(
         &self,
         service: &Service,
@@ -157,7 +160,7 @@ impl UpdateSimulator<'_> {
         tasks: usize,
     ) -> Crash {
         let deploy = self.deploy;
-        // Such tasks are kept if they already have the version that is being deployed.
+        // An outdated task is `kept` if the deploy returns to its version.
         let (kept, replaced): (Vec<_>, Vec<_>) =
             existing.outdated.iter().partition(|it| it.effect == Effect::Keep);
         let outdated = replaced.iter().map(|it| &it.spec);
@@ -167,12 +170,13 @@ impl UpdateSimulator<'_> {
         }
 
         if existing.effect != Effect::Replace {
-            // The deploy only resumes an unfinished update, so the service's current image crashes.
+            // The deploy brings no new version, but may resume an unfinished update. Let the image that it already has
+            // crash.
             let image = &service.spec.task_template.container_spec.image;
             let has_other_image =
                 |it: &&ServiceSpec| it.task_template.container_spec.image != *image;
             let old_specs: Vec<&ServiceSpec> = outdated.filter(has_other_image).collect();
-            // Crashes are assigned by image, so old tasks with the same image would crash too.
+            // Without an outdated task that has another image, there is no old version that could survive.
             if old_specs.is_empty() {
                 return Crash::default();
             }
@@ -180,13 +184,13 @@ impl UpdateSimulator<'_> {
             return crash(&old_specs, service, |choice| deploy.simulate(None, &containers, choice));
         }
 
-        // Replaying the whole deploy for each service would be too slow, so update only this one.
+        // The deploy brings a new version. This function runs for each service, so if replaying the whole deploy that
+        // often is too slow, update only this one.
         if tasks * self.placed.services.len() > CRASH_BUDGET {
             return self.crash_alone(service);
         }
 
-        // Crashes are assigned by image. The new version needs its own, even if the deploy changes only a
-        // variable, or tasks of the old version would crash too.
+        // Give the new version a placeholder image, because the deploy may change only a variable.
         let spec = with_next_image(service.spec);
         let containers = crashing(deploy.containers(), service.name, NEXT_IMAGE);
         let old_specs: Vec<&ServiceSpec> = outdated.chain([&existing.spec]).collect();

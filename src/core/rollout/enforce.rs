@@ -27,6 +27,8 @@ impl RolloutRun<'_> {
         let on_node = (0..).zip(&self.state.tasks).filter(|(_, record)| record.node == Some(node));
         for (task, record) in on_node {
             let is_live = !record.is_deleted && !record.is_over();
+            // States are ordered by a task's life. A desired state after `Complete` means that the task was already
+            // told to stop, so it is neither rejected nor counted against the room.
             let is_wanted = (TaskState::Assigned..=TaskState::Complete).contains(&record.desired);
             if !is_live || !is_wanted {
                 continue;

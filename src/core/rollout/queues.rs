@@ -48,8 +48,9 @@ impl<'a> PendingQueues<'a> {
         replicas: u64,
     ) {
         let new_queue = self.all.len();
-        // A service with a limit per node can leave capacity to later ones, so it gets its own
-        // queue.
+        // `contenders` assumes that the first services of a queue use up the room. One that can reach its
+        // `max_replicas_per_node` may leave room to later ones, so it gets its own queue. A limit of 0 means none, and
+        // one of `replicas` or more never stops a task.
         let is_limited = (1..replicas).contains(&demand.max_replicas);
         let queue_index = if is_limited {
             new_queue
@@ -57,7 +58,7 @@ impl<'a> PendingQueues<'a> {
             *self.places.entry(demand.fingerprint()).or_insert(new_queue)
         };
 
-        // Equal fingerprints don't prove that the requirements are equal.
+        // Join the queue if it exists and its requirements are really equal, which equal fingerprints don't prove.
         if let Some(queue) =
             self.all.get_mut(queue_index).filter(|it| it.demand.has_same_requirements(&demand))
         {
@@ -91,6 +92,7 @@ impl<'a> PendingQueues<'a> {
         }
 
         let Settled { services, state, .. } = settled;
+        // `vacated` describes the nodes of `updated` as if its tasks had released what they hold.
         let released = services[updated].tasks.iter().map(|(_, held)| held).collect();
         let vacated = VacatedNodes::of(state, &services[updated].demand, released);
         let mut claims = CapacityClaims::new(&vacated);
@@ -98,18 +100,21 @@ impl<'a> PendingQueues<'a> {
 
         let mut contenders = Vec::new();
         for Queue { demand, services: queue, tasks } in in_turn(choice, &self.all) {
-            // Skip a queue if earlier services take all the room, or none of its tasks fits.
+            // If nothing is left for the service that this queue schedules first, nothing is left for the rest.
             let first = queue[turn(choice, 0, queue.len())].service;
             if claims.exclude(turn_of(first), demand) {
                 continue;
             }
-            // The number of this queue's tasks that can fit on the nodes of `updated`.
+            // An upper bound on the number of this queue's tasks that fit on those nodes. The services of a queue need
+            // the same, so any of them can stand for the others.
             let room = vacated.room(demand, &services[queue[0].service].live, *tasks);
             if room == 0 {
                 continue;
             }
 
             let candidates = in_turn(choice, queue).copied().filter(|it| it.service != updated);
+            // `head` takes services until they have more than `room` pending tasks. In a random order, it is unknown
+            // which come first, so both ends serve as a sample, and no claims are recorded.
             if let TieBreaker::Random(_) = choice {
                 let both_ends = head(candidates.clone(), room).chain(head(candidates.rev(), room));
                 contenders.extend(both_ends.map(|it| it.service));

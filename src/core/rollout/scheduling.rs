@@ -149,7 +149,8 @@ impl RolloutRun<'_> {
         let GroupResult { placed, refused, .. } =
             place(state, demand, &mut owner.live, &failures, count, choice, counts_ties);
         let is_outdated = owner.version > version;
-        // In the simulation of a single update, the services without an update only compete for room.
+        // `settled` is set if only one service's update is simulated. A *bystander* is then a service without an
+        // update, which takes part only because it competes for room.
         let is_bystander = world.settled.is_some() && owner.status.is_none();
 
         for held in placed {
@@ -158,15 +159,17 @@ impl RolloutRun<'_> {
         }
 
         if is_outdated {
-            // The service has a newer spec, so Swarm does not retry these tasks.
+            // The service has a newer spec, so Swarm does not retry the tasks that found no node. They leave the queue,
+            // and those that are no longer wanted are shut down.
             shut_down_unwanted(world, std::mem::take(tasks));
         } else if !tasks.is_empty() && *reported != Some(refused) {
             *reported = Some(refused);
             let build_message = || String::from(no_suitable_node(&refused)).into();
             let message = self.waiting.messages.entry(refused).or_insert_with(build_message);
 
-            // The messages of other services are never read, and one change is enough to wake the
-            // scheduler.
+            // `explain` sets the message and announces a change, which makes the scheduler run again. No report shows a
+            // bystander's messages, so to save time, only its last task gets one. Other services start at the task
+            // index 0, which includes all of their pending tasks.
             let first_explained =
                 if is_bystander { tasks.last().copied().unwrap_or_default() } else { 0 };
             for &task in tasks.range(first_explained..) {

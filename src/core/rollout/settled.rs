@@ -124,11 +124,12 @@ impl<'a> Settled<'a> {
             tasks.push((task.slot.unwrap_or_default(), held));
         }
         let service = SettledService { spec: scheduled.spec, demand, live, tasks };
-        // This is `None` if a task is missing or surplus, and for a job.
+        // A service that has exactly the tasks that it should have is settled, and `slots` is their number. It is
+        // `None` if a task is missing or surplus, and for a job.
         let slots = service.slots(self.cluster);
 
-        // A job does not progress during another service's update, and an ended task that is not
-        // replaced leaves nothing to do. Such services change only if they have pending tasks.
+        // Two more kinds of service are settled, provided that they have no pending task: a job, which does not
+        // progress during another service's update, and a service with an ended task that is not replaced.
         let may_end = scheduled.spec.mode.is_job()
             || scheduled.tasks.iter().any(|it| it.fate == TaskDisposition::Ended);
         let is_at_rest = may_end && scheduled.pending() == 0;
@@ -136,8 +137,9 @@ impl<'a> Settled<'a> {
             self.unsettled.insert(index);
         }
 
-        // Shuffling the slots would draw one random number less than there are slots.
-        // Simulations that leave this service out must skip its random numbers, to break later ties alike.
+        // In a full simulation with random ties, this service's slots would be shuffled, which draws one random number
+        // less than there are slots. A simulation that leaves the service out must skip those numbers, to break later
+        // ties alike. `skipped_draws` has their running total.
         let draws = slots.unwrap_or_default().saturating_sub(1);
         self.skipped_draws.push(self.skipped_draws[index] + draws);
         self.places.entry(scheduled.name).or_insert(index);

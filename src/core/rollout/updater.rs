@@ -416,13 +416,15 @@ impl RolloutRun<'_> {
             return self.pause_worker(updater, worker);
         }
 
-        // The task whose start the worker must wait for.
+        // The task whose start the worker must wait for. There is none if the up-to-date task was already told to run.
+        // One that is still held back, as by a restart delay, is *adopted* instead of creating another.
         let awaited = match up_to_date {
             Some(task) if task.desired == TaskState::Running => None,
             Some(task) => Some((task.id, WorkerState::Adopt { task: task.id })),
             None => {
                 // With the desired state `Ready`, the task is placed and prepared, but not yet started.
                 let task = self.state.create(updater.service, slot.place, TaskState::Ready);
+                // The updater watches its own tasks for failures. `None` says that this one has not started yet.
                 updater.created_tasks.insert(task, None);
                 Some((task, WorkerState::Start { task, slot }))
             }
@@ -430,7 +432,8 @@ impl RolloutRun<'_> {
 
         let last_stopped = self.stop_all(&blockers);
         let Some((task, state)) = awaited else { return self.pause_worker(updater, worker) };
-        // The restart supervisor starts the task, after the old one has stopped if `stops_first` is set.
+        // The restart supervisor starts the task with a delay of 0, but if `stops_first` is set, it waits for the old
+        // one to stop. `expect` then makes the worker wait for that start.
         self.delay(last_stopped, task, 0, stops_first);
         updater.expect(worker, task, state);
     }

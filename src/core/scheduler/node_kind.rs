@@ -61,7 +61,8 @@ impl<'a> State<'a> {
         };
 
         let mut groups: Vec<(u32, usize)> = Vec::new();
-        // The index of the most recent group of each kind. It is out of range until there is one.
+        // The index of the most recent group of each kind, which is out of range until there is one. A node is compared
+        // with that group alone, so two groups can have the same reasons.
         let mut newest = vec![usize::MAX; self.kinds.first.len()];
         for (node, &failure) in (0..).zip(&*self.peek_filter_results(demand).first_failure) {
             if failure == ADMITTED {

@@ -144,8 +144,11 @@ fn job(old: &[ExistingTask], at_once: u64, total: u64, room: u64) -> TaskChanges
 
 /// Returns the nodes that should run a task of a global service or job but do not.
 ///
-/// Of the scheduler's filters, only the constraints apply here. A node without enough memory still gets a task,
-/// which stays pending.
+/// Of the scheduler's filters, only the constraints apply here. A node without enough memory still gets a task, which
+/// stays pending.
+///
+/// `old` has the existing tasks. `is_candidate` says whether a node's state and availability allow a new task, which
+/// differs between a service and a job.
 fn nodes_lacking_task(
     spec: &ServiceSpec,
     demand: &Demand,
@@ -153,13 +156,15 @@ fn nodes_lacking_task(
     cluster: &Cluster,
     is_candidate: impl Fn(&crate::cluster::Node) -> bool,
 ) -> Vec<u32> {
-    // A task that has ended and is not restarted, as with `condition: none`, still covers its node.
+    // A node needs no new task if it has a *live* one, which still counts as a replica. Nor does it if its task has
+    // ended and is not restarted, as with `condition: none`, unless that task is being removed.
     let is_done = |it: &ExistingTask| !it.occupies() && !is_restarted(spec, it.state);
     let covers_node =
         |it: &&ExistingTask| it.live || (is_done(it) && it.desired != TaskState::Remove);
     let covered: FxHashSet<u32> = old.iter().filter(covers_node).map(|it| it.node).collect();
 
-    // A task that was already pending for a paused node stays pending.
+    // A paused node gets no new task, but keeps one that was already pending for it. The result includes that node, so
+    // that the task shows as pending again.
     let is_pending = |it: &&ExistingTask| it.state <= TaskState::Pending && it.is_wanted();
     let waiting: FxHashSet<u32> = old.iter().filter(is_pending).map(|it| it.node).collect();
     let keeps_pending_task = |index: &u32, node: &crate::cluster::Node| {

@@ -50,7 +50,8 @@ impl<'s, 'a> RoundRobin<'s, 'a> {
         let mut nodes = state.in_order(ties);
         // Keep the nodes that pass the filters that don't depend on tasks, such as constraints.
         nodes.retain(|&node| self.first_failure[node as usize] == ADMITTED);
-        // The result of a shuffle depends on the number of nodes, so the full ones must go first.
+        // Ties must come out as in the general algorithm, which drops the full nodes before it shuffles the rest. The
+        // result of a shuffle depends on the number of nodes, so do the same. The order by name needs no shuffle.
         if !matches!(ties, TieBreaker::ByName) {
             nodes.retain(|&node| self.has_room(state, node, 0));
             ties.arrange(&mut nodes);

@@ -43,14 +43,16 @@ impl<'a> State<'a> {
         // The tree of the placement preferences, such as one branch per zone.
         let preference_tree =
             (!demand.preferences.is_empty()).then(|| self.shape(&demand.preferences));
-        // If the cache knows that only a few nodes have room, no others need a visit.
+        // If the cache knows that at most `1 / DENSE` of the nodes have room, no others need a visit. The search by
+        // preferences goes from branch to branch, and has no use for that list.
         let admitted_nodes = if preference_tree.is_none() {
             self.admitted_nodes(demand, self.nodes.len() / DENSE)
         } else {
             None
         };
 
-        // If few nodes run the service, the best one is likely among the least loaded.
+        // If at most `1 / SPARSE` of the nodes run the service, the best one is likely among the least loaded. Both the
+        // search by preferences and `visit_least_loaded` then use the index by load, so bring it up to date.
         let node_count = self.nodes.len();
         let nodes_with_task = node_count - live.without(node_count as u32);
         let is_sparse = nodes_with_task * SPARSE <= node_count;

@@ -30,13 +30,15 @@ impl Declared {
     pub fn add(&mut self, name: &str, stack: &Stack, sources: &Sources, environment: &Environment) {
         let mut add = |object: Object, key: &str, external: &Flag, given_name: Option<&Text>| {
             let is_external = is_true(external);
+            // `name: ""` counts as no name, but a name that is empty because its variable is unset does count.
             match given_name.filter(|it| !it.value.is_empty() || it.place.is_unset()) {
                 None if is_external => _ = self.names.insert((object.word(), key.to_owned())),
                 None => _ = self.names.insert((object.word(), Namespace(name).qualify(key))),
                 Some(given) if !given.place.is_unset() => {
                     self.names.insert((object.word(), given.value.clone()));
                 }
-                // The name has an unset variable, so only its other parts are known.
+                // The name of an external object has an unset variable, as in `site_${VERSION}`. Record its known parts
+                // as a pattern, because any object that matches may be the one.
                 Some(given) if is_external => {
                     let parts = parts(given, sources, environment);
                     self.patterns.entry(object.word()).or_default().push(parts);

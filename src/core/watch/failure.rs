@@ -92,8 +92,10 @@ pub(super) struct FailureCount {
 impl ServiceObservations {
     /// Records the failures that say nothing about this deploy. `tasks` are those of the service.
     ///
-    /// Swarm keeps ended tasks, so yesterday's crash is still listed. A task from before the deploy is excused
-    /// if it has another version, or if it had failed by the first poll and its slot has been retried.
+    /// Swarm keeps ended tasks, so yesterday's crash is still listed among the `failed` ones. A task that was created
+    /// before the deploy is excused in two cases: it has another version, or it had failed by the first poll and Swarm
+    /// has since retried its slot. Without a retry, as after `max_attempts`, that failure is still the reason why no
+    /// task runs, so it counts.
     fn record_earlier_failures(
         &mut self,
         service: &Service,
@@ -105,14 +107,15 @@ impl ServiceObservations {
         let is_current = |task: &Task| answers.is_up_to_date(service, task);
         let expectation = context.expectation(service);
         let failed = || failed.iter().copied();
+        // This runs at each poll, but only the first one fills `failed_at_start`.
         let at_start =
             self.failed_at_start.get_or_insert_with(|| failed().map(|it| it.id.clone()).collect());
 
-        // An earlier successful run of a scheduled script does not make up for its latest one.
+        // A slot has been *retried* if it has a task that has not failed, and is either wanted or has completed. A
+        // scheduled script, which repeats by a long `restart_policy.delay`, has two exceptions: a completed run doesn't
+        // make up for a later failure, and neither does a next run that is too far off to wait for.
         let is_done =
             |task: &Task| task.state == TaskState::Complete && !expectation.is_scheduled();
-        // A slot has been *retried* if it has a task that is wanted or done, and has not failed. The next run of a
-        // scheduled script doesn't count if it is too far off to wait for.
         let retried = tasks.iter().filter(|it| it.is_wanted() || is_done(it));
         let retried: BTreeSet<WatchedSlot> = retried
             .filter(|it| {
@@ -121,7 +124,6 @@ impl ServiceObservations {
             .map(|it| slot(service, it))
             .collect();
 
-        // If Swarm has given up on a slot, its last failure is still the reason why no task runs.
         let is_earlier = |task: &&Task| {
             let is_superseded =
                 at_start.contains(&task.id) && retried.contains(&slot(service, task));

@@ -70,7 +70,8 @@ pub(super) fn observe(
         view.update_timers(history, may_free_room, now);
     }
 
-    // A service that fails or is pending gives the others no reason to wait.
+    // A service is *busy* while it is still starting or updating normally: its tasks are not all ready yet, none has
+    // failed, and none waits for a node. One that fails or waits may never get ready, so it doesn't count.
     let is_busy = |history: &ServiceObservations| {
         history.settled.is_none() && history.failed.is_empty() && history.pending.is_none()
     };
@@ -81,8 +82,8 @@ pub(super) fn observe(
 
     let mut reports = Vec::new();
     for (id, history) in &mut watch.services {
-        // An app may crash only because its database is still starting. Failures therefore weigh more once no
-        // other service is busy; see `is_crash_loop`.
+        // An app may crash only because its database is still starting. `alone` records since when no other service has
+        // been busy, and `is_crash_loop` needs fewer failures after that time.
         let are_others_done = busy.iter().all(|busy_id| busy_id == id);
         track(&mut history.alone, are_others_done, now);
         reports.push(match views.get(id.as_str()) {
@@ -391,7 +392,8 @@ impl<'a> ServiceView<'a> {
     fn details(&self, history: &ServiceObservations) -> ProgressDetails {
         let Self { service, context, .. } = *self;
         let lifetime = self.expectation.lifetime;
-        // If it is unknown whether the service is meant to exit, record how long its completed tasks ran.
+        // A program that exits with 0 after a long life may be a server, which deserves a note. That doubt arises only
+        // if it is unknown whether the service is meant to exit, and it is no scheduled script.
         let completed_after = if lifetime == Lifetime::Unknown && !self.expectation.is_scheduled() {
             self.completed_after()
         } else {
@@ -400,7 +402,8 @@ impl<'a> ServiceView<'a> {
 
         let earlier = context.earlier(service);
         // After a new deploy, the scheduler tries an already pending task only once more and then *forgets* it, so its
-        // message can be stale. `Absent` means that there was no such deploy, or that Swarm has rolled it back.
+        // message can be stale. It keeps trying a task that is bound to a node. `earlier` describes the previous spec,
+        // and is `Absent` if the service was never deployed again, or if Swarm has rolled it back.
         let was_pending = |task: &Task| task.node.is_empty() && context.predates_deploy(task);
         let may_be_forgotten =
             earlier != PreviousSpecState::Absent && self.unschedulable().is_some_and(was_pending);
@@ -498,6 +501,7 @@ impl<'a> ServiceView<'a> {
                 && self.fresh.iter().all(|it| self.has_recovered(it, history, now));
             return if is_over { State::Converged } else { State::Watched };
         }
+        // Tasks have failed, but `failure` has reached no verdict yet, so the next ones may still work.
         if !history.failed.is_empty() {
             return State::Restarting;
         }

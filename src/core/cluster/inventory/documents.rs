@@ -127,7 +127,8 @@ impl InventoryDocuments {
             else {
                 continue;
             };
-            // At the top level, a collection can be continued, and any other key repeated unchanged.
+            // The key is repeated. A top-level collection, such as `nodes`, is merged. Another top-level key is a
+            // duplicate only if its value differs. An entry of a collection, such as a node, is one in any case.
             if parent.is_none() && COLLECTIONS.contains(&name) {
                 self.merge(Some(name), &mut earlier_entry.node, entry.node);
             } else if parent.is_some() || earlier_entry.node != entry.node {

@@ -386,8 +386,9 @@ fn template(value: &Value, names: &Names) -> Option<TaskSpec> {
 ///
 /// Returns `None` if the snapshot has no list of tasks.
 ///
-/// Swarm keeps ended tasks, and their order shows which version failed or worked last. `names` resolves the IDs of
-/// networks and configs in a task's spec.
+/// Swarm keeps ended tasks, and their order shows which version failed or worked last. A pending task whose error may
+/// be out of date gets the `FORGOTTEN` message instead. `names` resolves the IDs of networks and configs in a task's
+/// spec.
 fn tasks_by_service(
     snapshot: &Snapshot,
     names: &Names,
@@ -398,7 +399,7 @@ fn tasks_by_service(
     let current_job_runs: FxHashMap<String, u64> = (snapshot.services.iter().flatten())
         .filter_map(|it| Some((text(it, "ID"), iteration(it, "/JobStatus/JobIteration/Index")?)))
         .collect();
-    // Only a service that has been updated has a previous spec.
+    // When each updated service was last deployed. A service without a previous spec is left out.
     let redeployed_at: FxHashMap<String, &str> = (snapshot.services.iter().flatten())
         .filter(|it| !it["PreviousSpec"].is_null())
         .filter_map(|it| Some((text(it, "ID"), times::deployed_at(it)?)))
@@ -414,13 +415,16 @@ fn tasks_by_service(
         let mut task = task::read(value, &down_nodes, |spec| template(spec, names));
 
         let was_created_before = |at: &&str| times::predates(&text(value, "CreatedAt"), at);
-        // The scheduler keeps trying a task that is bound to its node.
+        // After a new deploy, the scheduler tries an already pending task only once more, so its `no suitable node`
+        // message can be stale. That doesn't apply to a task that is bound to a node, as that of a global service is,
+        // because the scheduler keeps trying it.
         let waits_for_any_node = task.lacks_node() && task.node.is_empty();
-        // Any other is tried only once more after a new deploy, so its error may be stale.
         if waits_for_any_node && redeployed_at.get(&service).is_some_and(was_created_before) {
             activity::FORGOTTEN.clone_into(&mut task.error);
         }
 
+        // How an earlier run of a job ended says nothing about the current one, but a task of it that is still active
+        // counts.
         let run = iteration(value, "/JobIteration/Index").unwrap_or_default();
         let is_of_earlier_run = current_job_runs.get(&service).is_some_and(|it| run < *it);
         if task.is_wanted() || !is_of_earlier_run {

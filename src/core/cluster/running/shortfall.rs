@@ -98,7 +98,8 @@ impl RunningService {
         let versions = self.versions();
         let has_state = |tasks: &[&RunningTask], state| versions.state_of_tasks(tasks) == state;
 
-        // A completed task fills its slot, unless the service is a server, which should keep running.
+        // A task that has exited with 0 fills its slot, as that of a migration does. The exception is `has_ended`: the
+        // restart policy starts no successor (`may_complete`), a task has exited, and the service is a server.
         let swarm_specs = swarm.iter().flat_map(|it| it.services.values()).map(|it| &it.spec);
         let has_ended = self.may_complete()
             && slots.iter().any(|tasks| has_state(tasks, VersionState::Completed))
@@ -121,8 +122,10 @@ impl RunningService {
         let waits = |task: &&RunningTask| task.is_wanted() && task.state == TaskState::Pending;
         // The shortfall is *pending* if each slot without a working task has one that waits for a node.
         let is_pending = !missing.is_empty() && missing.iter().all(|it| it.iter().any(waits));
+        // Swarm records no error for an exit with 0, so `why_ended` supplies the explanation.
         let error = if has_ended { Some(self.why_ended()) } else { error.map(str::to_owned) };
-        // After `max_attempts`, Swarm leaves a failed slot without a task that is meant to run.
+        // With `condition: none`, or after `max_attempts`, Swarm gives up: the failed slot has no task that is meant to
+        // run.
         let mut failed = missing.iter().filter(|it| has_state(it, VersionState::Failed));
         let is_given_up =
             self.limits_attempts() && failed.any(|tasks| tasks.iter().all(|it| !it.is_desired()));

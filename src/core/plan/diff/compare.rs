@@ -92,7 +92,8 @@ impl Comparison<'_> {
     fn compare_values(&mut self, path: &FieldPath, old: Option<&Value>, new: Option<&Value>) {
         let keyed = (self.keyed)(&path.field);
         let is_map = matches!(keyed, Some(Keyed::Map));
-        // Docker treats null, an empty list and an empty map as absent.
+        // Null, an empty list and an empty map, such as `labels: {}`, count as absent. An empty *section* does not.
+        // That is an object with fixed keys, such as `RestartPolicy`.
         let old = non_empty(old, is_map);
         let new = non_empty(new, is_map);
         if old == new {
@@ -103,17 +104,19 @@ impl Comparison<'_> {
         let before = old.unwrap_or(&nothing);
         let after = new.unwrap_or(&nothing);
 
-        // An empty section differs from an absent one.
+        // An empty section that appears or disappears has no field that differs, so record the section itself.
         let loses_empty_section = is_empty(before) && after.is_null();
         let gains_empty_section = before.is_null() && is_empty(after);
         if loses_empty_section || gains_empty_section {
             return self.record(path, old, new);
         }
 
-        // Null counts as both, so the contents of an added or removed section are listed one by one.
+        // Null counts as both an object and a list, so the contents of an added or removed one are listed one by one.
         let are_objects = is_object(before) && is_object(after);
         let are_lists = is_list(before) && is_list(after);
         match keyed {
+            // The entries of a map and the items of a keyed list get paths such as `Labels[a]`, and the fields of a
+            // section get dotted ones. Anything else, such as a number or a list without keys, differs as a whole.
             Some(Keyed::Map) if are_objects => self.objects(before, after, |name| path.item(name)),
             Some(keyed) if !is_map && are_lists => self.lists(path, keyed, before, after),
             _ if are_objects => self.objects(before, after, |name| path.field(name)),

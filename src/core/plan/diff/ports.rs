@@ -96,6 +96,8 @@ pub(super) fn taken(
             let after_deploy =
                 context.keys.get(name).and_then(|key| request.specs.services.get(*key));
             let error = in_use(port, held, name, &request.running.services[name].id);
+            // If the deploy also updates the other service so that it gives up the port, the error depends on which of
+            // the two comes first. Otherwise it is certain.
             let is_released = after_deploy.is_some_and(|it| conflicting_port(it, port).is_none());
             if is_released {
                 let prefix = "Error response from daemon";

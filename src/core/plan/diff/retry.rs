@@ -51,12 +51,15 @@ impl Change {
 
 /// Returns the note for a change that starts a version which has failed, or may have.
 ///
-/// For example, `app:2` crashed and was rolled back, but the stack file still names it. The next deploy looks
-/// like an ordinary update, and repeats the failure. A version that is untried gets a note only if it would
-/// stop the last working tasks after a failed release.
+/// For example, `app:2` crashed and was rolled back, but the stack file still names it. The next deploy looks like an
+/// ordinary update, and repeats the failure.
+///
+/// The strongest evidence decides: first a failed task of that version, then a rollback from it, and then an image that
+/// was replaced by hand. Without any of these, the version gets a note only if it would stop the last working tasks
+/// after a failed release.
 ///
 /// `pair` has the running service (`old`) and the spec that the deploy sends (`new`). `is_deployed` asks whether that
-/// spec has a given version, whatever the tag of its image is.
+/// spec has a given version. Another tag for the same digest counts as the same version.
 pub(super) fn note(pair: &ServicePair, change: &Change) -> Option<ServiceNote> {
     // A deploy that replaces no task, or scales to zero, can't repeat a failure.
     if change.outcome != Outcome::Restart || tasks::wanted(pair.new) == Some(0) {
@@ -69,14 +72,15 @@ pub(super) fn note(pair: &ServicePair, change: &Change) -> Option<ServiceNote> {
         return Some(ServiceNote::Retry(Retry { error: task.error.clone(), kind }));
     }
 
-    // No failed task has this version. A rollback can still show that it was given up. The remaining notes concern a
-    // version other than the service's current one, so they don't apply to a resumed update or a mere new tag.
+    // The remaining notes concern a switch to another version. There is none if no field restarts the tasks, as when
+    // the deploy resumes an update, or if it merely gives the current version a new tag.
     let is_new_spec = change.fields.iter().any(|it| it.outcome == Outcome::Restart);
     if !is_new_spec || is_deployed(pair, &pair.old.spec.task_template) {
         return None;
     }
     if was_rolled_back(pair) && may_be_given_up_version(pair) {
-        // An automatic rollback erases the previous spec, but `docker service rollback` swaps the two.
+        // An automatic rollback erases the previous spec, but `docker service rollback` swaps the two. A previous spec
+        // therefore shows that a person has rolled the service back. No failed task supplies an error.
         let by_hand = Retry { error: String::new(), kind: RetryKind::RolledBackByHand };
         let is_by_hand = pair.old.previous.is_some();
         return Some(if is_by_hand {
@@ -124,8 +128,9 @@ fn waits_for_health(pair: &ServicePair) -> bool {
 
 /// Decides what is at stake in deploying the version of `failure` again.
 ///
-/// The dangerous case is an unfinished update: the service's spec is still the failed version, while tasks of
-/// the old one serve. Another deploy resumes the update, and stops more of them.
+/// The dangerous case is an unfinished update: the service's spec is still the failed version, while tasks of the old
+/// one serve. Another deploy resumes the update, and stops more of them. That gives `StopsServing` or `MayStopServing`.
+/// `Other` is a retry without a more specific risk.
 fn retry_kind(
     pair: &ServicePair,
     change: &Change,
@@ -135,15 +140,15 @@ fn retry_kind(
     // Whether the deploy sends the version that the running service already has in its spec.
     let is_current = is_deployed(pair, &pair.old.spec.task_template);
     if !is_current {
-        // The service has moved on to another version, so there is no unfinished update to resume. `Other` means a
-        // retry without a more specific risk.
+        // The service has moved on to another version, so there is no unfinished update to resume.
         return if was_rolled_back(pair) { RetryKind::RolledBack } else { RetryKind::Other };
     }
 
-    // A resumed update stops old tasks in any order. A new tag for the same image starts a new update instead, which
-    // keeps the old tasks if it uses `start-first` with a health check.
+    // The old tasks are safe only if both conditions hold. With `start-first` and a health check, they stop after their
+    // successors are healthy. But a resumed update can stop them without that wait, so the deploy must also start a new
+    // update, as a new tag for the same image does.
     let is_protected = waits_for_health(pair) && is_retagged(pair, &pair.old.spec.task_template);
-    // `RunsAgain` marks a job, which every deploy runs again.
+    // Nothing is lost if no task serves, or if the service is a job, which `RunsAgain` marks.
     let stops_serving = versions.serving().next().is_some()
         && !is_protected
         && !change.remarks.contains(&Remark::RunsAgain);

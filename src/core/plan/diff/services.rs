@@ -107,15 +107,19 @@ impl ServicePair<'_> {
     /// values that decide whether a field changes.
     ///
     /// A difference is `open` if it depends on such a value, as from `app:1.4` to `app:${TAG}`. Its outcome is
-    /// `Unknown`. The effect of a field also depends on the `overall` effect of the update: changed ports, for
-    /// example, replace no task if the placement changes too.
+    /// `Unknown`. The others are `certain`.
+    ///
+    /// Swarm decides once for the whole update whether to replace the tasks, so the outcome of a field also depends on
+    /// that `overall` effect. A new constraint, for example, restarts all tasks if the image changes too, and otherwise
+    /// just moves those whose nodes don't match.
     pub(super) fn fields(&self) -> (Vec<Field>, BTreeSet<String>) {
         let before = self.before();
         let after = normal::service(self.new, self.new);
         let SpecDifferences { mut certain, open, names } =
             unknown::differences(self, &before, &after);
 
-        // A changed mode is one difference, the first, instead of one for each of its fields.
+        // A switch such as from `replicated` to `global` differs in several fields under `Mode`. Report it as a single
+        // difference, at the start of the list.
         if self.changes_mode() {
             certain.retain(|it| !it.path.starts_with("Mode"));
             let mode =
@@ -123,7 +127,8 @@ impl ServicePair<'_> {
             certain.splice(0..0, compare(&mode(&before), &mode(&after), &effect::keyed));
         }
 
-        // Differences in unknown values alone do not prove that the tasks are replaced.
+        // `rollout::effect` would take `app:${TAG}` for another image, and so for a restart. If there are open
+        // differences and no certain one restarts the tasks, judge the certain fields as if the tasks were kept.
         let is_restart_open =
             !open.is_empty() && !certain.iter().any(|it| effect_of(it) == Effect::Restart);
         let overall =
@@ -136,7 +141,7 @@ impl ServicePair<'_> {
             fields.push(Field { outcome: Outcome::Unknown, note: None, ..field });
         }
 
-        // Docker's own label only repeats the image.
+        // `docker stack deploy` copies the image into a label, which would report the same change twice.
         fields.retain(|it| it.path != format!("Labels[{IMAGE_LABEL}]"));
         (fields, names)
     }

@@ -28,8 +28,12 @@ pub(super) struct SpecDifferences {
 ///
 /// For example, the change from `app:1.4` to `app:${TAG}` is open, because `TAG` may be `1.4`.
 ///
-/// `before` is the running spec, and `after` the new one. `pair.earlier` and `pair.facts` have the unknown values
-/// of each. The result also names the variables that the open differences depend on.
+/// The unknown values of each side are first assumed to equal those of the other. The differences that this hides are
+/// open. Those that remain are certain, unless `is_open` finds that an unknown value still decides them.
+///
+/// `before` is the running spec, and `after` the new one. `pair.earlier` has the unknown values of `before`, which has
+/// some if it comes from an older stack file, and `pair.facts` has those of `after`. The result also names the
+/// variables that the open differences depend on.
 pub(super) fn differences(
     pair: &ServicePair,
     before: &ServiceSpec,
@@ -49,17 +53,17 @@ pub(super) fn differences(
     let old_as_written = old_unknown.complete(before);
     let after = new_unknown.complete(after);
 
-    // Unknown values of the old version may have been what the new one says.
+    // The old side: if it had `app:${TAG}` and the new one has `app:1.5`, `fill` turns the former into the latter.
     let mut before = old_as_written.clone();
     fill(&mut before, &after, &names);
     let mut assumed = compare(&old_as_written, &before, &effect::keyed);
 
-    // Unknown values of the new version were already assumed to be those that run.
+    // The new side: `assume` has filled in its unknown values before this call, and has kept the original in `written`.
     if let Some((spec, unknown)) = pair.facts.written.as_deref() {
         let written = unknown.complete(&normal::service(spec, spec));
         assumed.extend(compare(&after, &written, &effect::keyed));
     }
-    // `assumed` has the differences that these two assumptions have hidden. They stay open.
+    // `assumed` now has what the filling has changed on either side.
     let mut open = with_unknown_values(assumed, &names);
 
     let remaining = compare(&before, &after, &effect::keyed).into_iter();

@@ -253,11 +253,13 @@ fn drop_notes_of_replaced_volumes(fields: &mut [Field]) {
 ///
 /// For example, adding `node.role == worker` stops the tasks on the managers, and leaves the others running.
 ///
-/// The fields arrive with the outcomes for a replicated service, and with a note such as `Moves` or `NewTasksOnly`.
-/// Those become `Scale`, and one note on the service says how many tasks start and stop.
+/// The fields arrive with the outcomes for a replicated service. One that was judged by the nodes that it allows has a
+/// note, such as `Moves` or `NewTasksOnly`. It becomes `Scale`, and a single note on the service says how many tasks
+/// start and stop.
 fn apply_global_constraints(pair: &ServicePair, change: &mut Change) {
     let counts = tasks::started_and_stopped(pair);
-    // Unknown counts (`None`) don't rule out that tasks start or stop.
+    // If the same nodes get a task as before, the fields need no correction. The counts are `None` if the nodes or
+    // tasks are unknown, and then tasks may start or stop.
     let may_scale = counts != Some((0, 0));
     if !may_scale {
         return;
@@ -265,11 +267,13 @@ fn apply_global_constraints(pair: &ServicePair, change: &mut Change) {
 
     let mut has_certain_change = false;
     for field in change.fields.iter_mut().filter(|it| it.path.contains("Placement.Constraints")) {
-        // A constraint with an unknown value may not change at all, so it alone earns the service no note.
+        // A constraint such as `node.role == ${ROLE}` arrives as `Unknown` without a note. It may not change at all, so
+        // the service gets its note only if another constraint changes.
         let has_unknown_value = field.outcome == Outcome::Unknown && field.note.is_none();
         has_certain_change |= !has_unknown_value;
 
-        // Without a note, the value is unknown or another field restarts the tasks.
+        // A field without a note keeps its outcome. Either its value is unknown, or the tasks are replaced anyway, as
+        // for a new image.
         if field.note.is_some() {
             field.outcome = Outcome::Scale;
             field.note = None;
@@ -332,7 +336,9 @@ fn keys_of_last_update(pair: &ServicePair, previous: &ServiceSpec) -> Vec<String
 /// The two can disagree in both directions. After a paused update, even an unchanged file replaces the tasks of the
 /// old version. With `replicas: 0`, a new image replaces none.
 ///
-/// Outcomes are ordered by significance. One below `Unknown` means that no changed field restarts a task.
+/// `change.outcome` is what the fields suggest, and `change.replacing` is how many tasks Swarm would replace, or `None`
+/// if that is unknown. Outcomes are ordered by significance: one below `Unknown` means that the fields restart no task.
+/// The first three cases below correct the outcome, and the fourth only adds remarks.
 fn corrected_by_tasks(pair: &ServicePair, mut change: Change) -> Change {
     // The manager refuses such an update, so no task is affected.
     if pair.changes_mode() {
@@ -341,29 +347,31 @@ fn corrected_by_tasks(pair: &ServicePair, mut change: Change) -> Change {
 
     let old = pair.old;
     let is_paused = old.update.ends_with("paused");
+    // This is `false` if the last update did not finish, and the swarm doesn't show which spec each task has.
     let knows_task_versions = old.knows_versions();
-    // Such a field also gives a new task to a slot that Swarm has given up on.
+    // This is for the last step. It is computed here because the first case below changes the fields.
     let has_restarting_field = change.fields.iter().any(|it| it.outcome == Outcome::Restart);
 
     change.replacing = tasks::replaced(pair);
     match change.replacing {
-        // A field would restart tasks, but there is none to replace.
+        // A field would restart tasks, but none needs replacing, as with `replicas: 0`.
         Some(0) if change.outcome == Outcome::Restart => {
             let restarting = change.fields.iter_mut().filter(|it| it.outcome == Outcome::Restart);
             restarting.for_each(|it| it.outcome = Outcome::InPlace);
             change = change.with_worst_outcome();
         }
-        // No field restarts tasks, so these are left over from the last update.
+        // No field restarts tasks, yet some are replaced. The last update has left them on an older version.
         Some(tasks @ 1..) if change.outcome < Outcome::Unknown => {
             change.outcome = Outcome::Restart;
             change.remarks.push(Remark::Resumes { tasks });
         }
-        // Such tasks may exist, but their versions are not known.
+        // No field restarts tasks, but the last update may have left some on an older version.
         _ if !knows_task_versions && change.outcome < Outcome::Unknown => {
             change.outcome = Outcome::Unknown;
             change.remarks.push(Remark::MayResume);
         }
-        // A new update follows a paused one. Tasks that already have the new version stay.
+        // The fields may start a new update while the last one is paused. If the versions of the tasks are known, also
+        // say how many already have the new one, and stay.
         _ if is_paused && change.outcome >= Outcome::Unknown => {
             change.remarks.push(Remark::WasPaused);
             if knows_task_versions {
@@ -373,7 +381,8 @@ fn corrected_by_tasks(pair: &ServicePair, mut change: Change) -> Change {
         _ => {}
     }
 
-    // Tasks that are down may stay down after this deploy, so the report mentions them.
+    // A restarting field gives each slot a new task, even one that Swarm has given up on. Without such a field, tasks
+    // that are down now may stay down, so the report mentions them.
     if !has_restarting_field {
         change.remarks.extend(not_running(pair));
     }

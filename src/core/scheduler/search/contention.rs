@@ -78,7 +78,8 @@ pub(super) fn has_room<'s, 'a: 's>(
     if competitors.len() < 2 {
         return true;
     }
-    // The proofs below only cover CPU and memory, not host ports, generic resources or cluster volumes.
+    // The proofs below only cover CPU and memory. Give up if two services may need the same host port, generic resource
+    // or cluster volume.
     if may_share_exclusive_resource(&competitors) {
         return false;
     }
@@ -90,10 +91,12 @@ pub(super) fn has_room<'s, 'a: 's>(
         return true;
     }
 
-    // Otherwise, each service must either find a node whatever the others take, or be ineligible for every node
-    // that can fill up. Services with the same requirements need only one proof.
+    // The finer proof: each service that reserves something must either find a node whatever the others take, or be
+    // ineligible for every `crowded` node, which is one that can fill up.
     let crowded = LazyCell::new(|| nodes_that_can_fill_up(&mut state.clone(), &competitors));
     let mut state = state.clone();
+    // Services need only one proof if they agree in all that it depends on: their requirements, whether any node with
+    // room will do, and how many nodes their limit per node can rule out.
     let mut seen = FxHashSet::default();
     let reserving = competitors.iter().filter(|it| it.demand.reserves());
     let mut distinct = reserving.filter(|it| {

@@ -89,7 +89,8 @@ impl<'a> ExhaustiveSearch<'_, 'a> {
     /// each complete trial is added to `outcomes`.
     ///
     /// A *trial* is one order of the services, with the choices between equally good nodes. `so_far` has its first
-    /// steps, which have led to `state`. `visit` returns `None` for a placement that need not be explored again.
+    /// steps, which have led to `state`. `loads` counts the new tasks of each service on each node. From that, `visit`
+    /// recognizes a placement that another order has already reached, and returns `None` to skip it.
     fn continue_from(
         &mut self,
         state: &State<'a>,
@@ -108,7 +109,8 @@ impl<'a> ExhaustiveSearch<'_, 'a> {
             while let Some(ties) = next_ties {
                 self.steps_left = self.steps_left.checked_sub(1)?;
                 let mut state = state.clone();
-                // Placing advances the choice. The trial keeps the unused one, so that it can be replayed.
+                // Placing records its decisions in `used_ties`, from which the next way to break the ties follows. The
+                // trial keeps the untouched `ties`, so that it can be replayed.
                 let mut used_ties = ties.clone();
                 let service = self.space.place(index, &mut state, &mut used_ties);
 
@@ -121,7 +123,9 @@ impl<'a> ExhaustiveSearch<'_, 'a> {
                     self.continue_from(&state, &loads, longer)?;
                 }
 
-                // Ties only affect later services, unless the first task claims a cluster volume.
+                // Ties decide which room is left for later services, so one way to break them is enough for the last
+                // service. The exception is one with a cluster volume: the node on which its first task attaches the
+                // volume can rule out other nodes for its remaining tasks.
                 let can_matter = remaining > 1 || !service.demand.volumes.is_empty();
                 next_ties = if can_matter { used_ties.next_enumerated() } else { None };
             }

@@ -118,8 +118,8 @@ impl<'a> SearchSpace<'a> {
             // The default result has no trials, and means that the order can't matter.
             return PlacementSearch::default();
         }
-        // This proves that some tasks stay pending in any order, but not how many or whose. It only replaces the trials
-        // if the deploy is too large for an exhaustive search.
+        // If the tasks reserve more than all nodes have free, some stay pending in any order, and a large deploy is not
+        // searched. A small one still is, because only trials show how many tasks stay pending, and whose.
         if !self.is_small() && contention::exceeds_capacity(&self.state, self.active_services()) {
             return PlacementSearch::without_room();
         }

@@ -87,18 +87,19 @@ impl<'a> Withdrawal<'a> {
         }
 
         let mut json = serde_json::to_value(&*spec).unwrap_or_default();
-        // Of the two places of `replicas`, keep that of the service's mode.
+        // `places` lists `replicas` twice: for a replicated service and for a job. Keep the one that this spec has.
         unknown.retain(|(pointer, _)| {
             !pointer.starts_with("/Mode/") || json.pointer(pointer).is_some()
         });
-        // An unknown mode includes its replicas.
+        // With `mode: ${MODE}`, all of `Mode` is removed, so the `replicas` inside it need no part of their own.
         if unknown.iter().any(|(pointer, _)| *pointer == MODE) {
             unknown.retain(|(pointer, _)| !pointer.starts_with("/Mode/"));
         }
 
         for (pointer, text) in unknown {
             let (parent, key) = pointer.rsplit_once('/').unwrap_or_default();
-            // Without a parallelism, all tasks would be updated at once. Its stand-in is the default.
+            // `Parallelism` is recorded as unknown, but stays in the spec. Removing it would make it 0, which updates
+            // all tasks at once, while its stand-in is the default.
             if let Some(Value::Object(fields)) = json.pointer_mut(parent)
                 && key != "Parallelism"
             {
@@ -143,9 +144,12 @@ impl<'a> Withdrawal<'a> {
     /// For `nofile: ${LIMIT}`, the spec has only a stand-in, which must not be validated or compared like a real
     /// value. Each item is removed as a whole. Mounts, secrets and configs are identified by target, and ulimits by
     /// name. `mount` and `reference` record the item, and say whether it must go.
+    ///
+    /// Capabilities are text and stay in the spec, but one that is just a variable gets its written form back.
     fn container_lists(&mut self, service: &Service, container: &mut ContainerSpec) {
         for name in container.capability_add.iter_mut().chain(&mut container.capability_drop) {
-            // A capability that is all unknown may be `ALL`, to which Docker gives no prefix.
+            // The converter has turned `${CAP}` into `CAP_${CAP}`. Undo that, because the value may be `ALL`, to which
+            // Docker gives no prefix.
             if let Some(rest) = name.strip_prefix("CAP_").filter(|it| self.names.is_whole(it)) {
                 *name = rest.to_owned();
             }
