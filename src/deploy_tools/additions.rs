@@ -10,10 +10,12 @@ use crate::deploy_tools::DeployMethod;
 use crate::deploy_tools::names::HASH_DIGITS;
 
 impl DeployMethod {
-    /// Copies into `specs` the labels, networks and variables that the tool added to the running services,
-    /// because the next deploy adds them again.
-    ///
+    /// Copies into `specs` what the deploy tool added to the `running` stack, because the next deploy adds it again.
     /// The stack files lack these additions, so a comparison would otherwise show them as removed.
+    ///
+    /// That covers the tool's own labels and networks, and the variables of an env file that it writes, such as
+    /// Dokploy's `.env`. Encrypted secrets also keep their running names. `behavior` describes the tool in general, and
+    /// `self` has what is known about this deploy.
     pub(crate) fn keep_additions(
         &self,
         specs: &mut Specs,
@@ -23,11 +25,13 @@ impl DeployMethod {
     ) {
         let behavior = self.tool().behavior();
         let is_added = |label: &str| (behavior.adds_label)(label, stack_name);
-        // If the tool writes an env file whose content we lack, only the running service shows its variables.
+        // The name of the env file that the tool writes, but only if its content is unknown. A known content is already
+        // in `specs`. Otherwise, only the running service shows those variables.
         let unknown_env_file =
             if self.generated_env_file.is_none() { behavior.generated_env_file } else { None };
 
-        // The tool puts a hash of the content into names, unless it is configured to keep them.
+        // A tool with an `object_name` function puts a hash of the content into the names of secrets, unless it is
+        // configured not to. That hash can't be computed for an encrypted file.
         if behavior.object_name.is_some() && !self.keeps_names {
             keep_encrypted_names(specs, running);
         }
@@ -37,7 +41,8 @@ impl DeployMethod {
             let old = &old.spec;
             keep_service_labels(service, old, &is_added);
 
-            // A tool attaches its networks together with its labels.
+            // A tool attaches its networks together with its labels. On a service without such a label, the network is
+            // taken to come from the stack file, so its removal is a real change.
             if old.labels.keys().any(|it| is_added(it)) {
                 keep_networks(service, old, |it| (behavior.adds_network)(it, stack_name));
             }
@@ -116,8 +121,9 @@ fn keep_variables(container: &mut ContainerSpec, old: &ContainerSpec) {
 fn keep_encrypted_names(specs: &mut Specs, running: &DeployedState) {
     for secret in &mut specs.secrets {
         let content = secret.data.bytes().unwrap_or_default();
-        // `is_whole` is false if the old side is an earlier revision, not a swarm. That has the hash of its own
-        // encrypted content, which can be compared. SOPS starts each encrypted value with this marker.
+        // Skip the secret unless both hold: the old side is a real swarm (`is_whole`), and the file has SOPS's marker
+        // for an encrypted value. An earlier Git revision needs no help, because its name is also a hash of encrypted
+        // content.
         if !running.is_whole || memchr::memmem::find(&content, b"ENC[AES256_GCM,").is_none() {
             continue;
         }

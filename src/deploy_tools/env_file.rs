@@ -127,10 +127,11 @@ impl EnvFile {
     }
 }
 
-/// Replaces the variables that are known, as long as their bytes fit into `budget`.
+/// Returns the value of a line of an env file, which is split into `parts`, with the known variables replaced.
 ///
-/// A variable without a `known` value is either certainly unset, so that `${A:-x}` gives `x`, or unknown, so that
-/// it stays as written. `is_unset` tells which. The budget stops lines such as `A=$A$A` from growing exponentially.
+/// A variable without a `known` value is either certainly unset, so that `${A:-x}` gives `x`, or unknown, so that it
+/// stays as written. `is_unset` tells which. `budget` is the number of bytes that may still be inserted. It stops lines
+/// such as `A=$A$A` from growing exponentially.
 fn expand(
     parts: &[InterpolationPart],
     known: &dyn Fn(&str) -> Option<String>,
@@ -153,6 +154,8 @@ fn expand(
         let is_absent = has_budget && value.is_none() && is_unset(variable);
         *budget = budget.saturating_sub(value.as_ref().map_or(0, String::len));
 
+        // The argument is the `x` of `${A:-x}` or `${A:+x}`. `uses_argument` says whether it is the result: for `:-` if
+        // `A` is unset or empty, and for `:+` otherwise.
         let argument = expand(&variable.argument, known, is_unset, budget);
         match value.filter(|it| result.len() + it.len() <= MAX_VALUE) {
             Some(value) if variable.uses_argument(Some(&value)) => result.push_str(&argument),

@@ -257,7 +257,8 @@ impl DeployMethod {
         };
         let own_flags = self.flags();
         let other_flags = other.flags();
-        // Keep the logins of the deploy that sends its credentials to the nodes.
+        // A `docker login` reaches the nodes only through `--with-registry-auth`. If only `other` has that flag, the
+        // result gets the flag from it, and so takes its logins too. Otherwise, those of `self` stay.
         if own_flags.with_registry_auth != Some(true)
             && other_flags.with_registry_auth == Some(true)
         {
@@ -274,6 +275,7 @@ impl DeployMethod {
             resolve_image: own_flags.resolve_image.or(other_flags.resolve_image),
         };
 
+        // What either command does counts: waiting for the tasks, creating objects, and loading env files.
         self.waits_for_tasks |= other.waits_for_tasks;
         self.created_objects.append(&mut other.created_objects);
         if self.loaded_env_files != other.loaded_env_files {
@@ -367,11 +369,15 @@ impl StackLoader for ToolLoader {
             file.record(sources, input.environment, &mut stack.tool);
         }
 
+        // These are deploy commands that Docker refuses. `has_alternative` says that another command or a tool still
+        // deploys the stack.
         let refused = &self.method.refused;
         stack.context.refused_commands =
             refused.commands.iter().map(|it| it.locate(sources)).collect();
         stack.context.has_working_command = refused.has_alternative;
 
+        // `docker stack rm` returns before the networks are gone. It only endangers the deploy if the script doesn't
+        // wait in between.
         let removal_without_wait = self.method.removal.as_ref().filter(|it| !it.waits);
         stack.tool.removed_just_before = removal_without_wait.map(|it| (it.path.clone(), it.line));
         stack.tool.lost_variables.clone_from(&self.method.lost_variables);

@@ -115,17 +115,20 @@ fn look_up(image: &str) -> Option<RecognizedImage<'static>> {
 
     let is_copy = public.is_none();
     if is_copy && !name.contains('/') {
-        // A private image with the name of an official one may be the user's own application, named after the
-        // server that it is built on. Accept it if the tag is a release of that product. If the releases are
-        // not known, accept a product with ports in the table: applications are not named after a data store.
+        // A name with a namespace, such as `grafana/grafana`, is specific enough. A bare one, such as `nginx`, may be
+        // the user's own application, named after the server that it is built on. So the tag must be a version that the
+        // product has: `registry.example.org/postgres:17` is accepted, and `:latest` is not. If the tag has a version
+        // but the product's releases are not known, accept a product that has client ports in the table, as a data
+        // store does, since applications are rarely named after those.
         let is_same_product = is_release(name, tag).unwrap_or(!product.ports.is_empty());
         if !is_same_product {
             return None;
         }
     }
 
-    // The newest major version applies only to the original image, which is the first name of its row, under a tag that
-    // moves with it. A digest pins the version.
+    // `newest` is the major version that a pull gets today, such as for `postgres:latest`. It needs a tag that moves to
+    // each new version, and no digest, which would pin one. It is only known for the original image, the first name in
+    // its row, and not for a copy or another publisher's build.
     let has_digest = image.contains('@');
     let newest = program.newest.as_ref().filter(|newest| {
         let is_moving =
@@ -134,7 +137,8 @@ fn look_up(image: &str) -> Option<RecognizedImage<'static>> {
         is_moving && !has_digest && is_original()
     });
 
-    // A digest alone, or a tag with a variable, does not show the variant.
+    // The tag selects a variant, such as `alpine`. A digest alone, or a tag with a variable, does not show which.
+    // `open_variants` then has all of them.
     let is_variant_unknown = tag.map_or(has_digest, |it| it.contains('$'));
     let newest = newest.map(|it| it.major);
     let open_variants = is_variant_unknown.then_some(rows);

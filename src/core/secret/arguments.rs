@@ -68,7 +68,9 @@ fn by_option(
         return true;
     }
 
-    // `-password` is a name, but `-pw` may be a group of letters.
+    // What remains is an option whose value is the next word. After a single dash, it needs at least four letters to
+    // count as a name: `-password` is one, but `-pw` may be two switches. `level` is how strongly the name suggests a
+    // credential.
     let is_name = is_long || name.len() > 3;
     let (level, is_credential) = match name {
         // `--auth` takes a token in some programs, and a method such as `ldap` in others, so its value decides.

@@ -54,12 +54,15 @@ pub(super) fn is_stray(text: &str, at: usize) -> bool {
 
     // An option, as in `-p$word`, is not text.
     let follows_text = before.contains(char::is_alphanumeric) && !before.starts_with('-');
-    // A jumbled name is a part of a password, unless no text precedes it and it suggests a credential itself.
+    // A jumbled name is a part of a password, as in `k7$Vq9tLm2Xw4`. If no text precedes it, it may be a real variable
+    // after all, and is taken for one if its name has a keyword such as `password`.
     if is_random(name) {
         return follows_text || name_sensitivity(name) == NameSensitivity::None;
     }
 
-    // Names are put together as in `shop-$stage`, `$app$stage` and `shop$STAGE`.
+    // An ordinary name is a part of a password if it is in the middle of a word, as in `pa$word`. There are two
+    // exceptions: the name suggests a credential itself, or the word is composed on purpose. The three tests below
+    // recognize `shop-$stage`, `$app$stage` and `shop$STAGE`, in that order.
     let is_joined = before.ends_with(['-', '_', '.', '@']);
     let follows_variable =
         before.strip_prefix('$').is_some_and(|it| !is_random(&it[..name_length(it.as_bytes())]));

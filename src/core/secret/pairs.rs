@@ -21,12 +21,16 @@ pub(super) fn find(
 ) {
     let text = &written.text[range.clone()];
     if !text.contains('=') {
+        // The pairs may be written as in `username:shop,token:…` instead.
         return with_colons(range, written, found);
     }
 
-    // The separator is not known, so try `;` (`Server=db;Password=…`), `,` (mount options), `&` (the query of
-    // a URL) and spaces. The first that yields credible pairs wins. With fewer than its minimum number of
-    // pairs, the `=` may be other syntax, so `credible_pairs` is stricter.
+    // The separator is not known, so try `;` (`Server=db;Password=…`), `,` (mount options), `&` (the query of a URL)
+    // and spaces, in that order. The first that yields credible pairs wins.
+    //
+    // The number beside each is how many pairs show that the text is such a list. With fewer, the `=` may be other
+    // syntax, so `credible_pairs` usually wants a value that looks random. After the `?` of a URL, one pair is enough.
+    // A known list with a single pair is caught by the `,` row, so the `;` row need not allow for it.
     let min_pairs = if is_known_list { 1 } else { 2 };
     let query_start = text.find('?').map_or(text.len(), |it| it + 1);
     let splittings = [

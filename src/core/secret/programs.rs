@@ -166,13 +166,17 @@ impl Position {
                 let is_option_or_port = next.starts_with('-') || next.parse::<u16>().is_ok();
                 if is_option_or_port { Some(WordMeaning::Harmless) } else { whole(text, at + 1) }
             }
+            // `-p` is a password in `docker login`, but a port in `docker run`.
             AtLogin(options) if command.iter().any(|it| it.text == "login") => {
                 After(options).classify(command, at)
             }
             Prefix(option) if text.len() > option.len() && text.starts_with(option) => {
                 Some(WordMeaning::Password { option, word: at, part: option.len()..text.len() })
             }
+            // `mysql --password shop` asks for the password, and `shop` is the database.
             Prompts(option) if text == option => Some(WordMeaning::Harmless),
+            // As in `curl -u ann:SECRET` or `--user=ann:SECRET`. `sign` separates the user from the password.
+            // `value_start` is `None` if the value is the next word.
             AfterUser(options, sign) => {
                 let equals = text.find('=');
                 let option = &text[..equals.unwrap_or(text.len())];
@@ -182,11 +186,14 @@ impl Position {
                 let value_start = equals.map(|it| it + 1);
                 after_user(option, command, at, value_start, sign)
             }
+            // The same, where the option follows other letters or has its value attached: `-sku ann:SECRET` or
+            // `-uann:SECRET`.
             Bundled { switches, option, sign } => {
                 let end = end_of_bundle(text, switches, option)?;
                 let value_start = (end < text.len()).then_some(end);
                 after_user(&text[..end], command, at, value_start, sign)
             }
+            // As in `rabbitmqctl add_user ann SECRET`, where the password is two words after `add_user`.
             Nth(word, distance) if text == word => whole(text, at + distance),
             // As in `htpasswd -Bbn admin SECRET`, where `b` says that the password is an argument.
             Last(letter) if at + 1 == command.len() => {

@@ -208,9 +208,9 @@ impl Reader {
 
     /// Records all commands of a block, including those in its branches, loops and functions.
     ///
-    /// No condition is evaluated. Instead, `at` tells each command its role: whether it shares a pipeline
-    /// with others, is the condition of a branch, or is a fallback such as the `exit 1` in
-    /// `curl -f localhost || exit 1`.
+    /// No condition is evaluated. Instead, `at` gives each command its role, from which rules judge a healthcheck or
+    /// how long a container runs. A *condition* only chooses a branch, as `curl` does in `if curl …; then …`. A
+    /// *fallback* only runs after a failure, as `exit 1` does in `curl -f localhost || exit 1`.
     fn block(&mut self, commands: &[ShellCommand], at: Position) {
         for command in commands {
             match command {
@@ -221,14 +221,16 @@ impl Reader {
                 }
                 ShellCommand::If { arms, otherwise } => {
                     for (head, body) in arms {
-                        // The parser makes the `b` of `a || b` an arm without a condition.
+                        // The parser turns `||` into an `If`. In `a || b`, the fallback `b` is the body of an arm with
+                        // an empty head.
                         let is_fallback = at.is_fallback || head.is_empty();
-                        // A head with an empty body, such as the test in `[ … ] || exit 1`, isn't marked as a
-                        // condition.
+                        // In `[ … ] || b`, the test is the head of an arm with an empty body. It is then a check like
+                        // the `a` above, and no condition.
                         self.block(head, Position { is_condition: !body.is_empty(), ..at });
                         self.block(body, Position { is_fallback, ..at });
                     }
-                    // `[ … ] || a` has no other branch.
+                    // The `b` of `[ … ] || b` is in `otherwise`. The empty body tells it from a real `else`, which is
+                    // no fallback.
                     let is_fallback =
                         at.is_fallback || arms.iter().all(|(_, body)| body.is_empty());
                     self.block(otherwise, Position { is_fallback, ..at });
@@ -236,7 +238,8 @@ impl Reader {
                 ShellCommand::While { head, body } => {
                     self.block(head, at);
                     self.block(body, at);
-                    // This adds a command without words, because the loop's last one need not be the last that runs.
+                    // Callers look at the last command to see whether a container exits. An empty command after the
+                    // loop keeps them from taking the loop's last one for that.
                     self.end_loop(at);
                 }
                 ShellCommand::Case { arms, .. } => {

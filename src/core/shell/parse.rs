@@ -29,7 +29,8 @@ pub fn parse(text: &str) -> ParsedScript {
         let before = parser.at;
         commands.extend(parser.list(&[]));
 
-        // Skip a closing keyword without a matching opener, such as a stray `done`.
+        // `list` stops early at something that can't start a command, such as a `done` or `)` without its opener.
+        // Record the error, skip that word, and go on. `skipped` tells callers where the first such gap is.
         if parser.at == before || parser.at < text.len() {
             skipped.get_or_insert(parser.at);
             parser.refuse(parser.at);
@@ -244,21 +245,25 @@ impl ShellParser<'_> {
             self.separators();
             let Some(next) = self.pipe() else { break };
 
-            // After a test, the next command is a branch. Otherwise `&&` is taken as a sequence.
+            // What the operator becomes depends on whether a test precedes it. `is_test` holds for `[`, `[[` and
+            // `test`, and for an `If`, such as one that this loop has just built. `[ … ] && b` is
+            // `if [ … ]; then b; fi`.
             if is_and && is_test(&last) {
                 last = ShellCommand::If {
                     arms: vec![(vec![last], vec![next])],
                     otherwise: Vec::new(),
                 };
             } else if is_and {
+                // In `a && b`, `a` is assumed to succeed, so `b` simply follows it.
                 commands.push(std::mem::replace(&mut last, next));
             } else if is_test(&last) {
                 last = ShellCommand::If {
+                    // `[ … ] || b` has `b` as its `else`, after an empty `then`.
                     arms: vec![(vec![last], Vec::new())],
                     otherwise: vec![next],
                 };
             } else {
-                // The `b` of `a || b` may or may not run, so it is a branch without a condition.
+                // In `a || b`, `a` runs, and `b` may or may not. So `b` is a branch with an empty condition.
                 commands.push(last);
                 last = ShellCommand::If {
                     arms: vec![(Vec::new(), vec![next])],

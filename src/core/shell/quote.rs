@@ -71,8 +71,11 @@ fn double_quoted_length(text: &str, depth: usize) -> usize {
     at + 1
 }
 
-/// Returns the offset after the bracket `close` that matches an `open` right before `text`, or else its length.
-/// Brackets in quotes, comments and here-documents do not count.
+/// Finds the end of a construct such as `$(…)` or `${…}`. `text` starts right after the bracket `open`. Returns the
+/// offset after the matching `close`, or the length of `text` if there is none.
+///
+/// Brackets in quotes, comments and here-documents do not count, so the arms below skip those. `depth` is the number of
+/// enclosing constructs, and limits the recursion.
 fn until(text: &str, open: u8, close: u8, depth: usize) -> usize {
     // Only parentheses, as in `$(…)`, enclose commands. The `#` in `${name#prefix}` starts no comment.
     let has_commands = open == b'(';
@@ -90,6 +93,8 @@ fn until(text: &str, open: u8, close: u8, depth: usize) -> usize {
             b'<' if has_commands => at += here_document(&bytes[at..]).unwrap_or_default(),
             // Unlike plain single quotes, `$'…'` can contain an escaped quote.
             b'$' if bytes.get(at + 1) == Some(&b'\'') => at += escaped_string(&bytes[at..]) - 1,
+            // Skip a whole escape, quoted string or nested substitution. Unlike the arms above, this moves past its
+            // last byte.
             byte if is_special(byte) => {
                 at += deep_step(&text[at..], depth);
                 continue;

@@ -302,7 +302,8 @@ impl AssumedNodes {
         self.nodes.len()
     }
 
-    /// Returns the assumed nodes in the format of `nodes.yml`, one line for each.
+    /// Returns the assumed nodes in the format of `nodes.yml`, one line for each. Without an inventory, these are the
+    /// fewest nodes that can run all services, and their properties come from the placement constraints.
     pub fn inventory(&self) -> String {
         let mut text = "nodes:\n".to_owned();
         let mut last_manager = 0;
@@ -322,6 +323,8 @@ impl AssumedNodes {
             for (field, key) in
                 [("id", Key::Id), ("address", Key::Ip), ("os", Key::Os), ("arch", Key::Arch)]
             {
+                // A node without its own `os` or `arch` can get that of another node, since a swarm is usually uniform.
+                // A field that still has no value is left out.
                 let value = node.value(&key).or_else(|| self.usual_platform(node, &key));
                 fields.extend(value.map(|it| format!("{field}: {}", quoted(it))));
             }

@@ -283,11 +283,12 @@ pub fn dotenv_path(stack: &Stack) -> Option<PathBuf> {
     stack.variables.iter().any(|it| !it.is_set).then(|| Path::new(&stack.working_dir).join(".env"))
 }
 
-/// Reads the stack's `.env` and config files, skipping any that are missing or too large, and checks which secret files
-/// Git tracks.
+/// Collects facts about the files around a stack, because rules can't read files themselves.
 ///
-/// Rules can't read files, so this collects what they need. For example, the names in `.env` show that an unset
-/// variable is in a file that `docker stack deploy` ignores. External configs and secrets are skipped.
+/// From `.env`, it takes the names, which show that an unset variable is in a file that `docker stack deploy` ignores.
+/// For a config's file, it records a hash, and whether the file has CR LF or a Swarm placeholder such as
+/// `{{.Node.ID}}`. For a secret's file, it records whether Git tracks it. External objects are skipped, as are a `.env`
+/// and configs that are missing or too large.
 pub fn read(stack: &Stack, disk: &dyn Files) -> Beside {
     // A check of a change prepares each stack several times, so the hashes are cached.
     static HASHES: Memo<String> = Memo::of_files();

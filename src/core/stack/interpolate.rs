@@ -69,7 +69,9 @@ impl Interpolation<'_> {
             Value::Text(text) if text.contains('$') || self.has_mark(node.span()) => {
                 return self.interpolate_string(text, node.place, path);
             }
-            // A script replaces this value before the deploy, as with the mark `replicas: 1`.
+            // A number or boolean has no variables, but can be in a mark, as when `sed` rewrites `replicas: 1`. It then
+            // becomes unknown too. That is limited to keys whose strings Docker converts, because under any other key
+            // the result would be a string, and so have the wrong type.
             Value::Int(_) | Value::Float(_) | Value::Bool(_)
                 if self.has_mark(node.span()) && Cast::for_path(&path.join(".")).is_some() =>
             {
@@ -129,6 +131,8 @@ impl Interpolation<'_> {
             }
         };
 
+        // A part of the value is only known at the deploy, so it can't be converted. Record the unknown names.
+        // `unknown_value` keeps the text, or supplies a stand-in such as 1 where a number is needed.
         if !unknown_names.is_empty() || !marks.is_empty() {
             let value = self.replace_marks(value, &marks, path);
             self.values.names.extend(&unknown_names);

@@ -54,10 +54,11 @@ pub fn load(sources: &mut Sources, input: &Input) -> Stack {
 #[doc(hidden)]
 pub type CombineFiles<'a> = &'a mut dyn FnMut(&[File], &Sources) -> Node;
 
-/// Like [`load`], with `documents` instead of the files of `input`. With `combine`, they are merged by
-/// it instead of by the rules of Docker.
+/// Builds a stack from parsed `documents`, instead of from the files of `input` as [`load`] does. It substitutes
+/// variables, validates, decodes and merges them. Errors are recorded in the stack's `problems`.
 ///
-/// This is the entry point for deploy tools that rewrite or merge the files before Docker reads them.
+/// This is the entry point for deploy tools that rewrite or merge the files before Docker reads them. With `combine`,
+/// that function merges the documents, as by the rules of Compose, instead of Docker's rules.
 #[doc(hidden)]
 pub fn load_documents(
     sources: &mut Sources,
@@ -80,10 +81,11 @@ pub fn load_documents(
     image::read(&mut stack);
     stack.images = StackImages::new(&stack, input);
 
-    // The deploy may have more than this checkout: further files, and the values of unknown variables. Record
-    // what it may supply, and drop the problems that an unknown value may resolve.
+    // The deploy may have more than this checkout shows. Record the files of secrets and configs that only the deploy
+    // has, and whether another stack file of the repository supplies what this stack lacks.
     find_files_elsewhere(&mut stack, input.disk);
     find_supplier(&mut stack, input.disk);
+    // Drop the problems that may go away once the deploy gives the unknown variables their values.
     let problems = std::mem::take(&mut stack.problems);
     stack.problems = stack.without_given(problems);
     stack

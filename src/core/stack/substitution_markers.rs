@@ -93,15 +93,16 @@ fn name_objects(objects: &mut Map, text: &str, marks: &[String]) {
     }
 }
 
-/// Parses a file with *marks*: text that a script replaces before the deploy, and that need not be valid
-/// YAML, as in `image: {{ registry }}/web`.
+/// Parses a file with *marks*: text that a script replaces before the deploy, and that need not be valid YAML, as in
+/// `image: {{ registry }}/web`.
 ///
-/// Each mark is replaced by harmless text of the same length, so that spans still fit the original. Lines
-/// whose content is lost that way are listed in [`Document::guessed`].
+/// Each mark is *masked*: replaced by harmless text of the same length, so that spans still fit the original. If the
+/// result is still invalid, a second attempt blanks the lines that consist of one mark. Lines whose effect on the tree
+/// is lost are listed in [`Document::guessed`].
 fn parse_masked(source: SourceId, text: &str, marks: &[String]) -> Document {
     let mut ranges = find(text, marks);
-    // A mark such as `replicas: 1` is YAML as it stands, so it is not masked. One with delimiters, such as `{{ a }}`,
-    // is masked even if it contains a colon.
+    // Keep the marks that need masking. One with `: `, such as the `replicas: 1` that `sed` rewrites, is valid YAML,
+    // and is left as it is. That exception doesn't apply to a template expression, such as `{{ f(a: 1) }}`.
     ranges.retain(|range| {
         let mark = &text[range.clone()];
         mark.starts_with("{{") || is_statement(mark) || is_enclosed(mark) || !mark.contains(": ")
@@ -117,18 +118,20 @@ fn parse_masked(source: SourceId, text: &str, marks: &[String]) -> Document {
         let follows_merge_key = text[line.clone()].trim_start().starts_with("<<");
         let mark = &text[range.clone()];
         let is_alone = text[line.clone()].trim_start_matches('\u{feff}').trim() == mark;
-        // A Jinja comment, or a line such as `{% if debug %}`, renders as nothing. Unlike the comment, the
-        // statement can change which lines Docker gets.
+        // A Jinja comment, or a line such as `{% if debug %}`, renders as nothing, so it becomes spaces. A statement
+        // can also change which lines Docker gets, so its line counts as guessed.
         if is_statement(mark) && (is_alone || mark.starts_with("{#")) {
             masked_text.replace_range(range.clone(), &" ".repeat(range.len()));
             if mark.contains("{%") {
                 guessed.push(Span::new(source, line.start, line.end));
             }
         } else if follows_merge_key && range.len() > 1 {
-            // An empty mapping of the same length merges nothing, and keeps all offsets.
+            // `<<: {{ defaults }}` needs a mapping, not a word. `{}` merges nothing, and is padded with spaces to the
+            // length of the mark, which must have room for both braces.
             masked_text.replace_range(range.clone(), &format!("{:1$}", "{}", range.len()));
             guessed.push(Span::new(source, line.start, line.end));
         } else {
+            // Any other mark becomes a plain word, with `_` for the characters that YAML would interpret.
             masked_text.replace_range(range.clone(), &masked(mark));
         }
     }
@@ -140,7 +143,8 @@ fn parse_masked(source: SourceId, text: &str, marks: &[String]) -> Document {
     document.guessed.extend(&guessed);
     document.guessed.sort_unstable();
 
-    // A mark that is alone on its line might stand for whole lines, so try without those.
+    // Second attempt: a mark that is alone on its line may stand for whole entries, where a plain word is invalid.
+    // Blank those lines.
     for range in &ranges {
         let line = line_around(text, range);
         if text[line.clone()].trim() == &text[range.clone()] {

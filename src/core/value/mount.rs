@@ -65,7 +65,8 @@ pub fn read(text: &str) -> Result<Mount, ValueParseError<Reason>> {
     let sections = sections(text);
     let ends_at_colon = |section: &Range<usize>| text[section.end..].starts_with(':');
 
-    // Find the indexes of the source, the target and the first section with options.
+    // Find the indexes of the source, the target and the first section with options. The source is the first section
+    // that a colon ends, so `data:/data:ro` gives 0, 1 and 2. A lone `/data` has neither source nor options.
     let source = sections.iter().position(ends_at_colon);
     let (target, first_option) = match source {
         None => (sections.len() - 1, sections.len()),
@@ -80,6 +81,7 @@ pub fn read(text: &str) -> Result<Mount, ValueParseError<Reason>> {
             let reason = Reason::EmptySection { text: text.to_owned() };
             return Err(ValueParseError::new(reason, section.clone()));
         }
+        // No colon may follow the options, as one does in `data:/data:ro:z`.
         if index >= first_option && ends_at_colon(section) {
             let reason = Reason::TooManyColons { text: text.to_owned() };
             return Err(ValueParseError::new(reason, section.end..text.len()));

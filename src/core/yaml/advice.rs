@@ -59,8 +59,12 @@ pub(super) fn explain(source: SourceId, text: &str, fault: &RecoveredError) -> E
     }
 }
 
-/// Returns the fix to offer: the repair that recovery applied if it addresses a known cause, or the
-/// missing colon for a line that recovery dropped.
+/// Returns the automatic fix to offer for a syntax error, if there is one. `advice` has the range that is underlined,
+/// and `span` turns byte offsets into a span.
+///
+/// Recovery has edited a copy of the text to get past the error. If that repair had a known cause, such as a tab, its
+/// edits are offered. A repair of unknown cause may simply have dropped text, so it is not. A missing colon is handled
+/// first and separately, because it can be added even if recovery dropped the line.
 fn correction(
     text: &str,
     fault: &RecoveredError,

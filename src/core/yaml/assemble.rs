@@ -42,7 +42,8 @@ pub(super) fn document(
     let mut late_aliases = early_aliases.split_off(aliases_before_error.min(early_aliases.len()));
     let mut type_errors = decoded.errors;
 
-    // On a line with a syntax error, other errors may be only its consequences.
+    // On a line with a syntax error, other errors may be only its consequences, so they are dropped. The early aliases
+    // are exempt: go-yaml meets them before the syntax error, so the first of them is what Docker prints.
     let broken = broken_lines(text, &syntax);
     let is_reliable = |error: &Error| !broken.iter().any(|line| line.contains(&error.span.start()));
     late_aliases.retain(is_reliable);
@@ -55,6 +56,8 @@ pub(super) fn document(
 
     Document {
         root: decoded.root,
+        // The groups are in the order of precedence. The first error stays first, and the others are sorted by
+        // position.
         errors: in_order([early_aliases, syntax, late_aliases, type_errors]),
         more_errors: unlisted_errors(source, graph, decoded.more),
         guessed: Vec::new(),

@@ -63,8 +63,10 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
     let mut project = read_project(&pipeline, &loader.root, sources, input);
     let mut documents = std::mem::take(&mut project.documents);
 
-    // The project's name is *unknown* if it is empty or still has a variable, as in `-p $PROJECT`. Without a given
-    // name, the files' `name` decides, which `combine` checks after interpolation.
+    // Compose names objects after the project, so find out whether its name is known. `given_name` comes from `-p` or
+    // `COMPOSE_PROJECT_NAME`. It is unknown if it is empty or still has a variable, as in `-p $PROJECT`. Without it,
+    // the top-level `name` of the files decides. That can have variables too, so `combine` checks it after
+    // interpolation.
     let given_name = pipeline.project_name.as_ref().or(input.environment.get(template::PROJECT));
     let is_unknown = |name: &str| name.is_empty() || name.contains('$');
     let mut is_name_unknown =
@@ -78,8 +80,9 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
         is_rewritten |= variables::simplify(&mut document.root, &environment);
     }
 
-    // Docker's loader interpolates each file, and then calls `combine` to merge them by the rules of Compose. `raw` is
-    // shared with `disk`, and collects the env files with `format: raw`.
+    // Docker's loader interpolates each file, and then calls `combine`. That merges them by the rules of Compose, and
+    // `printer` rewrites the result into what `docker compose config` prints. It also collects in `raw` the env files
+    // with `format: raw`, so that `disk` can tell them from those in the syntax of Compose.
     let raw = RefCell::default();
     let mut printer = ComposeConfigPrinter::new(&pipeline, input, &raw);
     let mut combine = |files: &[File], sources: &Sources| {
@@ -100,9 +103,12 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
     let mut stack = stack::load_documents(sources, &docker_input, documents, Some(&mut combine));
     stack.tool.is_rewritten = is_rewritten;
     stack.tool.is_merged = true;
+    // Report what could not be read, such as a missing `include`, and what Compose prints in a form that Docker
+    // refuses.
     report_given_up(&project.given_up, &mut stack);
     printer.report(&mut stack);
 
+    // Compose prints each short bind mount with a `bind` section.
     add_bind_options(&mut stack);
     // Compose prints a `name` for each object, unless an option or a filter of the pipeline prevents that.
     if pipeline.names_objects() {

@@ -55,7 +55,8 @@ fn convert_scalar(node: &mut Node, path: &[&str]) {
     let shapes = keys::shapes(path, NEWEST);
     let takes = |wanted| shapes.iter().any(|it| it.types().contains(&wanted));
     let Some(text) = node.as_text() else {
-        // The value is not a string. Where the schema takes both strings and numbers, Compose usually prints a string.
+        // The value is not a string. Where the schema takes both strings and numbers, as for a label, Compose prints a
+        // string. `becomes_string` excludes list items, and booleans where Compose doesn't allow them.
         if takes(Type::Text) && takes(Type::Number) && becomes_string(node, path) {
             to_string(node);
         }
@@ -75,7 +76,8 @@ fn convert_scalar(node: &mut Node, path: &[&str]) {
         [(Type::Bool, Cast::Boolean), (Type::Integer, Cast::Integer), (Type::Number, Cast::Float)];
     let cast = casts.into_iter().find(|(kind, _)| takes(*kind) && !takes(Type::Text));
 
-    // Docker's schema says "number" also where Compose takes only whole ones.
+    // Docker's schema says "number" also where Compose takes only whole ones. So a fraction such as `"0.5"` is only
+    // converted for `max_failure_ratio`, and otherwise stays a string.
     let is_allowed = |value: &Scalar| {
         !matches!(value, Scalar::Float(it) if it.fract() != 0.0)
             || path.last() == Some(&"max_failure_ratio")

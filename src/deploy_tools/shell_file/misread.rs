@@ -38,7 +38,8 @@ impl MisreadFile {
     ) -> Vec<Self> {
         let files = loaded.files.iter().filter_map(|loading| {
             let (name, text) = read(&loading.path)?;
-            // The mark is a byte order mark, which a shell takes for a part of the first word.
+            // A shell that sources the file takes a byte order mark for a part of the first name, which spoils that
+            // line.
             let has_mark = loading.is_sourced() && text.starts_with('\u{feff}');
             // A shortcut for the usual case, in which a shell reads the file as it is meant. Its answer is cached.
             if loading.syntax == EnvFileSyntax::Shell && !has_mark && is_plain_for_shell(&text) {
@@ -48,8 +49,8 @@ impl MisreadFile {
             let file =
                 Self { name, text, has_mark, syntax: loading.syntax, cut_secrets: BTreeSet::new() };
             let lines: Vec<_> = file.misread(&file.text, environment).collect();
-            // A password that is cut off, as in `PASSWORD=ab;cd`, leaves a fragment that masking may not recognize.
-            // Remember its name, so that the caller can drop the value.
+            // A space or an operator cuts a value off: `PASSWORD=ab;cd` assigns `ab`. Such a fragment can be too short
+            // to be recognized and hidden in reports. Remember its name, so that the caller can drop the value.
             let cut = lines.iter().filter(|(line, cause)| {
                 matches!(cause, Misreading::Space | Misreading::Operator(_) | Misreading::Split)
                     && may_be_secret(line, &file.text)

@@ -96,14 +96,17 @@ impl<'t> Lines<'t> {
         let text = self.text;
         let from = name.end + 1;
 
-        // Searching the rest of the file again for each open quote would take quadratic time.
+        // `word` is what a shell assigns: `My` in `TITLE=My shop`. `after` is the rest of its line. Once a quote has
+        // stayed open, words are only searched within their line, because scanning the rest of the file for each such
+        // quote would take quadratic time.
         let limit = if self.has_open_quote { self.end } else { text.len() };
         let array = array_length(&text[from..limit]);
         let word_end = from + array.unwrap_or_else(|| quote::word(&text[from..limit]));
         let word = &text[from..word_end];
         let after = without_comment(&text[word_end..self.line_end(word_end)]);
 
-        // A quote within a word, as in `A=it's`, makes the word run on into the next lines.
+        // A word that runs past the end of its line is intended if it starts with a quote, a substitution or an array,
+        // or if the line ends in a backslash. Otherwise, the cause is a stray quote, as in `A=it's`.
         let has_stray_quote = word_end > self.end
             && !word.starts_with(['"', '\'', '$', '(', '`'])
             && !line.trim_end().ends_with('\\');
@@ -116,6 +119,7 @@ impl<'t> Lines<'t> {
         } else if text[name.clone()].ends_with([' ', '\t']) {
             Some(Misreading::SpaceAtEquals)
         } else {
+            // Look for the other mistakes, such as an unquoted space or `&`.
             misreading(word, after)
         };
 

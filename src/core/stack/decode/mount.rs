@@ -51,9 +51,10 @@ impl StackDecoder<'_> {
         let source = short.source.as_ref().map(locate_part);
         let kind = self.short_kind(short.kind.as_str(), source.as_ref(), item.place);
 
-        // In `data:/data:${MODE}`, an unknown `MODE` may be `ro`, so the flag keeps the item's place, which
-        // marks it as unknown. Otherwise the flag is known even if the paths are not: the empty piece has no
-        // unknown part, and so yields a known place.
+        // `read_only` is unknown if an option is: in `data:/data:${MODE}`, `MODE` may be `ro`. The parser lists that
+        // option as ignored. The flag then keeps the item's place, which marks it as unknown. In `${DIR}:/data:ro`, the
+        // flag is known although the item is not. Asking for the place of an empty text, which has no variable, yields
+        // a place that counts as known.
         let may_be_read_only =
             short.ignored_options.iter().any(|it| self.unknown.names.occur_in(&it.text));
         let flag_place = if may_be_read_only {

@@ -135,7 +135,8 @@ impl StackDecoder<'_> {
                 self.refuse(StackProblemDetails::DriverAndFile, place, &entry.key.text);
             }
         } else {
-            // Without `file`, the path resolves to the working directory.
+            // Docker resolves the path even if `file` is missing. The empty path then becomes the working directory,
+            // which can't be read as a file when the object is created.
             let file =
                 decoded.file.take().unwrap_or_else(|| Spanned::new(String::new(), node.place));
             let path = self.absolute(&file.value);

@@ -314,18 +314,20 @@ impl<'a> Walk<'a> {
         }
         let Some(items) = node.as_list() else { return self.scalar(None, node, section) };
         let first_word = items.first().and_then(Node::as_text).unwrap_or_default();
-        // A healthcheck's list needs `CMD` or `CMD-SHELL` first. Without that, any item may be meant as the
-        // command.
+        // Each item is normally one word. In two mistaken forms, an item with spaces is meant as a whole command line,
+        // and is searched as one: the only item, as in `["mysql -pSECRET"]`, and any item of a healthcheck that doesn't
+        // start with `CMD` or `CMD-SHELL`.
         let lacks_cmd_prefix = section == Section::Healthcheck && !first_word.starts_with("CMD");
-        // A program name with spaces was meant as a command line, so parse it as one.
+        // Whether `item` is such a command line.
         let is_command_line = |item: &Node| {
             (items.len() == 1 || lacks_cmd_prefix)
                 && item.as_text().is_some_and(|it| it.contains(' '))
         };
         items.iter().filter(|it| is_command_line(it)).for_each(|it| self.scalar(None, it, section));
 
-        // Items that were searched above become empty words, which keeps the indexes. The image's own program
-        // goes first, if it is known, because it decides what an option such as `-p` means.
+        // Search the other items as the words of one command. Those searched above become empty words, which keeps the
+        // indexes. A `command` can omit the program that its image starts, so that is put in front if it is known: for
+        // the `nats` image, it shows that `--auth` takes a token. `first_item` is then 1, and otherwise 0.
         let arguments =
             items.iter().map(|item| if is_command_line(item) { None } else { item.as_text() });
         let words: Vec<&str> =

@@ -66,12 +66,15 @@ struct References<'a> {
 }
 
 impl References<'_> {
-    /// Whether `exposure`, in the file with the text `source`, is only a reference. If it may be both the name of a
-    /// secret and a password, this lowers its confidence instead.
+    /// Whether a suspected credential only refers to something else, so that the caller can drop it. `source` is the
+    /// text of its file.
     ///
-    /// For example, `DB_PASSWORD: db_password` may only name a Docker secret that the stack declares.
+    /// It can refer to a variable, a service, a file or a Docker secret. For example, `DB_PASSWORD: db_password` may
+    /// only name a secret that the stack declares. If such a value may also be the password itself, the exposure stays,
+    /// but this lowers its confidence.
     fn is_only_reference(&self, exposure: &mut Exposure, source: &str) -> bool {
-        // A token, hash or private key stays a secret even if a `$name` in it matches a variable.
+        // The `$word` in `pa$word` was taken for a part of a password, but the stack has such a variable. A value with
+        // the format of a token, hash or private key stays a secret regardless.
         let has_secret_format = has_shape(&exposure.leak);
         if !has_secret_format && self.has_variable(exposure, source) {
             return true;
@@ -83,14 +86,15 @@ impl References<'_> {
             return true;
         }
 
-        // A variable such as `DB_PASSWORD_FILE` is meant to name a secret or a file.
+        // `DB_PASSWORD_FILE=abc` was suspected because its value doesn't look like a path. It is harmless if a secret
+        // is called `abc`, or if the image may have such a file.
         let name = exposure.leak.name.as_ref();
         if !has_secret_format && name.is_some_and(|name| secret::may_replace_path(name, value)) {
             return self.is_secret_name(value) || may_be_file(exposure, value, self.stack);
         }
 
-        // A secret that only another possible stack file declares is weaker evidence, so the value must then also be
-        // written like a name, such as `wiki_db_password`.
+        // What remains is a value that equals the name of a secret. If only another possible stack file declares that
+        // secret, the evidence is weaker, so the value must also be written like a name, such as `wiki_db_password`.
         let is_like_name = secret::looks_like_name(value);
         let names_secret =
             self.is_secret_name(value) || (is_like_name && self.is_declared_elsewhere(value));
@@ -98,8 +102,9 @@ impl References<'_> {
             return false;
         }
 
-        // The name of a secret still becomes the password itself in a URL, or in a variable that the image is
-        // known to take literally.
+        // The exposure stays, with low confidence, in two cases. A value that is not written like a name, such as
+        // `postgres`, may be the password as well. And even a name becomes the password itself in a URL, or in a
+        // variable that the image is known to take literally.
         exposure.leak.confidence = Confidence::Low;
         is_like_name && !is_used_as_password(exposure, self.stack)
     }

@@ -30,7 +30,9 @@ impl YamlDecoder<'_, '_> {
         let identity = |key: &Key| (key.is_text, key.text.clone());
         let mut seen_keys: HashSet<_> = entries.iter().map(|it| identity(&it.key)).collect();
 
-        // Depth first: the bases of a base lie above the next base.
+        // Visit the bases in the order of precedence, so that `seen_keys` can reject a key that is already set. That is
+        // depth first: in `<<: [*a, *b]`, what `a` itself inherits wins over `b`. Each item of `pending` has the
+        // remaining bases of one merge key, and the route to them.
         let mut pending = vec![(merge.bases.iter(), route.through(self.span(merge.key)))];
         while let Some((bases, route)) = pending.last_mut() {
             let Some(&(id, base)) = bases.next() else {
@@ -73,9 +75,11 @@ impl YamlDecoder<'_, '_> {
         route
     }
 
-    /// Resolves one value of a merge key, such as the `*defaults` in `<<: *defaults`. Returns the mapping to
-    /// merge and the route to it, or `None` if the anchor is unknown, the value is no mapping, or a limit is
-    /// exceeded.
+    /// Resolves one value of a merge key, such as the `*defaults` in `<<: *defaults`. `id` is that value, `base` says
+    /// whether it can be merged, and `route` has the aliases that lead here.
+    ///
+    /// Returns the mapping to merge and the route to it. Returns `None` if the anchor is unknown, which is reported
+    /// elsewhere, if the value is no mapping, or if a limit is exceeded.
     fn reach_base(
         &mut self,
         id: GraphNodeId,
@@ -98,7 +102,8 @@ impl YamlDecoder<'_, '_> {
         if self.graph.resolved(id) == id {
             return Some((id, route.deeper()));
         }
-        // The first alias says more about where an entry comes from than the merge key does.
+        // `via` is where findings say that an entry was copied in, and should be the first alias on the route. If the
+        // route has passed none yet, `via` is still the `<<`. Clear it then, so that `jump` puts this alias there.
         let via = if route.is_copy() { route.via } else { None };
         let (target, route) = self.jump(id, AliasPath { via, ..route })?;
         self.charge_node(route);
@@ -113,7 +118,8 @@ impl YamlDecoder<'_, '_> {
     /// `route` has the aliases that lead here. In the result, `via` is the alias through which the key was copied,
     /// and `span` is where it is written.
     fn key(&mut self, id: GraphNodeId, as_text: bool, route: AliasPath) -> Option<Key> {
-        // The key may be an alias, whose anchor may be unknown.
+        // The key may be an alias, as in `*name : value`. `NONE` means that its anchor is unknown, which is reported
+        // elsewhere.
         let resolved_id = self.graph.resolved(id);
         if resolved_id == NONE {
             return None;
@@ -131,6 +137,7 @@ impl YamlDecoder<'_, '_> {
         self.charge_key(id, route);
         self.charge_text(text, route);
         let tag = self.tag(resolved_id);
+        // An inherited null key, such as `~`, is left out instead of becoming a string.
         if as_text && tag == resolve::NULL {
             return None;
         }
@@ -141,6 +148,8 @@ impl YamlDecoder<'_, '_> {
             Some(Value::Text(converted)) => converted,
             _ => text.to_string(),
         };
+        // A key that is itself an alias is attributed to that alias, unless the route has already passed an alias or a
+        // merge key.
         let via = if resolved_id == id { route.via } else { route.through(self.span(id)).via };
         Some(Key { text, is_text, span: self.span(resolved_id), via })
     }

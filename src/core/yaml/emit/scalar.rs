@@ -16,8 +16,12 @@ pub(super) fn is_simple_key(value: &str) -> bool {
     value.len() <= LONGEST_KEY && !value.contains(BREAKS)
 }
 
-/// Writes a string in the style that go-yaml chooses, so that the output matches `docker stack config`.
-/// `indent` is the indentation of its continuation lines.
+/// Writes a string in the style that go-yaml chooses, so that the output matches `docker stack config`. `indent` is the
+/// indentation of its continuation lines.
+///
+/// The first style that applies wins. Text of several lines becomes a `|` block, unless it is unprintable or a line
+/// ends in a space. Double quotes are for text that needs escapes, or that would be read as another type, such as
+/// `"80"`. Other text has no quotes if YAML allows that, and otherwise single quotes, as in `'*.log'`.
 pub(super) fn write(value: &str, indent: usize, out: &mut String) {
     let printable = value.chars().all(|c| c == '\t' || is_printable(c));
     let fits_block = value.contains('\n')

@@ -48,14 +48,15 @@ struct Progress {
 }
 
 impl<'t> Outliner<'t> {
-    /// Reads pieces until `extent` is covered or an error is found.
+    /// Splits the input into *pieces*, which are tokens such as a scalar or a colon, until `extent` is covered or an
+    /// error is found. The resulting outline is later checked against the grammar.
     ///
-    /// It reads no further than Docker does, because that decides which error Docker prints. For example, a
-    /// mistake at the very start of a second document fails the deploy, but a later one doesn't.
+    /// It reads no further than Docker does, because that decides which error Docker prints. For example, a mistake at
+    /// the very start of a second document fails the deploy, but a later one doesn't.
     ///
-    /// A *piece* is a token, such as a scalar or a colon. The grammar later checks one *step* for each piece, and
-    /// one for each *mark*, which is the start of a block or key. `stop` returns the outline up to the given
-    /// progress.
+    /// Docker's grammar check runs a little behind its tokenizer. Its progress is counted in *steps*: one for each
+    /// piece, and one for each start of a block or key, which `marks` counts. `stop` ends the outline, and records how
+    /// many steps Docker would have checked by the given point.
     pub(super) fn run(mut self, mut extent: OutlineExtent) -> YamlOutline<'t> {
         let mut is_in_document = false;
         loop {
@@ -74,8 +75,8 @@ impl<'t> Outliner<'t> {
                 Err(failure) => return self.stop(before, Some(failure)),
             };
 
-            // A piece that must be a key, such as a lone `ports` among other keys, can no longer get its
-            // colon.
+            // `owes_colon` is a piece that must be a key, such as a lone `ports` among other keys. Fail once the
+            // tokenizer is so far past it that Docker would report the missing colon.
             if let Some(index) = self.owes_colon
                 && self.is_overdue(index, kind)
             {
@@ -86,7 +87,8 @@ impl<'t> Outliner<'t> {
                 return YamlOutline { steps: usize::MAX, ..self.outline };
             }
 
-            // After the first document, Docker reads on until its grammar reaches the piece that ends it.
+            // A `---`, `...` or directive ends the first document, unless it is part of that document's own header.
+            // Docker's tokenizer goes on until the grammar has caught up, so that piece becomes the new limit.
             let ends_document = is_in_document
                 && matches!(
                     kind,
@@ -96,6 +98,8 @@ impl<'t> Outliner<'t> {
                 let last_step = self.outline.pieces.len() + self.marks - 1;
                 extent = OutlineExtent::Step(last_step);
             }
+            // Directives such as `%YAML 1.1` come before a document. Any other piece starts it, including its own
+            // `---`.
             is_in_document |= kind != YamlPieceKind::Directive;
         }
     }
@@ -157,20 +161,22 @@ impl<'t> Outliner<'t> {
         outermost
     }
 
-    /// Returns the index of the piece at which Docker's grammar waits for the colon of the piece
-    /// `index`. If a single piece had its colon too late, the grammar keeps waiting there for as
-    /// long as one possible key follows another.
+    /// Returns the index of the token, or *piece*, at which Docker's grammar check is paused while the piece `index`
+    /// may still become a key. The grammar reports nothing beyond that place, so this decides which of two nearby
+    /// errors Docker prints.
     ///
-    /// This only serves to predict which of two nearby errors Docker prints: its grammar reports nothing
-    /// beyond the piece at which it waits. The result is `index` itself, unless a colon shortly before it was
-    /// too far from its key, such as on the next line.
+    /// The grammar normally pauses at `index` itself, until a colon shows whether that is a key. The exception imitates
+    /// Docker's parser: after a *late* colon, such as one on the line below its intended key, the grammar stays paused
+    /// at that earlier key for as long as one possible key follows another.
     fn waiting_place(&self, index: usize) -> usize {
         let pieces = &self.outline.pieces;
         let mut key_start = index;
-        // The nearest single piece on the way that has lost its chance of being a key.
+        // The nearest scalar before `index` that might have been a key, but got no colon in time. If the walk ends at a
+        // late colon, the pause has moved on to this scalar.
         let mut expired_key = None;
 
-        // Walk back from one possible key to the one before it, up to the nearest colon.
+        // Walk back from one possible key to the one before it, looking for a late colon. Each `break` means that there
+        // is none, so the normal rule applies. `MAX_PHRASES` bounds the work, and a `Dedent` has no text.
         for _ in 0..MAX_PHRASES {
             let Some(previous) =
                 pieces[..key_start].iter().rposition(|it| it.kind != YamlPieceKind::Dedent)

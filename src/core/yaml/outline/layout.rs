@@ -28,16 +28,16 @@ impl Outliner<'_> {
         }
     }
 
-    /// Checks that `piece` may stand at the cursor, and records its effect on the layout.
+    /// Checks that the token `piece` may stand at the cursor, and records its effect on the layout. For example, a
+    /// colon makes the tokens before it a key, and a dash may open a block.
     ///
-    /// For example, a colon makes the pieces before it a key, and a dash may open a block. A *phrase* is a
-    /// run of pieces that could together be a key, such as `&a name`.
-    ///
-    /// A piece is a token. `is_fresh` says whether a list item or a key may start at the next one. `entry` fails
-    /// with the given problem if none may start here, and returns whether it is outside brackets.
+    /// `entry` handles a token that starts an entry itself, such as `-`. It fails with the given problem if none may
+    /// start here, and returns whether it is outside brackets. A *phrase* is a run of tokens that could together be a
+    /// key, such as `&a name`. `end_phrase` is called for a token that can't continue one, and fails if a key still
+    /// lacks its colon.
     #[inline]
     pub(super) fn place(&mut self, piece: &mut YamlPiece) -> ParseResult<()> {
-        // Each arm says whether a new entry may start right after the piece.
+        // Each arm yields `is_fresh`: whether a key or a list item may start right after this token, as in `- a: b`.
         self.is_fresh = match piece.kind {
             YamlPieceKind::Colon => {
                 // No entry can start right after `key:`, which is why `a: b: c` is an error. A colon without
@@ -62,6 +62,7 @@ impl Outliner<'_> {
             }
             YamlPieceKind::CloseList | YamlPieceKind::CloseMap => {
                 self.end_phrase()?;
+                // Link to the opening bracket, so that a later colon can make the whole `[a, b]` a key.
                 piece.link = self.brackets.pop().unwrap_or(NO_LINK);
                 false
             }
@@ -73,6 +74,7 @@ impl Outliner<'_> {
                 self.end_phrase()?;
                 false
             }
+            // A scalar, alias, anchor, tag or opening bracket can be a part of a key.
             _ => self.place_in_phrase(piece)?,
         };
         Ok(())

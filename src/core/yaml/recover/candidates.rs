@@ -62,10 +62,14 @@ pub(super) fn candidates(text: &str, failure: &GoYamlError, end: &ParseEnd) -> C
         above: line.above().take(LINES_ABOVE).collect(),
     };
 
+    // First come the repairs for this kind of error, such as replacing a tab. Then come those that reveal the cause if
+    // they succeed, such as adding a colon or quotes. The order breaks ties between repairs.
     let mut gentle = by_problem(text, failure.problem, at);
     gentle.extend(suspects.explained());
 
-    // The remaining repairs drop text: the rest of the line, a word, or whole lines.
+    // The remaining repairs drop text: the rest of the line, a word, or whole lines. The rest of the line is only
+    // dropped from the start of a token. A parser error is between tokens, whereas a scanner error can be in the middle
+    // of one.
     if failure.stage == GoYamlStage::Parser || token_start == Some(at) {
         gentle.push(RepairCandidate::plain(vec![RepairEdit::blank(at, line.end.max(at))]));
     }

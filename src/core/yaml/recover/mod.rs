@@ -255,11 +255,12 @@ struct Attempt {
     progress: usize,
 }
 
-/// Returns the first repair that lets parsing get furthest. Whole blocks are dropped only if
-/// nothing else helps.
+/// Chooses the edit with which recovery gets past the syntax error `failure`. Returns `None` if none helps.
 ///
-/// A repair with a known cause, such as adding quotes, is worth more than blanking a line, because it gives
-/// the user a precise message. `effort` is the number of bytes that attempts may still parse.
+/// Each candidate is tried by parsing again, and its `progress` is the offset that parsing then reaches. The order of
+/// preference is: closing a quote or bracket (`likely`), a small edit with a known cause, any small edit (`gentle`),
+/// and dropping whole blocks (`drastic`). A known cause is preferred because it gives the user a precise message.
+/// `effort` is the number of bytes that attempts may still parse.
 fn best_repair(
     text: &str,
     failure: &GoYamlError,
@@ -281,7 +282,8 @@ fn best_repair(
     }
 
     let gentle = try_all(candidates.gentle);
-    // Unless a repair fixes the whole input, prefer one with a known cause to one that only drops content.
+    // A known cause only counts if parsing then gets past the line below the failure. If some repair leaves no error at
+    // all, causes are ignored, so that this repair wins.
     let reaches_end = gentle.iter().any(|it| it.progress == END);
     let is_explained = |attempt: &Attempt| {
         !reaches_end
@@ -290,6 +292,7 @@ fn best_repair(
     };
     let explained: Vec<_> = gentle.iter().filter(|it| is_explained(it)).cloned().collect();
 
+    // In each group, take the first repair that gets furthest, provided that it gets past the failure.
     let here = failure.place();
     furthest(explained, here)
         .or_else(|| furthest(gentle, here))

@@ -86,8 +86,9 @@ impl ComposeConverter<'_, '_> {
                 );
             }
 
-            // A file with `format: raw` is already read as Docker reads it. In both cases a later file wins, so its
-            // variables replace those that were to move.
+            // A later file overrides an earlier one, but `environment` overrides both. So each branch takes the names
+            // that this file sets out of `moved`. A file with `format: raw` needs nothing else, because Compose reads
+            // it as Docker does.
             if self.value(item.get("format")) == "raw" {
                 let lines = env_file::parse(self.sources.get(source).text.as_bytes());
                 let lines = lines.unwrap_or_default();
@@ -96,7 +97,8 @@ impl ComposeConverter<'_, '_> {
                 let lines = self.read_and_inline_env_file(source, &mut earlier_values)?;
                 moved.retain(|it| lines.iter().all(|line| line.name != it.name));
                 if self.reads_the_same(source, &lines) {
-                    // A bare `NAME` takes its value from the environment, so the deploy needs that variable.
+                    // Docker gets the same values, so the file stays. A bare `NAME` takes its value from the
+                    // environment, so the deploy needs that variable.
                     let without_value = lines.into_iter().filter(|it| it.text.is_none());
                     self.used.extend(without_value.map(|it| it.name));
                 } else {
@@ -187,7 +189,8 @@ impl ComposeConverter<'_, '_> {
         lines: Vec<Line>,
         moved: &mut Vec<Line>,
     ) -> String {
-        // The project's own `.env` is exported for the deploy, so its copy needs only the names.
+        // `is_exported` means that this is the project's own `.env`, whose variables the deploy exports. Its copy needs
+        // only the names. `is_ignored` means that Git ignores the file, so its values must stay out of tracked files.
         let is_exported = self.dotenv.iter().any(|it| it == path);
         let is_ignored = self.request.disk.is_ignored(path);
 
@@ -210,8 +213,9 @@ impl ComposeConverter<'_, '_> {
                 }
             };
 
-            // Docker's env files can hold neither variables nor line breaks. Such a line moves to the stack
-            // file, unless Git ignores the file that it comes from.
+            // Docker's env files can hold neither variables nor line breaks, so such a line normally moves to the stack
+            // file. A line of a file that Git ignores must not, because the stack file may be committed. Its variables
+            // are filled in instead, and with a line break it is left out.
             let has_variables = !template::names_in(text).is_empty();
             let must_move = has_variables || text.contains(['\n', '\r']);
             if is_ignored && self.expand(text).contains(['\n', '\r']) {

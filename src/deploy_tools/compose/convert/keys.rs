@@ -140,7 +140,9 @@ impl ComposeConverter<'_, '_> {
         // Docker refuses a key such as `8080` unless it is in quotes.
         entry.key.is_text = true;
 
-        // A record is a mapping with fixed keys, unlike `labels`, for example.
+        // Only a *record*, a mapping with fixed keys such as `deploy`, can have an unknown key. In `labels`, the user
+        // chooses them. A key is unknown if the newest schema doesn't list it, and allows neither arbitrary keys nor
+        // this `x-` extension there.
         let record =
             shapes.iter().find_map(|it| if let Shape::Record(it) = it { Some(*it) } else { None });
         let is_unknown = record.is_some_and(|record| {
@@ -157,8 +159,8 @@ impl ComposeConverter<'_, '_> {
             self.note_decision_needed(key, span, "", OOM_SCORE);
         }
 
-        // If all keys of a setting were removed, the setting goes too. A whole service or network stays even if it is
-        // empty.
+        // Remove a setting that the visit has emptied, such as `reservations` with only `devices`. A section or a whole
+        // service or network stays even then. Its `parent` has fewer than two keys.
         let was_filled = !tree::entries(&entry.node).is_empty();
         self.visit(&mut entry.node, &path)?;
         let is_emptied = was_filled && nodes::is_blank(&entry.node);
@@ -216,18 +218,20 @@ impl ComposeConverter<'_, '_> {
         let key = self.locate(path);
         let is_duration = shapes.iter().any(|it| matches!(it, Shape::Duration { .. }));
 
-        // `None` leaves the value as it is. That includes one whose type Docker accepts, or whose schema names no type.
+        // The first case that applies gives the new value, and `None` leaves it as it is. Durations come first, because
+        // `1d` has the right type, a string, but a unit that Docker lacks.
         let value = if is_duration && let Some(length) = read_long_duration(&self.value(Some(node)))
         {
             // `fixed` tells the user if a variable is replaced by its present value.
             self.fixed(key, node);
             Some(Value::Text(duration::format(length)))
         } else if is_accepted(&node.value, path, shapes)
+            // A shape that names no type accepts any.
             || shapes.iter().any(|it| it.types().is_empty())
         {
             None
         } else if node.as_text().is_some() {
-            // Docker wants another type than text here, such as a number.
+            // Docker wants a number or a boolean, as for `replicas: "2"`. Text that is neither stays.
             from_text(&self.fixed(key, node), path, shapes)
         } else if takes(shapes, Type::Text) {
             // Docker wants text here. A value that has no text form of its own keeps its spelling in the file.

@@ -175,12 +175,16 @@ pub(crate) fn read_variables(
 }
 
 impl ComposeConverter<'_, '_> {
-    /// Turns the merged Compose files into a stack: first each service, then the top-level objects.
+    /// Rewrites the merged Compose files in `root` into a stack file, and collects notes for the user. It translates
+    /// each service, then the top-level objects, and finally adapts the remaining keys and variables to Docker.
+    ///
+    /// Many steps remove the keys that they translate, so a step that reads such a key must come earlier.
     fn translate(&mut self, root: &mut Node) -> Result<(), InvalidProject> {
         let mut services =
             tree::get_mut(root, &["services"]).map(std::mem::take).unwrap_or_default();
         // These are the services whose completion another one waits for, with `service_completed_successfully`.
         let awaited = self.awaited(&services);
+        // These are the aliases that `links: [db:database]` gives to other services.
         let links = self.links(&services);
         self.rename_dotted(root, &mut services);
 
@@ -200,7 +204,8 @@ impl ComposeConverter<'_, '_> {
             let always_restarts =
                 matches!(&*self.value(service.get("restart")), "always" | "unless-stopped");
             self.restart(service, is_awaited);
-            // A service that is meant to end, such as a migration, becomes a Swarm job.
+            // `one_shot` makes a service that is meant to end, such as a migration, a Swarm job. `restart: always`
+            // shows that it is meant to keep running, unless another service waits for its completion.
             if is_awaited || !always_restarts {
                 self.one_shot(service, is_awaited);
             }
@@ -209,6 +214,7 @@ impl ComposeConverter<'_, '_> {
             self.commands(service);
             self.env_files(service)?;
             self.labels(service)?;
+            // This reads `network_mode`, which `attachments` removes.
             self.ports(service)?;
 
             let aliases = links

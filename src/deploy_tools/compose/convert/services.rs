@@ -264,10 +264,11 @@ impl ComposeConverter<'_, '_> {
         );
     }
 
-    /// Keeps Swarm from restarting a service that Compose does not restart.
+    /// Translates `restart` into `deploy.restart_policy.condition` for a service that must be able to end.
     ///
-    /// By default, Swarm restarts a task even after it succeeds, so a migration would run again and again. A
-    /// service `is_awaited` if another one waits for it with `service_completed_successfully`.
+    /// By default, Swarm restarts a task even after it succeeds, and `restart: "no"` doesn't change that. A migration
+    /// would therefore run again and again. A service `is_awaited` if another one waits for it with
+    /// `service_completed_successfully`. An early return leaves the service as it is.
     pub(super) fn restart(&mut self, service: &mut Node, is_awaited: bool) {
         let path = ["deploy", "restart_policy", "condition"];
         let restart = self.value(service.get("restart"));
@@ -282,18 +283,21 @@ impl ComposeConverter<'_, '_> {
             return;
         }
 
+        // `restart` can have a count, as in `on-failure:3`, and is empty if the key is missing.
         let condition = match restart.split(':').next() {
             // Swarm ignores `depends_on`, so the first attempt may fail because a dependency is not ready.
             Some("no") if !nodes::names(service.get("depends_on")).is_empty() => "on-failure",
             Some("no") => "none",
-            // Docker reads `restart` only if there is no policy.
+            // Docker understands `restart: on-failure` by itself, but only if there is no `restart_policy`. With one,
+            // the condition has to be written into it.
             Some("on-failure") if nodes::get(service, &["deploy", "restart_policy"]).is_none() => {
                 return;
             }
             Some("on-failure") => "on-failure",
+            // An awaited service must be able to complete, even with `restart: always`.
             _ if is_awaited => "on-failure",
-            // Without `restart`, most services keep Swarm's default. `jobs` has those whose command ends, according to
-            // the rules.
+            // Without `restart`, a service keeps Swarm's default, unless it is in `jobs`. Those are the services whose
+            // command ends, as the rules found when they checked the first attempt at the conversion.
             Some("") if self.jobs.contains(self.owner()) => "on-failure",
             _ => return,
         };

@@ -140,14 +140,17 @@ impl<'t> Writer<'_, 't> {
         written
     }
 
-    /// Writes a variable in a form that Docker reads. Adds to `lost` the names that then have no effect.
+    /// Returns one `${…}` of a Compose file in a form that Docker reads. Its `argument` is what follows the operator,
+    /// such as the default.
     ///
-    /// Docker has neither nested defaults nor `:+`. If only `B` is set, `${A:-${B}}` becomes `${B}`, and `A` is
-    /// lost. If neither is set, `${A:-${B:-x}}` becomes `${A:-x}`, and `B` is lost.
+    /// Docker has neither nested variables nor `:+`. For those, this picks the form that gives the same result with the
+    /// current values. The variables that then lose some of their effect are added to `lost`, so that the user is told.
     fn variable(&mut self, variable: &VariableReference<'t>) -> String {
         let VariableReference { name, operator, argument, .. } = variable;
         let value = self.variables.get(*name);
         // Compose sets `COMPOSE_PROJECT_NAME` itself and Docker does not, so its value becomes the default.
+        // `uses_argument` holds if the result is the argument instead of the value, as for `:+`, which is handled
+        // below.
         if *name == PROJECT && !variable.uses_argument(value) {
             return format!("${{{name}:-{}}}", value.map_or("", String::as_str));
         }
@@ -165,15 +168,16 @@ impl<'t> Writer<'_, 't> {
             return format!("${{{name}{operator}{}}}", words.collect::<String>());
         }
 
-        // Docker takes a default as it is, up to the first `}`, so nested variables are evaluated now. That is only
-        // done if they are unset: a value of `.env` may be a secret, and must not get into the stack file. Docker also
-        // looks for `:-` before `-`, so the default of `${A-…}` can't contain it.
+        // The best form keeps the variable with a literal default. That has two conditions. No nested variable may have
+        // a value, except the project's name, because a value of `.env` may be a secret and must not get into the stack
+        // file. And Docker must read the default back: it ends one at the first `}`, and looks for `:-` before `-`.
         let has_no_outside_value =
             nested_names.iter().all(|it| *it == PROJECT || !self.variables.contains_key(*it));
         let is_valid_default = |default: &str| {
             !default.contains('}') && (*operator == ":-" || !default.contains(":-"))
         };
         match template::evaluate(argument, self.variables) {
+            // `${A:-x}` stays. If `B` is unset, `${A:-${B:-x}}` becomes `${A:-x}`, and `B` is lost.
             Ok(default)
                 if operator.ends_with('-')
                     && has_no_outside_value
@@ -182,17 +186,19 @@ impl<'t> Writer<'_, 't> {
                 self.lost.extend(nested_names.into_iter().filter(|it| *it != PROJECT));
                 format!("${{{name}{operator}{default}}}")
             }
-            // Docker cannot make this choice, so it is made now, with the current value.
+            // The argument applies today, so it replaces the expression, and `A` is lost. If only `B` is set,
+            // `${A:-${B}}` becomes `${B}`. If `A` is set, `${A:+x}` becomes `x`.
             _ if variable.uses_argument(value) => {
                 self.lost.push(name);
                 self.joined(argument, true)
             }
-            // `${A:+x}` is empty for the current value of `A`.
+            // `A` is unset or empty, so `${A:+x}` yields nothing.
             _ if operator.ends_with('+') => {
                 self.lost.push(name);
                 String::new()
             }
-            // The default cannot be written, so the variable becomes required.
+            // `A` is set, and its default can't be written: if both are set, `${A:-${B}}` becomes `${A:?}`. The deploy
+            // then fails without `A`, instead of using an empty value.
             _ => {
                 self.lost.extend(if nested_names.is_empty() { vec![*name] } else { nested_names });
                 format!("${{{name}{}}}", operator.replace('-', "?"))

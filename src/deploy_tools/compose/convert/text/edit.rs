@@ -71,10 +71,12 @@ impl<'a> YamlEditor<'a> {
         Some((text + &self.text[done..], self.orphans))
     }
 
-    /// Edits a block mapping key by key. Returns `None` if its layout does not allow that.
+    /// Queues the text edits that turn the block mapping `old`, which is written in the byte range `region`, into
+    /// `new`. Editing key by key keeps the user's comments and layout. Returns `None` if the layout does not allow
+    /// that.
     ///
-    /// Editing in place keeps the user's comments and layout. `old` is the value that the text in `region` has, and
-    /// `new` the one that it should get. A merge key is a line such as `<<: *defaults`.
+    /// `path` has the keys that lead to the mapping. A *merge key* is a line such as `<<: *defaults`, through which the
+    /// mapping inherits entries.
     fn edit_mapping(
         &mut self,
         old: &Node,
@@ -90,8 +92,9 @@ impl<'a> YamlEditor<'a> {
         let children = self.children(&written, column, region)?;
         let end = children.last()?.lines.end;
 
-        // A merge key can stay if all the keys that it brings in are still wanted and need no new quotes, and if its
-        // alias is not one that must be written out (`has_inlined`).
+        // An inherited entry can be overridden here, but can't be removed or have its key quoted. So the merge key must
+        // go if `new` lacks such a key, or if one is no string, such as `8080`. It must also go if its anchor is about
+        // to be removed (`has_inlined`). The entries that are still wanted are then appended below.
         let mut merged = tree::entries(old).iter().filter(|it| it.key.via.is_some());
         let is_merge_kept = merged.all(|it| it.key.is_text && new.get(&it.key.text).is_some())
             && !children.iter().any(|it| it.entry.is_none() && self.has_inlined(&it.lines));
