@@ -319,6 +319,9 @@ fn read_surroundings(stack: &mut Stack, context: &DeployContext) {
     if may_load_dotenv(stack, context) {
         stack.beside.dotenv.clear();
     }
+    // The next three steps depend on each other through `stack.context`. `traefik::files` takes from `routing` the
+    // paths of the files that Traefik loads. `config::contents` needs those `config_targets` to find such a file if
+    // only its directory is mounted.
     stack.context.routing =
         crate::models::traefik::read(stack, &context.method.builds, request.disk);
     stack.context.config_targets = crate::models::traefik::files(stack);
@@ -327,6 +330,8 @@ fn read_surroundings(stack: &mut Stack, context: &DeployContext) {
     let (config_contents, unread_configs, marked_configs) =
         calls::config::contents(stack, request.disk);
 
+    // This replaces the whole context, so a field that was set earlier is lost unless it is copied here. The calls
+    // among the fields still see the old context.
     stack.context = beside::StackContext {
         config_contents,
         unread_configs,
@@ -341,6 +346,7 @@ fn read_surroundings(stack: &mut Stack, context: &DeployContext) {
         refused_commands: stack.context.refused_commands.clone(),
         has_working_command: stack.context.has_working_command,
         is_deployed_by_powershell: context.method.is_in_powershell,
+        // These two were set above, and the rules need them too.
         config_targets: stack.context.config_targets.clone(),
         routing: stack.context.routing.clone(),
         neighborhood: context.neighbors.clone().into(),

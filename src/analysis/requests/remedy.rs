@@ -37,9 +37,10 @@ impl InboundRoutes {
     /// Returns the edits that keep the `services` from losing requests during an update, each with the services that
     /// need it.
     ///
-    /// A service gets edits if it loses requests even while a task runs. Either Traefik keeps sending them to a stopped
-    /// task, or a task without a health check gets them before it is ready. The edits for such a service also close its
-    /// *gap*, the time without any task, where that is safe. Otherwise `is_partial` says that an outage remains.
+    /// A *gap* is a time without any task, and *lag* is the time for which Traefik keeps using a stopped task. Two
+    /// kinds of services get edits: those with lag, and those without a gap whose new tasks get requests too early for
+    /// lack of a health check. For a service with lag, the edits also close its gap where that is safe. Otherwise
+    /// `is_partial` says that an outage remains. It says nothing about services that get no edits.
     pub(crate) fn remedy<'a>(
         &self,
         services: impl IntoIterator<Item = &'a ServiceSpec>,
@@ -61,8 +62,9 @@ impl InboundRoutes {
                 {
                     Vec::new()
                 }
-                // Skip the rest: they have a gap and no lag, are not known to lack anything, or get requests in another
-                // way.
+                // A service with a gap and no lag is skipped even if it lacks a health check, since adding one would
+                // not close the gap. The report of `plan` has separate advice on gaps, as a fallback for these edits.
+                // The other skipped services are not known to lack anything, or get requests in another way.
                 _ => continue,
             };
 

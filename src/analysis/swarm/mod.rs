@@ -54,8 +54,11 @@ impl SwarmMember {
     /// Extracts what the simulation needs from a deploy that was prepared with these `sources`.
     ///
     /// Services that Docker refuses or that have unparsable lines are left out, because their specs are unreliable. One
-    /// that only lacks a secret or config stays, since that does not affect where its tasks fit. In a comparison with
-    /// an earlier state, so does one that only the manager refuses and that reserves nothing.
+    /// that only lacks a secret or config stays, since that does not affect where its tasks fit.
+    ///
+    /// A comparison with an earlier state also shows what would run if the manager did not stop the deploy. So there, a
+    /// service that only the manager refuses stays too, provided that it reserves nothing, and thus cannot use up the
+    /// CPUs or memory that other services need.
     pub(crate) fn of(prepared: &PreparedDeploy, sources: &Sources) -> Self {
         let PreparedDeploy { stack, context, .. } = prepared;
         let unparsed = UnparsedLines::new(stack, sources);
@@ -64,7 +67,9 @@ impl SwarmMember {
         // has the problems that unset variables cause. `refuses_service` makes the exception for comparisons.
         let problems = stack.problems.iter().chain(&stack.incomplete);
         let refused = problems.filter(|it| refuses_service(it, prepared));
-        // This also counts a service that only lacks a secret or config, although that stays in the simulation.
+        // This also counts a service that only lacks a secret or config, although that stays in the simulation. An
+        // earlier stack may create the missing secret, and `stacks_to_reload` uses this flag to pick the stacks that
+        // are loaded again with such objects present.
         let has_refused_services = refused.clone().next().is_some();
         let left_out = refused.filter(|it| !lacks_file_object(it));
         let left_out: FxHashSet<&str> = left_out.filter_map(|it| it.service.as_deref()).collect();

@@ -379,7 +379,7 @@ impl ReferenceChecker<'_> {
         Some(fault.help(help).with_spelling_suggestion(name, meant))
     }
 
-    /// Whether unknown or misspelled labels, or any stack that may share a network, may define a name.
+    /// Whether a name that did not resolve may still be defined, by unknown or misspelled labels or by another stack.
     ///
     /// For example, `traefik.http.middlewares.${NAME}.compress` may define `gzip`, so a router that uses `gzip` gets
     /// no fault.
@@ -398,15 +398,18 @@ impl ReferenceChecker<'_> {
 
         let neighbors = self.stack.neighborhood();
         let defines = || CrossStackLink::Defines(section, name.to_owned());
-        // For container labels, it is enough that the containers of a service in another stack define the name.
+        // `neighbors.services` searches only the stacks that are taken to be in this swarm. Their plain definitions
+        // need no check for service labels, because `add_linked_neighbors` has put them into the view. A view of
+        // container labels has no entries of other stacks, so those definitions are looked up here.
         if self.view.level == LabelLevel::Container
             && neighbors.services(OfContainer(defines())).next().is_some()
         {
             return true;
         }
 
-        // Last, try the other stacks: those whose labels have unknown names, and those that define the name but aren't
-        // known to be in this swarm (`strangers`).
+        // Last, try the neighbors whose labels have unknown names, and the `strangers` that define the name. A stranger
+        // is not known to be in this swarm, or is taken for a copy, so it counts only if a network that it may share
+        // suggests that both run together. Neighbors need no such evidence.
         let mut with_unknown_names =
             neighbors.services(CrossStackLink::DefinesUnknown).take(MAX_VISITED);
         with_unknown_names.any(|it| may_define(&TraefikLabels::of(&it.service.service)))

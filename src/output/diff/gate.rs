@@ -185,6 +185,8 @@ impl GateReport {
         let CheckOptions { least, width, below, .. } = checked.options;
         let verdict = &checked.verdict;
         let stacks = checked.masked_stacks();
+        // `other_findings` is what gets listed: for each stack, the findings of severity `least` or higher that the
+        // changes don't show. Being listed does not make a finding count in the verdict.
         let other_findings: Vec<_> =
             stacks.iter().map(|it| self.other_findings(it, least)).collect();
         let stacks = stacks.iter().zip(&other_findings).map(|(stack, diagnostics)| {
@@ -204,7 +206,9 @@ impl GateReport {
         let has_base = self.change.is_some();
         let mut change = self.change.take().unwrap_or_default();
         change.notes.extend(self.notes(has_base));
-        // These other findings count in the verdict, so the last line must count them, although they are listed below.
+        // `self.others` is what counts in the verdict: of the findings that the changes don't show, those that reach
+        // `fail_on`, or are new and at least warnings. As `listed_elsewhere`, they are counted in the last line of the
+        // report of `diff`, which does not list them itself.
         change.listed_elsewhere = self.others;
 
         let mut report = DiffReport::new(&change, verdict, options);
@@ -225,7 +229,7 @@ impl GateReport {
             let out = printer.paragraph()?;
             writeln!(out, "{title}")?;
             ReportFormat::Short.print(&other_findings_report, out)?;
-            // Collapse the list in the comment, unless one of its findings counts in the verdict.
+            // Collapse the list in the comment, unless `self.others`, now `listed_elsewhere`, has a finding.
             let is_folded = change.listed_elsewhere.is_empty();
             check::markdown::add_findings(
                 &other_findings_report,

@@ -52,14 +52,15 @@ impl StackDecoder<'_> {
         let kind = self.short_kind(short.kind.as_str(), source.as_ref(), item.place);
 
         // `read_only` is unknown if an option is: in `data:/data:${MODE}`, `MODE` may be `ro`. The parser lists that
-        // option as ignored. The flag then keeps the item's place, which marks it as unknown. In `${DIR}:/data:ro`, the
-        // flag is known although the item is not. Asking for the place of an empty text, which has no variable, yields
-        // a place that counts as known.
+        // option as ignored. The flag then keeps the item's place, which marks it as unknown.
         let may_be_read_only =
             short.ignored_options.iter().any(|it| self.unknown.names.occur_in(&it.text));
         let flag_place = if may_be_read_only {
             item.place
         } else {
+            // In `${DIR}:/data:ro`, the flag is known although the item is not. An empty text has no variable, so
+            // `piece` returns a place that counts as known. The parser gives no range for the flag, so it points at the
+            // whole item: hence the full range, and the item's span, since `piece` can narrow it to exclude quotes.
             ValueLocation { span: item.place.span, ..self.piece(item.place, "", &(0..spec.len())) }
         };
 
@@ -68,6 +69,8 @@ impl StackDecoder<'_> {
             kind: Some(kind),
             source,
             target: Some(locate_part(&short.target)),
+            // `None` means writable. An unknown flag needs a value to carry its place, so `false` stands in. Readers
+            // such as `FieldValue` tell it from a real `false` by that place.
             read_only: (short.read_only || may_be_read_only)
                 .then(|| Spanned::new(short.read_only, flag_place)),
             bind: short.propagation.as_ref().map(|it| Some(locate_part(it))),
