@@ -113,7 +113,7 @@ fn export(
     Ok(Outcome::Clean)
 }
 
-/// Returns the inventories to check: the one that the user names, or those of the stacks below `folder`.
+/// Returns the inventories to check: the one that the user names, or else those of `folder` and the stacks below it.
 ///
 /// An *inventory* is a file such as `nodes.yml` that describes a swarm. Fails if there is none, or if `--live` leaves
 /// open which of several describes the running swarm.

@@ -135,8 +135,8 @@ fn judge_and_pair(
 ) -> Vec<StackPair> {
     let _phase = Phase::start("judging");
 
-    // This report only decides which findings are new, and is never printed. Each stack is shown from its own
-    // comparison, which masks its secrets.
+    // This report is not printed as it is. Its findings, marked as new or old, go to each stack's own comparison,
+    // which masks the secrets in those that it shows.
     let mut report =
         today.report(|_| true, ReportOptions { is_compared: true, ..ReportOptions::default() });
     let mut difference = change.compare(&today, &mut report, least);

@@ -28,8 +28,8 @@ use crate::cli::watch::show::ProgressPrinter;
 use crate::remote::engine::may_hide_objects;
 
 /// Runs `watch`, as in `watch -- docker stack deploy -c stack.yml shop`: runs the deploy command if there is one,
-/// follows the services that it changes until they converge or fail, and prints the verdict. Fails if the manager or a
-/// stack file cannot be read.
+/// follows the changed services (or else all of the named stack) until they converge or fail, and prints the verdict.
+/// Fails if the manager or a stack file cannot be read.
 pub(super) fn run(
     args: &Arguments,
     global: &GlobalArgs,
