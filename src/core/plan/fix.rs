@@ -10,7 +10,7 @@ use crate::source::{Named, Spanned, ValueLocation};
 use crate::swarm::node::has_too_few_cpus;
 use crate::swarm::spec::{Mode, Reservations, ServiceSpec};
 use crate::swarm::unknown::ServiceUnknowns;
-use crate::value::constraint::{self, Key, Operator, Role};
+use crate::value::constraint::{self, Key, Operator};
 
 /// A fix and its result.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -158,12 +158,11 @@ impl<'a> PendingFixes<'a> {
             .collect();
 
         nodes.retain(|it| first.nodes.contains(it));
-        // Prefer nodes on which no existing label would be overwritten, and then workers, because a busy manager
-        // endangers the quorum.
+        // Prefer nodes on which no existing label would be overwritten.
         nodes.sort_by_key(|index| {
             let node = &self.empty.cluster.nodes[*index as usize];
             let overwrites = labels.iter().any(|(name, _)| node.labels.contains_key(name));
-            (overwrites, node.role.value == Role::Manager, *index)
+            (overwrites, *index)
         });
 
         let (nodes, leaves) =

@@ -1,4 +1,4 @@
-# One missing label is one error, which names both services. The label goes to a worker, not to the only manager.
+# One missing label is one error, which names both services.
 . "$LIB/lib.sh"
 echo 'nodes: {m1: {role: manager}, w1: {}}' | put nodes.yml
 put stack.yml <<'END'
@@ -16,6 +16,6 @@ echo 'docker stack deploy -c stack.yml shop' | put deploy.sh
 run plan
 once 'rule: constraint-unsatisfiable'
 says 'services index and search'
-says 'label-add disk=ssd w1'
+once 'label-add disk=ssd'
 run check
 says 'also: stack.yml:9 \(search\)'
