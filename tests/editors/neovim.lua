@@ -156,7 +156,7 @@ local function steps()
   if vim.lsp.inlay_hint then await('the nodes are shown', shows('web: → m1, w1'), screen) end
   go(2, 2)
   vim.lsp.codelens.run()
-  await('the plan is shown', shows('[Aa]ll 3 tasks can run'), screen)
+  await('the plan is shown', shows('web +2/2 +every node'), screen)
 
   -- The plan of a shared file is that of the stacks that use it.
   local folder = vim.fn.fnamemodify(vim.api.nvim_buf_get_name(buffer), ':h')
