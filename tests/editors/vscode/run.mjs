@@ -234,11 +234,11 @@ const tests = {
     await lens.waitFor();
     await picture("lens");
     await lens.click();
-    await shown(/^shop: all 3 tasks can run/);
+    await shown(/^shop: 1 warning; all 3 tasks can run/);
   },
   async "the plan is interactive, and updates on save and on a theme change"() {
     await command("Swarm Plan: Show plan");
-    const { frame } = await shown(/^shop: all 3 tasks can run/);
+    const { frame } = await shown(/^shop: 1 warning; all 3 tasks can run/);
     const paper = () => frame.evaluate(() => getComputedStyle(document.body).backgroundColor);
     assert.equal(await paper(), "rgb(14, 19, 25)", "dark as the editor is");
     await picture("plan");
