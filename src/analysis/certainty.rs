@@ -103,7 +103,7 @@ impl<'a> Uncertainty<'a> {
 
         for finding in findings {
             let Some(rule) = rules::lookup(finding.rule) else {
-                // There is no built-in rule to consult. Hide the finding if it points at an unknown value, for which
+                // The finding has no built-in rule. Hide it if it points at an unknown value, for which
                 // the model only holds a stand-in.
                 if self.stack.is_unknown(finding.span) {
                     finding.assumptions.push(Assumption::StandIn);
@@ -207,7 +207,7 @@ impl<'a> Uncertainty<'a> {
     /// stack, which seems to be merged with further files, assumes that those do not resolve it, as by supplying a
     /// missing `image`.
     ///
-    /// The likelier the other files are to resolve it, the less of it is reported. `WholeStack` lowers it to a warning,
+    /// Its severity depends on how likely the other files are to resolve it. `WholeStack` lowers it to a warning,
     /// and `NotInOtherFiles` to info. `WholeStack` with `is_unseen` hides findings about missing settings, and most
     /// errors.
     fn about_unknown_inputs(&self, rule: &Rule, span: Span, level: Severity) -> Option<Assumption> {

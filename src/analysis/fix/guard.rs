@@ -188,7 +188,7 @@ fn check_specs(
         return if same { Ok(()) } else { Err("a deploy would send something else".to_owned()) };
     }
 
-    // In two cases, there is no telling which specs may differ, so this check passes. An edit outside a single service,
+    // This check passes in two cases where we cannot tell which specs may differ. An edit outside a single service,
     // as in `networks`, can affect any service. After the repair of a syntax error, we do not know which parts have
     // changed.
     if edited.has_others || edited.is_repaired {
@@ -226,7 +226,7 @@ fn check_resolved(
     };
 
     let counts_after = count_findings(after, &mut SpanPaths::without_texts(&after.stack.files));
-    // The rules of the fixes report nothing any more, so there is no need to count the earlier findings.
+    // If the fixed rules have no findings left, the earlier findings need not be counted.
     if counts_after.is_empty() {
         return Ok(());
     }
