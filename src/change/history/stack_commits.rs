@@ -7,13 +7,13 @@ use std::collections::{BTreeSet, VecDeque};
 use std::path::{Path, PathBuf};
 
 use crate::change::history::commits::deploy_files;
-use crate::change::{documentation_edits, read};
+use crate::change::{documentation_edits, earlier, read};
 use crate::deploy::report::StackReads;
-use crate::deploy::{SharedFileSource, StackDeploy, Workspace, full_path};
+use crate::deploy::{InputError, SharedFileSource, StackDeploy, Workspace, full_path};
 use crate::repository::discovery::{Origin, Project, root_of};
 use crate::repository::disk::history::{self, CommitChanges};
-use crate::repository::disk::revision::Revision;
-use crate::repository::disk::{Disk, FileAccess, is_yaml};
+use crate::repository::disk::revision::{Revision, TreeSource};
+use crate::repository::disk::{Checkout, Disk, FileAccess, is_yaml};
 
 /// The number of commits that Git is asked for at a time.
 const BATCH_SIZE: usize = 40;
@@ -51,6 +51,15 @@ impl StackCommits {
         let next = head.commit().map(str::to_owned);
         let (inputs, documents, unfollowed, listed) = Default::default();
         Self { root: root.to_owned(), head, inputs, documents, unfollowed, next, listed }
+    }
+
+    /// Opens a commit, to be shown instead of the work tree. Fails if Git cannot run, or does not know the commit.
+    ///
+    /// It shares the files that were read from the other commits. It has its own Git processes, because in a partial
+    /// clone, one missing object ends them, and the search must go on.
+    pub(crate) fn open(&self, commit: &str) -> Result<Revision, InputError> {
+        let source = TreeSource::Commit(commit.to_owned());
+        Ok(earlier::revision(&Checkout::WorkTree, &self.root, &source)?.with_cache_of(&self.head))
     }
 
     /// Adds the inputs of one version of a `deploy` to the paths whose commits are listed. `files` is the tree of

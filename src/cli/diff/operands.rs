@@ -14,7 +14,7 @@ use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::terminal::complain;
 use crate::deploy::{self, full_path};
 use crate::repository::discovery::{is_repository, root_of};
-use crate::repository::disk::revision::TreeSource;
+use crate::repository::disk::revision::{Revision, TreeSource};
 use crate::repository::disk::{Checkout, DirectoryOverlay, Disk, history};
 
 /// What one argument names. Paths are as the user typed them.
@@ -109,8 +109,17 @@ pub(super) fn open<'a>(
     args: &Arguments,
     global: &'a GlobalArgs,
 ) -> Result<OpenProjects<'a>, Error> {
+    show(earlier::revision(&Checkout::WorkTree, root, source)?, args, global)
+}
+
+/// Like [`open`], for a `revision` that is already open.
+pub(super) fn show<'a>(
+    revision: Revision,
+    args: &Arguments,
+    global: &'a GlobalArgs,
+) -> Result<OpenProjects<'a>, Error> {
     let named = global.settings.iter().chain(&args.stack.nodes).chain(&args.stack.env_files);
-    let tree = earlier::revision(&Checkout::WorkTree, root, source)?
+    let tree = revision
         .with_unversioned(named.map(|it| full_path(it)).collect())
         .into_shown()
         .map_err(|it| Error::usage(it.to_string()))?;

@@ -5,13 +5,14 @@
 //! using `ignores`. For a commit or the index, `revision` takes the paths from `listing` and the contents from
 //! `objects`. `history` asks about commits, and `git_process` starts Git.
 //!
-//! `file_cache` and `metadata_cache` avoid repeated reads, and `recorded` tells whether an earlier result still
-//! holds.
+//! `file_cache`, `checkout_cache` and `metadata_cache` avoid repeated reads, and `recorded` tells whether an earlier
+//! result still holds.
 
 pub mod base;
 pub(crate) mod boundary;
 pub(crate) mod changes;
 mod checkout;
+mod checkout_cache;
 pub mod clock;
 pub mod decode;
 pub mod discover;

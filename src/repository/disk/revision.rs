@@ -4,26 +4,23 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
-use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, OnceLock};
 
 use rustc_hash::FxHashMap;
 use swarm_plan_core::source::Files;
 
+use crate::repository::disk::checkout_cache::{CachedFile, CheckoutCache};
 use crate::repository::disk::git::{self, command as git};
 use crate::repository::disk::history::CommitChanges;
 use crate::repository::disk::listing::{self, EntryKind, TreeChanges, TreeEntry, TreeListing};
 use crate::repository::disk::objects::{CheckoutConversion, GitObjects, has_hash, locked};
 use crate::repository::disk::{
-    Checkout, DirectoryOverlay, Disk, git_process, ignores, normalize_path, read_regular, touched,
+    Checkout, DirectoryOverlay, Disk, below, git_process, ignores, is_tidy, normalize_path,
+    read_regular, touched,
 };
 
 /// The most symbolic links that one path can lead through, as on Linux.
 const MAX_LINKS: usize = 40;
-
-/// The size in bytes of the largest file that is kept after it was read, and that of all kept files.
-const MAX_KEPT: usize = 1 << 20;
-const MAX_KEPT_IN_TOTAL: usize = 64 << 20;
 
 /// The number of files from which asking Git about them is faster than reading them.
 const MANY_FILES: usize = 200;
@@ -57,12 +54,8 @@ pub struct Revision {
     folded_paths: OnceLock<FxHashMap<String, String>>,
     /// The submodules that are checked out, by their paths from the root.
     submodules: OnceLock<BTreeMap<String, Revision>>,
-    /// The files that were read and are the same in `later`, by their paths from the root.
-    unchanged: Mutex<FxHashMap<String, UnchangedFile>>,
-    /// The stored content of the other files that were read, and what a checkout does to it.
-    changed: Mutex<FxHashMap<String, (Vec<u8>, CheckoutConversion)>>,
-    /// The size of the content in `unchanged` and `changed`.
-    kept_bytes: AtomicUsize,
+    /// The files that were read so far, also from other commits.
+    cache: Arc<CheckoutCache>,
     /// The differences to `later`, listed on first use.
     staged: OnceLock<Arc<TreeChanges>>,
     /// The listing of the index that `staged` leads to, as Git has printed it, if that was at hand.
@@ -71,13 +64,6 @@ pub struct Revision {
     differences: Mutex<FxHashMap<String, Arc<TreeChanges>>>,
     /// The absolute paths of the untracked files that count as they are today, like ignored ones.
     unversioned: BTreeSet<PathBuf>,
-}
-
-/// A file that has the same content in a revision and in the later tree.
-struct UnchangedFile {
-    size: u64,
-    /// `None` if there was no room to keep it.
-    content: Option<Vec<u8>>,
 }
 
 /// A later commit, and the changes that lead to it. A search of the history reads a few files from many commits, so it
@@ -175,6 +161,13 @@ impl Revision {
 
     fn sibling(&self, hash: String) -> Self {
         Self::new(&self.later, &self.root, TreeSource::Commit(hash), Arc::clone(&self.objects))
+            .with_cache_of(self)
+    }
+
+    /// Shares the files that either commit reads with an `other` one. Both must be compared with the same later tree.
+    pub(crate) fn with_cache_of(mut self, other: &Self) -> Self {
+        self.cache = Arc::clone(&other.cache);
+        self
     }
 
     /// Returns the old absolute path of each file that this commit renames, by its new one.
@@ -200,9 +193,7 @@ impl Revision {
             descendant: None,
             folded_paths: OnceLock::new(),
             submodules: OnceLock::new(),
-            unchanged: Mutex::default(),
-            changed: Mutex::default(),
-            kept_bytes: AtomicUsize::new(0),
+            cache: Arc::default(),
             staged: OnceLock::new(),
             compared_index: OnceLock::new(),
             differences: Mutex::default(),
@@ -242,9 +233,10 @@ impl Revision {
         }
     }
 
-    /// Returns the length and the kind of the shortest start of a `path` that is listed. It can be a link or a submodule.
+    /// Returns the length and the kind of the start of a `path` that is listed. It can be a link or a submodule.
     fn listed_prefix(&self, path: &str) -> Option<(usize, EntryKind)> {
-        let mut lengths = path.match_indices('/').map(|(slash, _)| slash).chain([path.len()]);
+        // Nothing is listed below an entry, so at most one start matches. It is usually the whole path.
+        let mut lengths = [path.len()].into_iter().chain(path.match_indices('/').map(|(at, _)| at));
         lengths.find_map(|length| Some((length, self.entry(&path[..length])?.kind)))
     }
 
@@ -474,7 +466,7 @@ impl Revision {
 
     /// Finds where the content of an absolute path comes from. It follows the symbolic links of the tree.
     fn origin(&self, path: &Path) -> io::Result<Origin<'_>> {
-        let path = normalize_path(path);
+        let path = if is_tidy(path) { path.to_owned() } else { normalize_path(path) };
         if let TreeSource::Directory(overlay) = &self.source {
             let source = overlay.source_of(&path).unwrap_or_else(|| path.clone());
             if source.exists() && !self.unversioned.contains(&path) {
@@ -499,7 +491,7 @@ impl Revision {
 
         for _ in 0..MAX_LINKS {
             // Files outside the repository have no history.
-            let Ok(inside) = path.strip_prefix(&self.root) else { return Ok(Origin::Disk(path)) };
+            let Some(inside) = below(&path, &self.root) else { return Ok(Origin::Disk(path)) };
             let text = inside.to_str().ok_or(ErrorKind::NotFound)?;
             let text = if cfg!(windows) { text.replace('\\', "/") } else { text.to_owned() };
 
@@ -556,13 +548,15 @@ impl Revision {
 
     /// Returns what a checkout does to the file with this path from the root.
     fn conversion(&self, path: &str) -> io::Result<CheckoutConversion> {
-        let known = locked(&self.changed).get(path).map(|(_, conversion)| *conversion);
-        match (known, &self.descendant) {
-            (Some(known), _) => Ok(known),
-            // Git takes the attributes from the work tree, so they are the same for all commits.
-            (None, Some(descendant)) => descendant.tree.conversion(path),
-            (None, None) => self.objects.conversion(path),
+        match self.cached(path) {
+            Some(CachedFile::Changed(_, known)) => Ok(known),
+            _ => self.objects.conversion(path),
         }
+    }
+
+    /// Returns this tree's version of a file, if it was read before. `path` is relative to the root.
+    fn cached(&self, path: &str) -> Option<CachedFile> {
+        self.cache.get(path, &self.entry(path)?.hash)
     }
 
     /// Whether Git stores the same file in the later tree. `path` is relative to the root.
@@ -574,9 +568,7 @@ impl Revision {
 
     /// Whether a file is the same in the later tree, as far as that is known without reading it.
     fn is_known_unchanged(&self, path: &str) -> bool {
-        let is_kept = |file: &UnchangedFile| file.content.is_some();
-        self.shares_blob(path)
-            || locked(&self.newest_with(path).unchanged).get(path).is_some_and(is_kept)
+        self.shares_blob(path) || matches!(self.cached(path), Some(CachedFile::Unchanged(_)))
     }
 
     /// Returns the size in bytes of a file that was too large to read. `path` is relative to the root.
@@ -584,31 +576,23 @@ impl Revision {
         self.objects.excessive_size(&self.entry(path)?.hash)
     }
 
-    /// Whether there is room to keep the content of a file, which then counts as taken.
-    fn can_keep(&self, content: &[u8]) -> bool {
-        content.len() <= MAX_KEPT
-            && self.kept_bytes.fetch_add(content.len(), Ordering::Relaxed) < MAX_KEPT_IN_TOTAL
-    }
-
-    /// Returns the newest open commit that has the same version of a file. It keeps the file for all of them.
-    fn newest_with(&self, path: &str) -> &Self {
-        match &self.descendant {
-            Some(Descendant { tree, .. }) if tree.entry(path) == self.entry(path) => {
-                tree.newest_with(path)
-            }
-            _ => self,
-        }
-    }
-
     /// Returns the size in bytes of the result of [`Self::check_out`].
     fn size_in_checkout(&self, path: &str) -> io::Result<u64> {
-        if let Some(known) = locked(&self.newest_with(path).unchanged).get(path) {
-            return Ok(known.size);
+        if self.shares_blob(path) {
+            return self.later.size(&self.root.join(path));
         }
-        match self.check_out(path) {
-            Ok(content) => Ok(content.len() as u64),
-            Err(error) => self.excessive_size(path).ok_or(error),
-        }
+
+        let hash = &self.entry(path).ok_or(ErrorKind::NotFound)?.hash;
+        let size = match self.cache.get(path, hash) {
+            Some(CachedFile::Unchanged(content)) => return Ok(content.len() as u64),
+            Some(CachedFile::OnlySize(size)) => return Ok(size),
+            Some(CachedFile::Changed(..)) | None => match self.check_out(path) {
+                Ok(content) => content.len() as u64,
+                Err(error) => return self.excessive_size(path).ok_or(error),
+            },
+        };
+        self.cache.add_size(path, hash, size);
+        Ok(size)
     }
 
     /// Returns the content that a checkout of this commit would give the file at `path`, which is relative to the root.
@@ -617,27 +601,26 @@ impl Revision {
     /// work tree. It is used if the file is unchanged, and for a file with a `.gitattributes` filter such as
     /// `git-crypt`, because we never run filter programs.
     fn check_out(&self, path: &str) -> io::Result<Vec<u8>> {
-        // When several commits are open, those with the same version of a file share one cache: that of the `newest`
-        // among them, which can be this one.
-        let newest = self.newest_with(path);
-        if let Some(content) = locked(&newest.unchanged).get(path).and_then(|it| it.content.clone())
-        {
-            return Ok(content);
-        }
-        let today = self.later.read(&self.root.join(path));
+        let read_today = || self.later.read(&self.root.join(path));
         // If the later tree is in Git too, equal entries prove that the file is unchanged, without hashing it.
         if self.shares_blob(path) {
-            return today;
+            return read_today();
         }
 
+        let hash = &self.entry(path).ok_or(ErrorKind::NotFound)?.hash;
+        let today = match self.cache.get(path, hash) {
+            Some(CachedFile::Unchanged(content)) => return Ok(content.to_vec()),
+            Some(CachedFile::Changed(blob, conversion)) => {
+                return self.convert(path, blob.to_vec(), conversion);
+            }
+            Some(CachedFile::OnlySize(_)) | None => read_today(),
+        };
+
         // Most files are unchanged, and hashing one is faster than asking Git for it.
-        if let (Some(entry), Ok(content)) = (self.entry(path), &today)
-            && has_hash(content, &entry.hash)
+        if let Ok(content) = &today
+            && has_hash(content, hash)
         {
-            let size = content.len() as u64;
-            // The cache has a size limit. Beyond it, only the size of the file is remembered.
-            let content = newest.can_keep(content).then(|| content.clone());
-            locked(&newest.unchanged).insert(path.to_owned(), UnchangedFile { size, content });
+            self.cache.add_unchanged(path, hash, content);
             return today;
         }
         // A file that is locked by `git-crypt`, or is outside a sparse checkout, cannot be read today although nobody
@@ -646,8 +629,11 @@ impl Revision {
             return today;
         }
 
-        match self.stored(path) {
-            Ok((blob, conversion)) => self.convert(path, blob, conversion, today),
+        match self.show(path).and_then(|blob| Ok((blob, self.objects.conversion(path)?))) {
+            Ok((blob, conversion)) => {
+                self.cache.add_changed(path, hash, &blob, conversion);
+                self.convert(path, blob, conversion)
+            }
             // This is our own size limit, and no failure of Git, so the file does not count as `lost`.
             Err(error) if error.kind() == ErrorKind::FileTooLarge => Err(error),
             Err(_) => {
@@ -664,7 +650,7 @@ impl Revision {
         }
     }
 
-    /// Returns what a checkout makes of the stored `blob` of a file, whose content in the later tree is `today`.
+    /// Returns what a checkout makes of the stored `blob` of a file.
     ///
     /// Git may store LF where the work tree has CRLF. Comparing the raw blob would then show a change that nobody
     /// made.
@@ -673,7 +659,6 @@ impl Revision {
         path: &str,
         blob: Vec<u8>,
         conversion: CheckoutConversion,
-        today: io::Result<Vec<u8>>,
     ) -> io::Result<Vec<u8>> {
         // A revision `is_shown` if it is checked in place of the work tree, instead of being the base of a comparison.
         // Its stored content then counts, unless the file's attributes ask for a filter or a conversion.
@@ -681,6 +666,7 @@ impl Revision {
             return Ok(blob);
         }
 
+        let today = self.later.read(&self.root.join(path));
         let is_normalized = |content: &Vec<u8>| {
             differs_only_by_crlf(content, &blob) && self.objects.normalizes(conversion)
         };
@@ -703,20 +689,6 @@ impl Revision {
         let object = self.object_name(path);
         let output = git_process::output(git(&self.root).args(["cat-file", "--filters", &object]))?;
         Ok(if output.status.success() { output.stdout } else { blob })
-    }
-
-    /// Returns the stored content of a file with its conversion, and asks Git only once for a small one.
-    fn stored(&self, path: &str) -> io::Result<(Vec<u8>, CheckoutConversion)> {
-        if let Some(known) = locked(&self.changed).get(path) {
-            return Ok(known.clone());
-        }
-
-        let blob = self.show(path)?;
-        let conversion = self.conversion(path)?;
-        if self.can_keep(&blob) {
-            locked(&self.changed).insert(path.to_owned(), (blob.clone(), conversion));
-        }
-        Ok((blob, conversion))
     }
 
     /// Returns the stored content of a file or link. `path` is relative to the root.
