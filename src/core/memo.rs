@@ -29,7 +29,8 @@ impl<V: Clone> Memo<V> {
         Self::with_limit(16 << 20)
     }
 
-    const fn with_limit(max_bytes: usize) -> Self {
+    /// Returns a memo that forgets all results once their texts exceed this size in bytes.
+    pub const fn with_limit(max_bytes: usize) -> Self {
         let by_text = FxHashMap::with_hasher(FxBuildHasher);
         Self(Mutex::new(Results { by_text, bytes: 0, max_bytes }))
     }

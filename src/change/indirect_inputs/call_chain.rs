@@ -9,7 +9,7 @@ use std::path::Path;
 use std::sync::{Arc, OnceLock};
 
 use crate::change::indirect_inputs::names::{is_distinctive_name, referenced_variables};
-use crate::change::indirect_inputs::outline::{FileUse, ReferencedPaths, ScriptOutline, Statement};
+use crate::change::indirect_inputs::outline::{FileUse, ScriptOutline, Statement};
 use crate::change::indirect_inputs::purpose::is_application_file;
 use crate::change::indirect_inputs::versions::FileVersions;
 use crate::change::indirect_inputs::{ChangeReach, DeployUnknowns, cached};
@@ -51,6 +51,17 @@ impl CallChain {
             names.any(|name| reach.changed_settings().iter().any(|it| it.changes(&name)))
         })
     }
+}
+
+/// What the paths of a statement refer to.
+#[derive(Debug, Default)]
+pub(super) struct ReferencedPaths {
+    /// The files of the repository, other than those of stacks.
+    pub files: Vec<String>,
+    /// The paths, as they are written, that end in the name of a stack file.
+    pub stacks: Vec<String>,
+    /// The changed files in directories that are passed to an unknown program.
+    pub changed_in_directories: Vec<String>,
 }
 
 /// How a call chain uses one file.
@@ -232,7 +243,7 @@ impl ChangeReach {
         const MAX_CALL_CHARS: usize = 512;
 
         let ReferencedPaths { files, changed_in_directories, .. } =
-            self.referenced_paths(script, statement);
+            &*self.referenced_paths(script, statement);
         chain.changed_in_directories.extend(changed_in_directories.iter().cloned());
 
         for file in files {
@@ -254,17 +265,17 @@ impl ChangeReach {
     }
 
     /// Returns what a statement of `script` refers to: stack files, other files, and the changed files in directories.
-    /// The result is cached in the statement.
     ///
     /// For `render site.conf parts/ > stack.yml`, these are `stack.yml`, `site.conf`, and whatever has changed below
     /// `parts/`. Stack files are kept apart, because they show which stack the statement is about, and are compared
     /// directly.
-    pub(super) fn referenced_paths<'s>(
+    pub(super) fn referenced_paths(
         &self,
         script: &str,
-        statement: &'s Statement,
-    ) -> &'s ReferencedPaths {
-        statement.referenced_paths.get_or_init(|| {
+        statement: &Statement,
+    ) -> Arc<ReferencedPaths> {
+        // Its address identifies a statement, because `self.versions` keeps every outline alive.
+        cached(&self.paths_by_statement, &std::ptr::from_ref(statement).addr(), || {
             let mut referenced_paths = ReferencedPaths::default();
             for word in &statement.paths {
                 let names_one_stack_file =
@@ -285,7 +296,7 @@ impl ChangeReach {
 
             referenced_paths.changed_in_directories =
                 self.changed_in_directories(script, statement);
-            referenced_paths
+            Arc::new(referenced_paths)
         })
     }
 

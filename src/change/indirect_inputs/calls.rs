@@ -11,6 +11,7 @@ use crate::change::indirect_inputs::names::referenced_variables;
 use crate::change::indirect_inputs::outline::command::ParsedCommand;
 use crate::change::indirect_inputs::outline::{FileUse, ScriptOutline, Statement};
 use crate::repository::discovery::path;
+use crate::repository::discovery::programs::is_command_file;
 use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
 
 /// What decides the effect of one call.
@@ -48,9 +49,10 @@ impl ChangeReach {
 
     /// A quick test that saves parsing most scripts.
     fn may_name_deploy_script(&self, text: &str) -> bool {
-        let mut scripts = self.deploy_scripts.iter().chain(&self.runs);
-        scripts.any(|it| {
-            detect_script_format(it) != Some(ScriptFormat::Shell) || text.contains(path::name(it))
+        self.deploy_scripts.iter().chain(&self.runs).any(|run| {
+            let (file, _) = run.split_once(' ').unwrap_or((run, ""));
+            // `make deploy` does not name the Makefile.
+            is_command_file(path::name(file)) || text.contains(path::name(file))
         })
     }
 

@@ -43,7 +43,7 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use rustc_hash::{FxBuildHasher, FxHashMap};
 use swarm_plan_core::source::{Files, decode};
 
-use crate::change::indirect_inputs::call_chain::{CallChain, FileCall};
+use crate::change::indirect_inputs::call_chain::{CallChain, FileCall, ReferencedPaths};
 use crate::change::indirect_inputs::names::referenced_variables;
 use crate::change::indirect_inputs::purpose::is_application_file;
 use crate::change::indirect_inputs::versions::FileVersions;
@@ -113,6 +113,7 @@ pub(crate) struct ChangeReach {
     call_chains: Mutex<FxHashMap<BTreeSet<FileCall>, Arc<CallChain>>>,
     files_by_deploy: Mutex<FxHashMap<DeployUnknowns, Vec<(PathBuf, String)>>>,
     versions: Mutex<FxHashMap<String, Arc<FileVersions>>>,
+    paths_by_statement: Mutex<FxHashMap<usize, Arc<ReferencedPaths>>>,
 }
 
 impl ChangeReach {
@@ -177,6 +178,7 @@ impl ChangeReach {
             call_chains: Mutex::default(),
             files_by_deploy: Mutex::default(),
             versions: Mutex::default(),
+            paths_by_statement: Mutex::default(),
         })
     }
 

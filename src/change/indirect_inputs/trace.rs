@@ -579,8 +579,10 @@ impl<'a> Trace<'a> {
 
         for (helper, own) in files.clone().into_iter().filter(|(it, _)| it.is_script) {
             let statements = helper.outline().statements.iter().filter(|it| own.includes(it));
-            let named = statements.flat_map(|it| &reach.referenced_paths(&helper.path, it).files);
-            files.extend(named.filter(|it| reach.changed.contains(*it)).filter_map(find_in_chain));
+            for named in statements.map(|it| reach.referenced_paths(&helper.path, it)) {
+                let changed = named.files.iter().filter(|it| reach.changed.contains(*it));
+                files.extend(changed.filter_map(find_in_chain));
+            }
         }
         files.into_iter().map(|(file, _)| &**file).collect()
     }
@@ -595,12 +597,12 @@ impl<'a> Trace<'a> {
         let [old, new] = [file.old_outline(), file.outline()].map(|outline| {
             let statements = outline.statements.iter().filter(|it| usage.includes(it));
             statements
-                .flat_map(|it| &self.reach.referenced_paths(&file.path, it).files)
+                .flat_map(|it| self.reach.referenced_paths(&file.path, it).files.clone())
                 .collect::<BTreeSet<_>>()
         });
-        let assigns_traced_variable = |it: &&String| {
+        let assigns_traced_variable = |it: &String| {
             self.assigning_settings_files.contains(it.as_str())
-                && !self.unknowns.env_files.contains(*it)
+                && !self.unknowns.env_files.contains(it)
         };
         !file.is_new() && new.difference(&old).any(assigns_traced_variable)
     }

@@ -1,9 +1,10 @@
 //! A file before and after the change.
 
 use std::collections::BTreeSet;
-use std::sync::{Mutex, OnceLock};
+use std::sync::{Arc, Mutex, OnceLock};
 
 use rustc_hash::FxHashMap;
+use swarm_plan_core::memo::Memo;
 use swarm_plan_core::shell::without_comment;
 
 use crate::change::indirect_inputs::cached;
@@ -13,6 +14,9 @@ use crate::change::indirect_inputs::purpose::is_script;
 /// The size in bytes of the largest file of settings whose values are all kept to find the changed ones.
 const MAX_OUTLINED: usize = 64 << 10;
 
+/// The size in bytes of the texts whose outlines are kept for the next comparison.
+const MAX_REMEMBERED: usize = 4 << 20;
+
 /// The versions of a file, the old one first. An unchanged file has only one. One that is absent or too large is empty.
 #[derive(Debug)]
 pub(super) struct FileVersions {
@@ -21,7 +25,7 @@ pub(super) struct FileVersions {
     pub is_script: bool,
     /// Whether this is a Compose or Kubernetes file. Its variables are set in containers, and not for the deploy.
     pub is_container_manifest: bool,
-    outlines: OnceLock<Vec<ScriptOutline>>,
+    outlines: OnceLock<Vec<Arc<ScriptOutline>>>,
     /// The answers of [`Self::changes`].
     changes: Mutex<FxHashMap<String, bool>>,
 }
@@ -62,8 +66,15 @@ impl FileVersions {
         &self.texts[self.texts.len() - 1]
     }
 
-    pub(super) fn outlines(&self) -> &[ScriptOutline] {
-        let read = |text: &String| ScriptOutline::of(&self.path, text, self.is_script);
+    pub(super) fn outlines(&self) -> &[Arc<ScriptOutline>] {
+        /// `diff --last` and the editor compare many trees, whose scripts are mostly the same.
+        static OUTLINES: Memo<Arc<ScriptOutline>> = Memo::with_limit(MAX_REMEMBERED);
+
+        let kind = if self.is_script { "script" } else { "settings" };
+        let read = |text: &String| {
+            let build = || Arc::new(ScriptOutline::of(&self.path, text, self.is_script));
+            OUTLINES.of_list([kind, &self.path, text], build)
+        };
         self.outlines.get_or_init(|| self.texts.iter().map(read).collect())
     }
 
@@ -96,7 +107,9 @@ impl FileVersions {
     pub(super) fn changes(&self, name: &str) -> bool {
         let [old, new] = &self.texts[..] else { return false };
         cached(&self.changes, name, || {
-            if !self.is_script && !self.mentions(name) {
+            // A script defines `version()` with a function, and `steps.build` with a step whose ID is `build`.
+            let written = name.trim_end_matches("()").trim_start_matches("steps.");
+            if !self.mentions(if self.is_script { written } else { name }) {
                 return false;
             }
             if self.is_script || old.len().max(new.len()) <= MAX_OUTLINED {

@@ -184,6 +184,11 @@ impl ProgramAction {
     }
 }
 
+/// Whether a task runner reads a file of this name by default, as `make` reads `Makefile`.
+pub(crate) fn is_command_file(name: &str) -> bool {
+    PROGRAMS.iter().any(|it| it.action.command_files().contains(&name))
+}
+
 /// Whether a program ends at once, unlike `sleep` or a build.
 pub(super) fn is_instant(program: &str) -> bool {
     find(program).is_some_and(|it| it.is_instant)

@@ -14,7 +14,7 @@ pub(super) mod syntax_error;
 mod yaml;
 
 use std::hash::{BuildHasher, Hash};
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 
 use rustc_hash::{FxBuildHasher, FxHashMap};
 
@@ -91,7 +91,6 @@ pub(super) struct Statement {
     pub on_failure: OnFailure,
     /// Its words that can be paths.
     pub paths: Vec<String>,
-    pub referenced_paths: OnceLock<ReferencedPaths>,
 }
 
 impl Statement {
@@ -131,17 +130,6 @@ pub(super) enum OnFailure {
     Continues,
     /// As in `[ -f .env ] || exit 1`.
     Exits,
-}
-
-/// What the paths of a statement refer to.
-#[derive(Debug, Default)]
-pub(super) struct ReferencedPaths {
-    /// The files of the repository, other than those of stacks.
-    pub files: Vec<String>,
-    /// The paths, as they are written, that end in the name of a stack file.
-    pub stacks: Vec<String>,
-    /// The changed files in directories that are passed to an unknown program.
-    pub changed_in_directories: Vec<String>,
 }
 
 /// A job or a target.
@@ -393,7 +381,6 @@ impl ScriptOutline {
     ) {
         self.size += text.len() + size_of::<Statement>();
         let scope = scope.clone();
-        let referenced_paths = OnceLock::new();
         self.statements.push(Statement {
             scope,
             file_use,
@@ -401,7 +388,6 @@ impl ScriptOutline {
             commands,
             on_failure: OnFailure::Unhandled,
             paths,
-            referenced_paths,
         });
     }
 }
