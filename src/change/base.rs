@@ -7,6 +7,7 @@ use std::sync::Arc;
 use swarm_plan_core::source::Files;
 
 use crate::change::earlier::EarlierProject;
+use crate::change::paths::ChangedPaths;
 use crate::change::read::{self, OrLog};
 use crate::change::unused_inputs::StackText;
 use crate::change::{ChangeProximity, ChangeRequest, destination};
@@ -155,12 +156,14 @@ impl ChangeBase {
     /// deployed: their file names, variables, flags and scripts. Edits inside the files are detected elsewhere.
     ///
     /// The result decides how much is checked again. `Touched` means that the specs can differ, `Reconfigured` that
-    /// only the settings or the script do, and `Bystander` that only findings can. `tree` has today's files.
+    /// only the settings or the script do, and `Bystander` that only findings can. `tree` has today's files, and
+    /// `paths` tells which of them are edited.
     pub(super) fn relation(
         &self,
         index: usize,
         new: &StackDeploy,
         tree: &dyn Files,
+        paths: &ChangedPaths,
     ) -> ChangeProximity {
         // The base does not have this stack.
         let Some(old) = self.version(index) else { return ChangeProximity::Touched };
@@ -174,8 +177,12 @@ impl ChangeBase {
             return ChangeProximity::Touched;
         }
 
+        // One script can deploy hundreds of stacks, so it is only read if the command can differ.
+        let may_change_command = old.source.origin != new.source.origin
+            || new.script().is_some_and(|it| paths.differs(&new.source.root.join(it)));
         let changes_script = old.script() != new.script()
-            || command_line(old, &*self.stacks.workspace.files) != command_line(new, tree);
+            || may_change_command
+                && command_line(old, &*self.stacks.workspace.files) != command_line(new, tree);
         if changes_script || old.configuration_files().ne(new.configuration_files()) {
             return ChangeProximity::Reconfigured;
         }

@@ -286,8 +286,8 @@ impl RepositoryChange {
     fn relate_to_first_base(&mut self, today: &mut StacksToCheck) {
         let Some(base) = self.bases.first_mut() else { return };
         for (at, relation) in self.relations.iter_mut().enumerate() {
-            *relation =
-                base.relation(at, &today.chosen[at], &*today.workspace.files).max(*relation);
+            let files = &*today.workspace.files;
+            *relation = base.relation(at, &today.chosen[at], files, &self.paths).max(*relation);
         }
 
         base.reuse(today, |at| self.relations[at] == ChangeProximity::Unaffected);

@@ -270,6 +270,25 @@ const PLACEHOLDERS: &[&str] = &[
     "{{ .Task.",
 ];
 
+/// What the content of a config's file shows.
+#[derive(Clone)]
+struct ConfigFacts {
+    /// The first [`DIGITS`] hex digits of its hash, which are enough to tell its versions apart.
+    hash: String,
+    has_windows_lines: bool,
+    is_template: bool,
+}
+
+impl ConfigFacts {
+    fn of(content: &[u8]) -> Self {
+        Self {
+            hash: sha256(content).chars().take(DIGITS).collect(),
+            has_windows_lines: memchr::memmem::find(content, b"\r\n").is_some(),
+            is_template: has_placeholders(&String::from_utf8_lossy(content)),
+        }
+    }
+}
+
 /// Whether a config has a placeholder of Swarm outside its comments.
 fn has_placeholders(content: &str) -> bool {
     let mut settings =
@@ -290,8 +309,8 @@ pub fn dotenv_path(stack: &Stack) -> Option<PathBuf> {
 /// `{{.Node.ID}}`. For a secret's file, it records whether Git tracks it. External objects are skipped, as are a `.env`
 /// and configs that are missing or too large.
 pub fn read(stack: &Stack, disk: &dyn Files) -> Beside {
-    // A check of a change prepares each stack several times, so the hashes are cached.
-    static HASHES: Memo<String> = Memo::of_files();
+    // A check of a change prepares each stack several times, so each config is only searched once.
+    static CONFIGS: Memo<ConfigFacts> = Memo::of_files();
 
     let mut found = Beside::default();
     let content = |path: &Path| read_within(LARGEST, path, disk);
@@ -304,13 +323,12 @@ pub fn read(stack: &Stack, disk: &dyn Files) -> Beside {
     let configs = stack.configs.iter().filter(|it| !is_true(&it.external));
     for file in configs.filter_map(|config| config.file.as_ref()) {
         let Some(bytes) = content(Path::new(&file.value)) else { continue };
-        // The first `DIGITS` hex digits are enough to tell the versions of a file apart.
-        let hash = HASHES.of(&bytes, || sha256(&bytes).chars().take(DIGITS).collect());
-        found.hashes.insert(file.value.clone(), hash);
-        if memchr::memmem::find(&bytes, b"\r\n").is_some() {
+        let facts = CONFIGS.of(&bytes, || ConfigFacts::of(&bytes));
+        found.hashes.insert(file.value.clone(), facts.hash);
+        if facts.has_windows_lines {
             found.with_windows_lines.insert(file.value.clone());
         }
-        if has_placeholders(&String::from_utf8_lossy(&bytes)) {
+        if facts.is_template {
             found.templates.insert(file.value.clone());
         }
     }

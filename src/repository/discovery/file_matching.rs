@@ -517,7 +517,13 @@ impl<'t> DiscoveryFiles<'t> {
         let (prefix, suffix) = ends(wanted);
         // `**/` also matches zero directories.
         let tail = suffix.trim_start_matches('/');
-        let has_ends = |it: &&String| it.starts_with(prefix) && it.ends_with(tail);
+        // This runs on all files. Their last bytes rule out most of them sooner than a call of `memcmp` does.
+        let has_ends = |it: &&String| {
+            let mut from_end = tail.bytes().rev().zip(it.bytes().rev());
+            from_end.all(|(own, other)| own == other)
+                && it.ends_with(tail)
+                && it.starts_with(prefix)
+        };
 
         match (among, suffix.rsplit_once('/')) {
             (SearchAmong::StackFiles | SearchAmong::Files, Some((_, name))) if !name.is_empty() => {
@@ -555,9 +561,10 @@ fn whole_word(name: &str) -> String {
 }
 
 /// Returns the entries of the sorted `paths` that begin with `start`.
-fn beginning<'p>(paths: &'p [String], start: &str) -> impl Iterator<Item = &'p String> {
+fn beginning<'p>(paths: &'p [String], start: &str) -> std::slice::Iter<'p, String> {
     let first = paths.partition_point(|it| it.as_str() < start);
-    paths[first..].iter().take_while(move |it| it.starts_with(start))
+    let count = paths[first..].partition_point(|it| it.starts_with(start));
+    paths[first..first + count].iter()
 }
 
 /// Returns the literal prefix and suffix that every match of `wanted` must have.

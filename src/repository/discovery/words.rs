@@ -18,8 +18,11 @@ pub(super) const GENERIC: &[&str] = &["stack", "compose", "docker", "swarm", "se
 
 /// Returns the words of a path or a name, in lowercase.
 pub(crate) fn split_lowercase_words(text: &str) -> Vec<String> {
-    let words = text.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty());
-    words.map(str::to_lowercase).collect()
+    split_words(text).map(str::to_lowercase).collect()
+}
+
+fn split_words(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty())
 }
 
 /// Returns the words in the name of a file, without its extension.
@@ -40,8 +43,17 @@ pub(crate) struct EnvironmentSet(u8);
 impl EnvironmentSet {
     /// Returns the environments among the words of paths or names.
     pub(crate) fn named_in(texts: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
-        let all = texts.into_iter().flat_map(|it| split_lowercase_words(it.as_ref()));
-        Self(all.filter_map(|it| environment(&it)).fold(0, |all, it| all | 1 << it))
+        // This runs for each pair of stacks, so all words share one buffer.
+        let mut lowercase = String::new();
+        let mut bits = 0;
+        for text in texts {
+            for word in split_words(text.as_ref()) {
+                word.clone_into(&mut lowercase);
+                lowercase.make_ascii_lowercase();
+                bits |= environment(&lowercase).map_or(0, |it| 1 << it);
+            }
+        }
+        Self(bits)
     }
 
     /// Whether both name environments, and none in common.

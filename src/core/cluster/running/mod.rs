@@ -171,12 +171,12 @@ impl Content {
     /// Hashes the data that a deploy sends.
     pub fn of(data: &Data) -> Self {
         /// Most configs are the same in all versions of a stack.
-        static HASHES: Memo<String> = Memo::of_files();
+        static HASHES: Memo<Content> = Memo::of_files();
 
-        match data.bytes() {
-            Some(bytes) => Self::Hash(HASHES.of(&bytes, || sha256(&bytes)), Some(bytes.len())),
+        HASHES.of(data.base64().as_bytes(), || match data.bytes() {
+            Some(bytes) => Self::Hash(sha256(&bytes), Some(bytes.len())),
             None => Self::Unknown,
-        }
+        })
     }
 }
 
