@@ -2,7 +2,7 @@
 
 use crate::repository::discovery::file_matching::has_glob;
 use crate::repository::discovery::path;
-use crate::repository::discovery::placeholder;
+use crate::repository::discovery::placeholder::{self, StringPart};
 use crate::repository::discovery::programs::only_reads;
 use crate::repository::discovery::shell::environment::MAX_PATH;
 use crate::repository::discovery::shell::output::ProgramOutput;
@@ -114,7 +114,7 @@ impl ShellInterpreter<'_, '_> {
 
         // A directory that is not in the repository is probably on a server. Files in it are later
         // matched by the end of their paths.
-        let first = state.folders.first().map_or("", String::as_str);
+        let first = before_base_variable(state.folders.first().map_or("", String::as_str), wanted);
         state.folders =
             if there.is_empty() { vec![path::join(first, wanted)] } else { there }.into();
     }
@@ -282,6 +282,32 @@ fn shift_unknown_arguments(state: &mut ShellState) {
         match before.get(&(at + 1).to_string()) {
             Some(next) => state.variables.insert(&at.to_string(), next),
             None => state.variables.remove(&at.to_string()),
+        }
+    }
+}
+
+/// Returns the directory from which `cd` follows the path `wanted`, when the script is in `current`.
+///
+/// In `cd "$REPO/shop"; cd "$REPO/blog"`, the second command only works if `$REPO` is absolute. It therefore starts
+/// where the first one did, and not in `shop`.
+fn before_base_variable<'p>(current: &'p str, wanted: &str) -> &'p str {
+    let Some((base, _)) = wanted.split_once('/') else { return current };
+    let is_variable =
+        matches!(placeholder::parts(base)[..], [StringPart::Variable(name, _)] if !name.is_empty());
+    if is_variable && let Some((before, _)) = current.split_once(base) { before } else { current }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{before_base_variable, placeholder};
+
+    #[test]
+    fn a_repeated_base_variable_starts_the_path_again() {
+        let [repo, other] = ["REPO", "OTHER"].map(|it| placeholder::variable(it, None));
+        let current = format!("scripts/{repo}/shop");
+        assert_eq!(before_base_variable(&current, &format!("{repo}/blog")), "scripts/");
+        for relative in [format!("{other}/blog"), repo, "shop/blog".to_owned()] {
+            assert_eq!(before_base_variable(&current, &relative), current);
         }
     }
 }
