@@ -39,6 +39,9 @@
 //! mistyped directory, such as `/run/secret/db_password`, and about a variable that the image is
 //! known to read.
 //!
+//! Some programs start without their secret. If a variable such as `API_KEY_FILE` names a missing
+//! file, `diff` and `plan` therefore predict failing tasks only for an image that is known to read it.
+//!
 //! ## Source
 //!
 //! Docker manual, "Manage sensitive data with Docker secrets". Reported in docker/docs#18651.
@@ -58,7 +61,7 @@ use crate::models::services::{backticked_name, command_line, is_official, resolv
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, FailureScope, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-file-path-mismatch",
@@ -166,7 +169,14 @@ fn report(
 
     let may_be_unread =
         !is_secret_path(path) || !variable.name.value.to_lowercase().ends_with("file");
-    let finding = context.draft().assuming_if(may_be_unread, Assumption::Likely).report(
+    let is_needed = resolved_image_text(service).is_some_and(|it| reads_file(it, &variable.name));
+    let draft = match (may_be_unread, is_needed) {
+        (true, _) => context.draft().assuming(Assumption::Likely),
+        (false, true) => context.draft(),
+        // The file is certainly missing, but the program might start without it, as it can for an optional API key.
+        (false, false) => context.draft().with_failure_scope(FailureScope::Nothing),
+    };
+    let finding = draft.report(
         value,
         format!("{} does not have the secret file {}", backticked_name(service), backticked(path)),
     );
