@@ -6,7 +6,7 @@ use crate::analysis::not_checked::UnreadFilePart;
 use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::resolve::is_arbitrary;
 use crate::repository::discovery::script_facts::{DeployCommand, StackFileArgument};
-use crate::repository::discovery::{DeployEvidence, DeployGap, DeployRoute, Origin};
+use crate::repository::discovery::{DeployEvidence, DeployGap, DeployRoute, Origin, path};
 
 /// The endings of programs of which only the deploy command is read. The strings of a `package.json` or a
 /// `Jenkinsfile` are whole steps instead.
@@ -14,7 +14,8 @@ const PROGRAMS: [&str; 12] =
     ["cjs", "cs", "exs", "go", "js", "mjs", "php", "pl", "py", "rake", "rb", "ts"];
 
 /// Records for each stack why Docker might get something other than the files that are checked. For example, if
-/// `deploy.sh` deploys an `out.yml` of unknown origin, that may be an edited version of a guessed `stack.yml`.
+/// `deploy.sh` deploys an `out.yml` of unknown origin, that may be an edited version of a guessed `stack.yml`. If
+/// the command clearly belongs to that stack, its `--prune` applies too.
 ///
 /// `unresolved` are the deploy commands that led to no stack, and `gaps` say which files they read. A command can be
 /// reached in several ways, and is in `given_up` only if none leads to a file.
@@ -37,6 +38,15 @@ pub(super) fn record(
     // is not so for `-c "$1"`, which passes a file on as it is.
     let unfollowed = unresolved.iter().find(|it| !passes_any_file(it) && lacks_source(it));
 
+    // Other commands seem to name a stack's file, but deploy something else: the `ready/shop.yml` that a program makes
+    // from `stacks/shop.yml`, or a `stack.yml` that is first generated again from `stack.yml.in`.
+    let command_near = |file: &String| {
+        let gap = gaps.iter().find(|it| it.reads.contains(file))?;
+        let mut commands =
+            unresolved.iter().filter(|it| it.path == gap.script && it.line == gap.line);
+        commands.find(|it| it.paths().any(|deployed| path::name(deployed) == path::name(file)))
+    };
+
     for DiscoveredStack { stack, facts, .. } in stacks {
         facts.unknown.doubt = match (&stack.from, facts.evidence) {
             // No command names these files (`Origin::Look`). With several, as for `stack.yml` and `stack.prod.yml`,
@@ -46,7 +56,12 @@ pub(super) fn record(
             }
             // A single guessed file is in doubt only if there is such a command.
             (Origin::Look, DeployEvidence::Resembles) => {
-                unfollowed.map(|it| Doubt::UnfollowedDeploy(it.path.clone()))
+                let near = stack.files.first().and_then(command_near);
+                // With `--prune`, a renamed service can take over the ports of the old one.
+                if near.is_some_and(|it| it.method.flags().prune == Some(true)) {
+                    facts.method.flags.prune = Some(true);
+                }
+                near.or(unfollowed).map(|it| Doubt::UnfollowedDeploy(it.path.clone()))
             }
             // Of a program such as `deploy.py`, only the deploy command is read, so the rest might edit the files.
             // But if a script deploys them too, Docker gets them as they are.
