@@ -1,6 +1,7 @@
 //! Turns findings into warnings if they depend on whether the base was deployed.
 //!
-//! That is uncertain if the change reverts a commit that failed CI, or fixes one that Docker stops partway through.
+//! That is uncertain if the change reverts a commit that failed CI, or fixes one that Docker rejects or stops
+//! partway through.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +10,7 @@ use swarm_plan_core::swarm::spec::Specs;
 
 use crate::analysis::{DeployAnalysis, PreparationDepth};
 use crate::change::history::StackHistory;
-use crate::change::history::rejected::Acceptance;
+use crate::change::history::rejected::{Acceptance, FixedRejection};
 use crate::change::history::timeline::{
     BASE, FailureFilter, FailureKey, NEW, VersionTimeline, changed_object,
 };
@@ -42,6 +43,10 @@ impl UncertainBase {
             return Some(Self { warnings: Vec::new(), specs });
         }
 
+        if old.fixed_rejection == Some(FixedRejection::WithoutHistory) {
+            return Self::never_accepted(old, diff, findings);
+        }
+
         let is_partial = Acceptance::of(old) == Acceptance::Partial;
         if !is_partial && !findings.iter().any(would_fail) {
             return None;
@@ -51,6 +56,19 @@ impl UncertainBase {
         base.add_reverts(new, history, diff, findings);
         if is_partial {
             base.add_partial_deploy(new, history, diff, findings);
+        }
+        (!base.warnings.is_empty()).then_some(base)
+    }
+
+    /// Turns the errors among `findings` into warnings, because Docker rejects the base and every version before it.
+    ///
+    /// For example, a config's file has always been missing. The commit that adds it also edits another config, which
+    /// Docker would refuse to update. But no deploy has ever created that config.
+    fn never_accepted(old: &OldState, diff: &Diff, findings: &[TrackedFinding]) -> Option<Self> {
+        let mut base = Self { warnings: Vec::new(), specs: old.specs().clone() };
+        for finding in findings.iter().filter(|it| would_fail(it)) {
+            base.add_warning(finding, "Docker rejects the previous version; if it ran anyway");
+            base.assume_not_updated(changed_object(finding, diff), &Specs::default());
         }
         (!base.warnings.is_empty()).then_some(base)
     }
