@@ -9,6 +9,7 @@ use indexmap::IndexSet;
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::source::{Files, SourceId, Sources};
+use swarm_plan_core::value::day::Day;
 
 use crate::analysis::not_checked::{GapKind, NotChecked, UnreadFilePart};
 use crate::analysis::settings::{Mistake, WILDCARD};
@@ -48,6 +49,8 @@ pub(super) struct OpenProjects<'a> {
     pub current_dir: PathBuf,
     /// The settings file that the user names, which replaces the nearest one. Its path is absolute.
     pub named_settings: Option<PathBuf>,
+    /// The day on which the stacks are deployed, if it is in the past.
+    pub deploy_day: Option<Day>,
     by_root: FxHashMap<OsString, Box<Project>>,
     disk: Remembered,
     /// The tree, with the stack files that were already read.
@@ -78,6 +81,7 @@ impl<'a> OpenProjects<'a> {
             global,
             current_dir: here,
             named_settings,
+            deploy_day: None,
             by_root: FxHashMap::default(),
             texts: Arc::new(ReadAhead::new(checkout.clone())),
             disk: Remembered::new(checkout),
@@ -365,6 +369,7 @@ impl<'a> OpenProjects<'a> {
         deploy.find_nodes(directory, &mut self.inventories, &self.disk);
         deploy.swarm.make_paths_relative();
         self.global.apply_to(&mut deploy);
+        deploy.options.day = self.deploy_day;
         deploy
     }
 

@@ -61,6 +61,7 @@ impl StackDeploy {
         source.node_signs = new.source.node_signs;
 
         self.options.strict = new.options.strict;
+        self.options.day = new.options.day;
         self.options.levels.clone_from(&new.options.levels);
 
         self.swarm.nodes.clone_from(&new.swarm.nodes);

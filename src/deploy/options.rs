@@ -3,6 +3,8 @@
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use swarm_plan_core::value::day::Day;
+
 use crate::analysis::settings::Levels;
 use crate::deploy::lookups::ImageLookups;
 use crate::deploy_tools::DeployFlags;
@@ -21,6 +23,8 @@ pub(crate) struct RunOptions {
     pub requested_flags: DeployFlags,
     /// Whether unknown inputs count as absent.
     pub strict: bool,
+    /// The day of the deploy, if it is in the past.
+    pub day: Option<Day>,
     /// Whether images are looked up; `None` leaves that to the command.
     pub images: Option<bool>,
     /// The lookups of images that reading the deploy makes.

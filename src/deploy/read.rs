@@ -181,6 +181,8 @@ impl StackDeploy {
         // The networks, secrets and configs that exist when the deploy starts.
         let existing = self.existing_in(cluster.as_deref());
         let docker_version = self.options.levels.docker(cluster.as_deref());
+        // The date decides which versions have reached their end of life, and what `latest` means.
+        let day = self.options.day.unwrap_or_else(disk::clock::today);
         // From here on, all output masks the secret variables of this stack.
         stream::add_stack(&name, &environment, &sources);
 
@@ -188,8 +190,7 @@ impl StackDeploy {
             sources,
             files,
             name,
-            // Rules compare the date with end-of-life dates.
-            environment: environment.with_release(docker_version).with_today(disk::clock::today()),
+            environment: environment.with_release(docker_version).with_today(day),
             working_dir,
             disk: super::inputs::SharedFiles(Arc::clone(&workspace.files)),
             cluster,

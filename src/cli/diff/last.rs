@@ -21,7 +21,7 @@ use crate::remote::progress::TransientProgressBar;
 use crate::repository::discovery::root_of;
 use crate::repository::disk::Disk;
 use crate::repository::disk::history::{self, CommitChanges};
-use crate::repository::disk::revision::{Revision, TreeSource};
+use crate::repository::disk::revision::Revision;
 
 /// The most commits in a row that are compared without finding a change to a stack.
 const MAX_FRUITLESS: usize = 100;
@@ -154,8 +154,10 @@ impl HistoryReview<'_> {
     /// Compares a commit with its parent. Fails if one of them cannot be read.
     fn compare_commit(&mut self, step: &CommitChanges) -> Result<ComparedChange, Error> {
         log::debug!("comparing commit {:.8}", step.commit);
-        let source = TreeSource::Commit(step.commit.clone());
-        let mut projects = operands::open(&self.root, &source, &self.args, self.global)?.muted();
+        let revision = self.search.open(&step.commit)?;
+        let mut projects = operands::show(revision, &self.args, self.global)?.muted();
+        // What `postgres:latest` was, and which versions still got updates, depends on the date.
+        projects.deploy_day = Some(step.day);
         let compared = self.compare_with(&step.parent, &mut projects);
 
         // Discovery skips a file that Git cannot give, so that its stack would seem to be absent.

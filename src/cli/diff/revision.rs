@@ -93,6 +93,7 @@ fn open_change<'a>(
     }
     let (name, bases) = old_side(args, &root_of(directory, &Disk), &checkout, global)?;
 
+    let deploy_day = projects.deploy_day;
     let request = ChangeRequest {
         bases,
         // Unlike in a hook, Git decides which files have changed, and untracked files count.
@@ -112,6 +113,7 @@ fn open_change<'a>(
             choose::with_options(deploy, &options);
             deploy.options.requested_flags = args.deploy.flags(args.prune);
             deploy.options.levels.engine = args.engine;
+            deploy.options.day = deploy_day;
         },
     };
     let change = RepositoryChange::open(

@@ -8,6 +8,7 @@ use crate::image::mirror::{is_release, possible_originals};
 use crate::image::program::{Program, Role, is_before};
 use crate::image::table::{self, ImageRow, ImageVariants};
 use crate::image::{parse_tag_version, tag, upstream};
+use crate::value::day::Day;
 
 /// A well-known product and its images. The values come from the Dockerfile and entrypoint script
 /// of the variant that the tag names.
@@ -237,6 +238,20 @@ impl RecognizedImage<'_> {
         Self { is_copy: true, ..self }
     }
 
+    /// Returns the image that a pull got on a past `day`. In December 2023, `postgres:latest` was version 16.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn as_of(self, day: Option<Day>) -> Self {
+        let (Some(day), Some(_)) = (day, self.newest) else { return self };
+        Self { newest: self.program.newest.as_ref().and_then(|it| it.major_on(day)), ..self }
+    }
+
+    /// Returns the newest major version, if the tag follows it.
+    #[doc(hidden)]
+    pub fn newest(&self) -> Option<u32> {
+        self.newest
+    }
+
     /// Returns the name of the public image, such as `postgres`.
     #[doc(hidden)]
     pub fn name(&self) -> &'static str {
@@ -310,7 +325,7 @@ impl RecognizedImage<'_> {
 
 #[cfg(test)]
 mod tests {
-    use super::{WELL_KNOWN, keeping, newest, recognize_image, serving};
+    use super::{WELL_KNOWN, keeping, newest, recognize_image, serving, table};
 
     #[test]
     fn data_directories_identify_products() {
@@ -371,6 +386,20 @@ mod tests {
         }
         for image in ["traefik", "traefik:2", "traefik:v3.6", "portainer/portainer-ce:2.20.2"] {
             assert!(!api(image), "{image}");
+        }
+    }
+
+    #[test]
+    fn the_newest_version_depends_on_the_day() {
+        let on = |image, day: &str| recognize_image(image)?.as_of(day.parse().ok()).newest();
+        assert_eq!(on("postgres", "2025-09-24"), Some(17));
+        assert_eq!(on("postgres", "2025-09-25"), Some(18));
+        assert_eq!(on("postgres", "2015-01-01"), None);
+        assert_eq!(on("postgres:16", "2025-09-25"), None);
+
+        // A history must be updated together with the newest version.
+        for name in table::all().flat_map(|it| it.product.names) {
+            assert_eq!(on(name, "2999-01-01"), newest(name), "{name}");
         }
     }
 

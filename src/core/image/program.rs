@@ -7,6 +7,7 @@ use serde::Deserialize;
 use crate::image::parse_tag_version;
 use crate::image::product::{Kind, Tool};
 use crate::image::upgrade::Upgrade;
+use crate::value::day::Day;
 
 /// What is known about a program and its images. Only `names` and `source` are required.
 #[derive(Debug, Deserialize)]
@@ -242,6 +243,19 @@ pub struct Newest {
     /// The tags other than `latest` that follow it.
     #[serde(default)]
     pub tags: Vec<String>,
+    /// The major versions up to this one, oldest first, each with the day on which it became the newest.
+    #[serde(default)]
+    history: Vec<(u32, Day)>,
+}
+
+impl Newest {
+    /// Returns the major version that was the newest on a day, or `None` if its history starts later.
+    pub(super) fn major_on(&self, day: Day) -> Option<u32> {
+        if self.history.is_empty() {
+            return Some(self.major);
+        }
+        self.history.iter().rfind(|(_, since)| *since <= day).map(|(major, _)| *major)
+    }
 }
 
 /// A port inside the container.

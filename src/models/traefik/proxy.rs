@@ -109,7 +109,7 @@ impl TraefikProxy {
         let is_built = stack.images.is_built(service) || builds.of(image).next().is_some();
         let is_stock = recognized_image(service).is_some_and(|it| !it.is_copy()) && !is_built;
 
-        let version = ReleaseRange::of(image);
+        let version = ReleaseRange::of(image, stack.today);
         let is_default_tag = version.major().is_some()
             && service.image.iter().any(|it| !is_certain(it.place, stack));
         let is_on_named_default = service.networks.is_empty()

@@ -2,6 +2,7 @@
 
 use swarm_plan_core::image;
 use swarm_plan_core::image::traefik::{CHECKED, TraefikKey, TraefikRelease, release};
+use swarm_plan_core::value::day::Day;
 
 const LAST: u32 = u32::MAX;
 
@@ -23,8 +24,9 @@ impl Default for ReleaseRange {
 }
 
 impl ReleaseRange {
-    /// Reads the tag of an image. A tag without a patch number follows the newest patch.
-    pub(super) fn of(image: &str) -> Self {
+    /// Reads the tag of an image. A tag without a patch number follows the newest patch, and `latest` is what it was on
+    /// the `day` of the deploy.
+    pub(super) fn of(image: &str, day: Option<Day>) -> Self {
         // In `v2.${MINOR}`, the start is known.
         let start = image::tag(image).and_then(|it| it.split_once(".$")).map(|(start, _)| start);
         let start =
@@ -36,7 +38,7 @@ impl ReleaseRange {
         let tag = image::tag(image).filter(|it| !it.contains('$'));
         let mut numbers = tag.map(image::parse_tag_version).unwrap_or_default();
         if numbers.is_empty() {
-            numbers.extend(image::newest(image));
+            numbers.extend(image::recognize_image(image).and_then(|it| it.as_of(day).newest()));
         }
 
         let high = release(&numbers, LAST);

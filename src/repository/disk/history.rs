@@ -4,12 +4,14 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
 use std::sync::Arc;
+use std::time::Duration;
 
+use swarm_plan_core::value::day::Day;
 use swarm_plan_core::value::shell;
 
 use crate::repository::disk::git::{answer, command, folder};
 use crate::repository::disk::listing::TreeChanges;
-use crate::repository::disk::{git_process, read_regular};
+use crate::repository::disk::{clock, git_process, read_regular};
 use crate::rules;
 
 /// The number of commits before a base that are listed to find those that touch a stack. CI jobs fetch as many.
@@ -20,6 +22,8 @@ pub(crate) struct CommitChanges {
     /// The full hashes of the commit and of its first parent.
     pub commit: String,
     pub parent: String,
+    /// The day on which it was committed.
+    pub day: Day,
     pub difference: Arc<TreeChanges>,
     /// The absolute paths of the changed files.
     paths: BTreeSet<PathBuf>,
@@ -55,7 +59,7 @@ pub(crate) fn steps_changing(
     // Each commit is compared with its first parent. The `-c` and `--no-…` options keep the user's Git
     // configuration from changing the output.
     const LOG: &str = "-c log.diffMerges=separate -c log.showRoot=false -c log.follow=false log --first-parent -m --no-renames \
-        --no-show-signature --ignore-submodules=none --raw --no-abbrev -z --format=/commit//%H%x20%P";
+        --no-show-signature --ignore-submodules=none --raw --no-abbrev -z --format=/commit//%ct%x20%H%x20%P";
 
     let most = format!("--max-count={most}");
     let args: Vec<_> = LOG
@@ -64,15 +68,20 @@ pub(crate) fn steps_changing(
         .chain(pathspecs.iter().map(String::as_str))
         .collect();
     let log = answer(root, &args)?;
+    let now = clock::now();
 
     // No path has two slashes in a row, so this separator can't occur in one. The list ends at a commit without a
     // parent.
     let steps = log.split("/commit//").skip(1).map_while(|entry| {
-        let (hashes, changes) = entry.split_once('\0')?;
+        let (header, changes) = entry.split_once('\0')?;
+        let (seconds, hashes) = header.split_once(' ')?;
+        // A commit can have any date, but it cannot have been deployed later than today.
+        let time = seconds.parse().map_or(now, |it| now.min(Duration::from_secs(it)));
         let mut hashes = hashes.split_whitespace().map(str::to_owned);
         let difference = Arc::new(TreeChanges::parse(changes.trim_start_matches('\n'))?);
         let paths = difference.changed.iter().map(|it| root.join(it)).collect();
-        Some(CommitChanges { commit: hashes.next()?, parent: hashes.next()?, difference, paths })
+        let (commit, parent) = hashes.next().zip(hashes.next())?;
+        Some(CommitChanges { commit, parent, day: Day::at(time), difference, paths })
     });
     Some(steps.collect())
 }

@@ -61,8 +61,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
-    let Some(known) = recognized_image(service) else { return };
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+    let Some(known) = recognized_image(service).map(|it| it.as_of(stack.today)) else { return };
     let Some(path) = known.data() else { return };
     for target in refused_targets(service, &known) {
         let target_path = target.value.trim_end_matches('/');

@@ -149,8 +149,9 @@ fn check_change(
         .filter(|old| keeps_unknown_mount || gets_same_data(old, new))
         .filter(|old| can_start(old));
 
+    let day = deployment.stack.today;
     if let Some(jump) =
-        writers.find_map(|old| major_jump(&old.task_template.container_spec.image, image))
+        writers.find_map(|old| major_jump(&old.task_template.container_spec.image, image, day))
     {
         let span = image_change.and_then(|it| it.span).unwrap_or(image.span());
         // A downgrade from a version that has never worked may just undo a failed upgrade, whose earlier spec Swarm has

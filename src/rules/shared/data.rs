@@ -8,6 +8,7 @@ use swarm_plan_core::image::{self, RecognizedImage};
 pub(crate) use swarm_plan_core::plan::{data_mounts, is_data_directory, is_scratch};
 use swarm_plan_core::plan::{host_directory, moved_directory};
 use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
+use swarm_plan_core::value::day::Day;
 
 use crate::models::mounts::path_contains;
 
@@ -88,16 +89,17 @@ pub(crate) fn chosen_directory(spec: &ServiceSpec) -> Option<&str> {
     moved_directory(spec, &image::recognize_image(&spec.task_template.container_spec.image)?)
 }
 
-/// Returns why the image `new` does not start with the data of the image `old`.
-pub(crate) fn major_jump(old: &str, new: &str) -> Option<VersionJump> {
+/// Returns why the image `new` does not start with the data of the image `old`. `day` is that of the deploy,
+/// which decides what `latest` means. `None` stands for today.
+pub(crate) fn major_jump(old: &str, new: &str, day: Option<Day>) -> Option<VersionJump> {
     let was = image::recognize_image(old)?;
-    let is = image::recognize_image(new)?;
+    let is = image::recognize_image(new)?.as_of(day);
     if was.program().origin() != is.program().origin() {
         return None;
     }
 
     let from = image::parse_tag_version(was.tag?);
-    let to = match image::newest(new) {
+    let to = match is.newest() {
         // `latest` may be newer than the table says, so it is never a step back.
         Some(newest) => vec![newest.max(*from.first()?)],
         None => image::parse_tag_version(is.tag?),
@@ -111,7 +113,7 @@ pub(crate) fn data_writer(service: &RunningService) -> Cow<'_, ServiceSpec> {
     let current = &service.spec;
     let is_unreadable = |earlier: &ServiceSpec| {
         let [old, new] = [earlier, current].map(|it| &it.task_template.container_spec.image);
-        gets_same_data(earlier, current) && major_jump(old, new).is_some()
+        gets_same_data(earlier, current) && major_jump(old, new, None).is_some()
     };
     before_failed_release(service).filter(is_unreadable).map_or(Cow::Borrowed(current), Cow::Owned)
 }

@@ -87,8 +87,8 @@ fn check_image(service: &Named<Service>, stack: &Stack, context: &mut RuleContex
     let Some(config) = stack.images.config(service) else { return };
     let targets = || service.volumes.iter().filter_map(|it| it.target.as_ref());
     // `data-outside-volume` reports the data directory of a known product.
-    let data =
-        recognized_image(service).filter(RecognizedImage::is_keeper).and_then(|it| it.data());
+    let keeper = recognized_image(service).filter(RecognizedImage::is_keeper);
+    let data = keeper.and_then(|it| it.as_of(stack.today).data());
 
     for path in config.volumes.iter().map(|it| it.trim_end_matches('/')) {
         // A mount at the path or below it may hold the files that matter, and so may one whose target has an unknown

@@ -81,6 +81,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(known) = recognized_image(service).filter(RecognizedImage::is_keeper) else { return };
+    let known = known.as_of(stack.today);
 
     // If the data directory is configurable, we can report only a service with no volumes at all.
     if known.product.kind == Kind::Quorum

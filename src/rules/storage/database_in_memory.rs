@@ -66,6 +66,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(known) = recognized_image(service).filter(RecognizedImage::is_keeper) else { return };
+    let known = known.as_of(stack.today);
     let Some(data) = known.data() else { return };
     for mount in service.volumes.iter().filter(|it| is_in_memory(it, stack)) {
         let Some(target) = mount.target.as_ref().filter(|it| path_contains(&it.value, data)) else {

@@ -23,7 +23,7 @@ pub(super) fn risk(target: &UndoTarget, method: UndoMethod, cluster: &Cluster) -
 fn converted_data(target: &UndoTarget) -> Option<String> {
     let writer = data_writer(target.service);
     let [from, to] = [&*writer, &target.spec].map(|it| &it.task_template.container_spec.image);
-    let jump = major_jump(from, to).filter(|_| gets_same_data(&writer, &target.spec))?;
+    let jump = major_jump(from, to, None).filter(|_| gets_same_data(&writer, &target.spec))?;
     Some(format!(
         "the update from version {} to {} might have converted its data",
         jump.to, jump.from

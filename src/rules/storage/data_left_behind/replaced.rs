@@ -181,7 +181,7 @@ fn replaced_mounts<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Vec<Loss<'a>>
 /// `postgres:15` becomes `postgres:17` with a new volume.
 fn advise_migration(loss: &mut Loss, old: &ServiceSpec, new: &ServiceSpec) {
     let [old_image, new_image] = [old, new].map(|it| &it.task_template.container_spec.image);
-    let Some(jump) = major_jump(old_image, new_image) else { return };
+    let Some(jump) = major_jump(old_image, new_image, None) else { return };
     let Some(destination) = &loss.destination else { return };
 
     let (source, destination) = (backticked_path(&loss.storage), backticked_path(destination));
