@@ -72,6 +72,7 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Several(&[Check::Service(check), Check::Service(check_commands)]),
     covered_by: &[crate::rules::secrets::secret_path_as_value::RULE.id],
     needs_all_files: true,
+    is_of_restart: true,
     ..Rule::DEFAULT
 };
 

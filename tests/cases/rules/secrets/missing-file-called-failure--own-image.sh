@@ -12,3 +12,9 @@ run check
 exits 1; says 'error: .web. does not have the secret file'
 run diff HEAD
 exits 0; says 'does not have the secret file'; lacks 'and fail'
+
+# The program might still fail, so a later restart is a risk too.
+commit
+sed -i s/1.4/1.5/ stack.yml
+run diff HEAD
+exits 0; verdict '!'; says 'does not have the secret file'
