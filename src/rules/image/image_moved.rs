@@ -72,14 +72,14 @@ const WITHDRAWN: [(&str, &str); 4] = [
     ("quay.io/minio/minio", "pgsty/silo"),
 ];
 
-/// The earliest days on which a pull could fail. Dates in this format can be compared as text.
+/// The earliest days on which a pull could fail.
 const WITHDRAWN_ON: &str = "2026-09-01";
 const BITNAMI_MOVED_ON: &str = "2025-08-28";
 
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     // `diff --last` judges a commit as of its date, when the image might still have been there.
     let has_happened =
-        |day: &str| stack.today.is_none_or(|today| today.to_string().as_str() >= day);
+        |day: &str| stack.today.is_none_or(|today| day.parse().is_ok_and(|it| today >= it));
     if has_happened(WITHDRAWN_ON) {
         check_withdrawn(service, stack, context);
     }
