@@ -55,8 +55,8 @@ impl StackCommits {
 
     /// Opens a commit, to be shown instead of the work tree. Fails if Git cannot run, or does not know the commit.
     ///
-    /// It shares the files that were read from the other commits. It has its own Git processes, because in a partial
-    /// clone, one missing object ends them, and the search must go on.
+    /// All commits share one cache of files, but each has its own Git processes. In a partial clone, Git can exit when
+    /// an object is missing, and that must not make the older commits unreadable too.
     pub(crate) fn open(&self, commit: &str) -> Result<Revision, InputError> {
         let source = TreeSource::Commit(commit.to_owned());
         Ok(earlier::revision(&Checkout::WorkTree, &self.root, &source)?.with_cache_of(&self.head))

@@ -60,10 +60,11 @@ impl UncertainBase {
         (!base.warnings.is_empty()).then_some(base)
     }
 
-    /// Turns the errors among `findings` into warnings, because Docker rejects the base and every version before it.
+    /// Turns the errors among `findings` into warnings, because Docker rejects the base, and the available history has
+    /// no version that it accepts.
     ///
     /// For example, a config's file has always been missing. The commit that adds it also edits another config, which
-    /// Docker would refuse to update. But no deploy has ever created that config.
+    /// Docker would refuse to update. But that config was probably never created.
     fn never_accepted(old: &OldState, diff: &Diff, findings: &[TrackedFinding]) -> Option<Self> {
         let mut base = Self { warnings: Vec::new(), specs: old.specs().clone() };
         for finding in findings.iter().filter(|it| would_fail(it)) {

@@ -53,7 +53,7 @@ impl CallChain {
     }
 }
 
-/// What the paths of a statement refer to.
+/// The files of the repository that a statement names.
 #[derive(Debug, Default)]
 pub(super) struct ReferencedPaths {
     /// The files of the repository, other than those of stacks.

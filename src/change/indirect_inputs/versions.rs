@@ -14,7 +14,7 @@ use crate::change::indirect_inputs::purpose::is_script;
 /// The size in bytes of the largest file of settings whose values are all kept to find the changed ones.
 const MAX_OUTLINED: usize = 64 << 10;
 
-/// The size in bytes of the texts whose outlines are kept for the next comparison.
+/// The total size in bytes of the outlined files above which the cached outlines are dropped.
 const MAX_REMEMBERED: usize = 4 << 20;
 
 /// The versions of a file, the old one first. An unchanged file has only one. One that is absent or too large is empty.

@@ -156,7 +156,7 @@ impl HistoryReview<'_> {
         log::debug!("comparing commit {:.8}", step.commit);
         let revision = self.search.open(&step.commit)?;
         let mut projects = operands::show(revision, &self.args, self.global)?.muted();
-        // What `postgres:latest` was, and which versions still got updates, depends on the date.
+        // Judge the commit as of its date. In December 2023, for example, `postgres:latest` was version 16.
         projects.deploy_day = Some(step.day);
         let compared = self.compare_with(&step.parent, &mut projects);
 

@@ -270,7 +270,7 @@ const PLACEHOLDERS: &[&str] = &[
     "{{ .Task.",
 ];
 
-/// What the content of a config's file shows.
+/// The facts that depend only on the content of a config's file, and can therefore be cached by it.
 #[derive(Clone)]
 struct ConfigFacts {
     /// The first [`DIGITS`] hex digits of its hash, which are enough to tell its versions apart.
