@@ -129,19 +129,22 @@ pub(crate) struct DeploySite<'a> {
 }
 
 impl<'a> DeploySite<'a> {
+    /// Returns each route of this stack with each route of the `other`.
+    fn route_pairs(self, other: Self) -> impl Iterator<Item = (&'a DeployRoute, &'a DeployRoute)> {
+        self.routes.iter().flat_map(move |own| other.routes.iter().map(move |it| (own, it)))
+    }
+
     /// Returns the pairs of routes on which both stacks can reach one swarm.
     pub(super) fn meetings(
         self,
         other: Self,
     ) -> impl Iterator<Item = (&'a DeployRoute, &'a DeployRoute)> {
-        let pairs =
-            self.routes.iter().flat_map(move |own| other.routes.iter().map(move |it| (own, it)));
-        pairs.filter(|(own, other)| own.meets(other))
+        self.route_pairs(other).filter(|(own, other)| own.meets(other))
     }
 
     /// Whether one run deploys both stacks to the same target.
     pub(super) fn is_in_run_of(self, other: Self) -> bool {
-        self.meetings(other).any(|(one, other)| {
+        self.route_pairs(other).any(|(one, other)| {
             one.run == other.run && one.target == other.target && !one.excludes(other)
         })
     }
