@@ -6,7 +6,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, Mutex, OnceLock};
+
+use rustc_hash::FxHashMap;
 
 use crate::change::indirect_inputs::names::{is_distinctive_name, referenced_variables};
 use crate::change::indirect_inputs::outline::{FileUse, ScriptOutline, Statement};
@@ -37,18 +39,29 @@ pub(super) struct CallChain {
     pub changed: Vec<String>,
     /// The changed files in directories that are passed to unknown programs, as in `render parts/`.
     pub changed_in_directories: BTreeSet<String>,
-    uses_changed_variable: OnceLock<bool>,
+    /// The distinctive names of the variables that the files use.
+    variables: OnceLock<BTreeSet<String>>,
+    /// The answers of [`Self::uses_variable_changed_in`], by the path of the file.
+    has_changed_variable: Mutex<FxHashMap<String, bool>>,
 }
 
 impl CallChain {
-    /// Whether a file in the chain uses a variable whose value has changed in one of the [`ChangeReach::changed_settings`].
-    pub(super) fn uses_changed_variable(&self, reach: &ChangeReach) -> bool {
-        *self.uses_changed_variable.get_or_init(|| {
+    /// Whether a file in the chain uses a variable whose value has changed in `settings`.
+    pub(super) fn uses_variable_changed_in(
+        &self,
+        settings: &FileVersions,
+        reach: &ChangeReach,
+    ) -> bool {
+        cached(&self.has_changed_variable, &settings.path, || {
+            settings.changes_any(self.variables(reach))
+        })
+    }
+
+    fn variables(&self, reach: &ChangeReach) -> &BTreeSet<String> {
+        self.variables.get_or_init(|| {
             let files = self.files.keys().filter(|it| !is_application_file(it));
-            let mut names = files
-                .flat_map(|it| referenced_variables(reach.versions(it).text()))
-                .filter(|it| is_distinctive_name(it));
-            names.any(|name| reach.changed_settings().iter().any(|it| it.changes(&name)))
+            let names = files.flat_map(|it| referenced_variables(reach.versions(it).text()));
+            names.filter(|it| is_distinctive_name(it)).collect()
         })
     }
 }

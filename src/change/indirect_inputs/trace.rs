@@ -169,7 +169,7 @@ impl<'a> Trace<'a> {
     fn has_relevant_change(&self, chain: &CallChain, settings: &[&Arc<FileVersions>]) -> bool {
         !chain.changed_in_directories.is_empty()
             || chain.changed.iter().any(|it| !self.is_unrelated_to_deploy(it, &chain.files[it]))
-            || !settings.is_empty() && chain.uses_changed_variable(self.reach)
+            || settings.iter().any(|it| chain.uses_variable_changed_in(it, self.reach))
     }
 
     /// Records the `chain_files` whose edits matter without touching a defining statement: a script that now loads

@@ -36,7 +36,10 @@ impl ScriptOutline {
             conditions.retain(|(outer, _)| *outer < depth);
             let scope = conditions.last().map_or(scope, |(_, scope)| scope);
 
-            for (count, (name, value)) in assignments(line).enumerate() {
+            // Finding the assignments of a line takes far longer than looking for the wanted name in it.
+            let may_be_wanted = self.wanted.as_ref().is_none_or(|it| line.contains(it));
+            let found = may_be_wanted.then(|| assignments(line)).into_iter().flatten();
+            for (count, (name, value)) in found.enumerate() {
                 if self.wanted.as_ref().is_some_and(|it| it != name) {
                     continue;
                 }
