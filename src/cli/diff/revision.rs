@@ -44,7 +44,10 @@ pub(super) fn pairs(
 
     let least = args.fail_on.map_or(Severity::Warning, |it| Severity::Warning.min(it.into()));
     let workspace = today.workspace.clone();
-    let pairs = judge_and_pair(today, &mut change, name, least);
+    // A row of `--last` says nothing about the stacks that its commit cannot affect.
+    let least_proximity =
+        if args.last.is_some() { ChangeProximity::Bystander } else { ChangeProximity::Unaffected };
+    let pairs = judge_and_pair(today, &mut change, name, least, least_proximity);
 
     let mut rest = UnattributedChange::default();
     if !is_named {
@@ -129,18 +132,23 @@ fn open_change<'a>(
 ///
 /// A pair's `impact` has the findings and says whether the change touches the stack. An unedited stack counts as
 /// touched too if it has a new finding of at least the severity `least`, as when a neighbor takes its port.
+/// A stack that is further from the change than `least_proximity` is not checked, and has an empty `impact`.
 fn judge_and_pair(
     mut today: StacksToCheck,
     change: &mut RepositoryChange,
     name: &str,
     least: Severity,
+    least_proximity: ChangeProximity,
 ) -> Vec<StackPair> {
     let _phase = Phase::start("judging");
+    let is_checked: Vec<_> = change.relations.iter().map(|it| *it >= least_proximity).collect();
 
     // This report is not printed as it is. Its findings, marked as new or old, go to each stack's own comparison,
     // which masks the secrets in those that it shows.
-    let mut report =
-        today.report(|_| true, ReportOptions { is_compared: true, ..ReportOptions::default() });
+    let mut report = today.report(
+        |it| is_checked[it],
+        ReportOptions { is_compared: true, ..ReportOptions::default() },
+    );
     let mut difference = change.compare(&today, &mut report, least);
 
     let files = change.files().unwrap_or_else(|| Arc::new(Disk));
@@ -153,7 +161,7 @@ fn judge_and_pair(
     let mut reports = report.stacks.into_iter().peekable();
     let mut pairs = Vec::new();
     for (index, new) in today.chosen.into_iter().enumerate() {
-        // The reports are in the order of the stacks, but an unreadable stack has none.
+        // The reports are in the order of the stacks, but an unreadable or unchecked stack has none.
         let stack = reports.next_if(|it| it.index == index);
         let old_deploy = change.before(index, &new);
 
@@ -176,6 +184,7 @@ fn judge_and_pair(
             old_gaps: difference.old_gaps.remove(&index).unwrap_or_default(),
             facts: difference.facts.remove(&index).unwrap_or_default(),
         });
+        let impact = if is_checked[index] { impact } else { Some(StackImpact::default()) };
         let workspace = today.workspace.clone();
         pairs.push(StackPair {
             workspace,
