@@ -186,7 +186,7 @@ impl Workspace {
         }
 
         // Record the files that loading reads, so that the next call can tell whether one has changed.
-        let files = Arc::new(RecordingFiles::new(Arc::clone(&self.files), AccessRecord::default()));
+        let files = Arc::new(RecordingFiles::new(Arc::clone(&self.files)));
         let recording = Self { inventories: files.clone(), ..self.with_files(files.clone()) };
         let (footprint, _) = Footprint::load(deploy, purpose, &recording);
         let footprint = Arc::new(footprint);

@@ -65,7 +65,7 @@ pub(super) fn check(
     let related = RelatedStacks::around(&job, projects, base, disk);
     // Prefer the copy that is linked to its neighbors, which the rules about several stacks need.
     let deploy = related.deploys.get(&job.key).unwrap_or(&job.deploy).clone();
-    let recorded = Arc::new(RecordingFiles::new(Box::new(disk.clone()), AccessRecord::default()));
+    let recorded = Arc::new(RecordingFiles::new(Box::new(disk.clone())));
     let workspace = projects.workspace(disk, base).with_files(recorded.clone());
     // An editor's workspace skips what it cannot read, so this does not fail.
     let inputs = deploy.read_from(&workspace).unwrap_or_default();

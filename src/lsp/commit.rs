@@ -231,14 +231,14 @@ fn unversioned(
     let mut asked: Vec<_> = env_files.map(|it| (FileAccess::Content, it.clone())).collect();
     projects.for_each_question(|question, path| asked.push((question, path.to_owned())));
 
-    let disk = RecordingFiles::new(&Disk, AccessRecord::default());
+    let disk = RecordingFiles::new(&Disk);
     for (question, path) in asked.iter().filter(|(_, path)| !commit.is_tracked(path)) {
         if question == &FileAccess::Content && commit.is_ignored(path) || !path.exists() {
             // A failure is recorded too.
             let _ = disk.read(path);
         }
     }
-    disk.into_known()
+    disk.take_record()
 }
 
 fn reads_the_same(snapshot: &CheckSnapshot, commit: &dyn Files) -> bool {

@@ -21,8 +21,7 @@ pub(crate) struct StackReads {
 impl StackReads {
     /// Prepares a stack as its report does. The memory of the workspace must not have it yet.
     pub(crate) fn of(deploy: &StackDeploy, workspace: &Workspace) -> Self {
-        let files =
-            Arc::new(RecordingFiles::new(Arc::clone(&workspace.files), AccessRecord::default()));
+        let files = Arc::new(RecordingFiles::new(Arc::clone(&workspace.files)));
 
         let loaded =
             LoadedStack::read(deploy.without_lookups(), &workspace.with_files(files.clone()))

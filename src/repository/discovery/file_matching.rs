@@ -3,7 +3,8 @@
 
 use indexmap::IndexSet;
 use rustc_hash::{FxHashMap, FxHashSet};
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet};
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher, Hash};
 use std::ops::Bound;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
@@ -44,17 +45,19 @@ pub(super) struct DiscoveryFiles<'t> {
     missing: OnceLock<Option<Regex>>,
     folders: OnceLock<Vec<String>>,
     /// The paths of the files, indexed by file name.
-    by_name: OnceLock<HashMap<&'t str, Vec<&'t String>>>,
+    by_name: OnceLock<FxHashMap<&'t str, Vec<&'t String>>>,
+    /// The same for the stack files alone, which are often the only ones that are searched.
+    stack_files_by_name: OnceLock<FxHashMap<String, Vec<String>>>,
     /// The results of earlier searches. Scripts often name the same files repeatedly.
-    cache: Mutex<HashMap<Query, Vec<PathMatch>>>,
+    cache: Mutex<FxHashMap<Query, Vec<PathMatch>>>,
     /// The paths that lead to no file on the disk. Each branch of a script looks for the same ones.
     absent: Mutex<FxHashSet<String>>,
-    /// All that was asked, if the caller wants to know.
-    pub(super) lookups: Option<Mutex<FxHashSet<FileLookup>>>,
+    /// All that was asked, during [`Self::recording`].
+    lookups: Option<Mutex<FxHashSet<FileLookup>>>,
 }
 
 /// A question about the list of files, or about a script.
-#[derive(Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum FileLookup {
     Has(String, SearchAmong),
     Matching(String, SearchAmong),
@@ -85,7 +88,7 @@ pub(super) enum SearchAmong {
 }
 
 /// A matching path, with the values that the variables in the pattern must have to match it.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct PathMatch {
     pub(super) path: String,
     pub(super) values: Vec<(String, String)>,
@@ -108,41 +111,59 @@ impl<'t> DiscoveryFiles<'t> {
             missing: OnceLock::new(),
             folders: OnceLock::new(),
             by_name: OnceLock::new(),
+            stack_files_by_name: OnceLock::new(),
             cache: Mutex::default(),
             absent: Mutex::default(),
             lookups: None,
         }
     }
 
-    /// Returns whether `other`, the files of another revision, gives the same answer to `lookup` as these files do.
+    /// Returns a hash of the answer to a `lookup`.
     ///
-    /// Interpreting a script records each question that it asks about the repository. If all answers agree, its result
-    /// can be reused for the other revision.
-    pub(super) fn agrees_with(&self, other: &DiscoveryFiles, lookup: &FileLookup) -> bool {
+    /// Interpreting a script records each question that it asks about the repository. If another revision gives the same
+    /// answers, the result can be reused for it.
+    pub(super) fn answer_hash(&self, lookup: &FileLookup) -> u64 {
         match lookup {
-            FileLookup::Has(path, among) => self.has(path, *among) == other.has(path, *among),
-            FileLookup::Matching(path, among) => {
-                self.matching(path, *among) == other.matching(path, *among)
-            }
-            FileLookup::Below(path, folders) => {
-                self.below(path, *folders).eq(other.below(path, *folders))
-            }
-            FileLookup::Find((folders, path, among)) => {
-                self.find(folders, path, *among) == other.find(folders, path, *among)
-            }
-            FileLookup::Script(path) => self.scripts.get(path) == other.scripts.get(path),
-            FileLookup::Command(word) => self.is_command(word) == other.is_command(word),
-            FileLookup::Call(text) => self.has_call(text) == other.has_call(text),
-            FileLookup::StackFile(path) => self.stack_file(path) == other.stack_file(path),
-            FileLookup::StackFileName(name) => {
-                self.has_stack_file_named(name) == other.has_stack_file_named(name)
-            }
-            FileLookup::StackPaths => self.stack_paths().eq(other.stack_paths()),
-            FileLookup::SearchCost => self.search_cost() == other.search_cost(),
-            FileLookup::Missing => {
-                self.missing().map(Regex::as_str) == other.missing().map(Regex::as_str)
-            }
+            FileLookup::Has(path, among) => hash_of(self.has(path, *among)),
+            FileLookup::Matching(path, among) => hash_of(self.matching(path, *among)),
+            FileLookup::Below(path, folders) => hash_of(Vec::from_iter(self.below(path, *folders))),
+            FileLookup::Find((folders, path, among)) => hash_of(self.find(folders, path, *among)),
+            FileLookup::Script(path) => hash_of(self.scripts.get(path)),
+            FileLookup::Command(word) => hash_of(self.is_command(word)),
+            FileLookup::Call(text) => hash_of(self.has_call(text)),
+            FileLookup::StackFile(path) => hash_of(self.stack_file(path)),
+            FileLookup::StackFileName(name) => hash_of(self.has_stack_file_named(name)),
+            FileLookup::StackPaths => hash_of(Vec::from_iter(self.stack_paths())),
+            FileLookup::SearchCost => hash_of(self.search_cost()),
+            FileLookup::Missing => hash_of(self.missing().map(Regex::as_str)),
         }
+    }
+
+    /// Returns a hash of all that the answers depend on, except for the texts of the scripts.
+    pub(super) fn listing_hash(&self) -> u64 {
+        hash_of((&self.tree.files, &self.stack_files, Vec::from_iter(self.scripts.keys())))
+    }
+
+    /// Runs `work`, and also returns the lookups that it makes.
+    pub(super) fn recording<T>(
+        &mut self,
+        work: impl FnOnce(&Self) -> T,
+    ) -> (T, FxHashSet<FileLookup>) {
+        self.lookups = Some(Mutex::default());
+        let result = work(self);
+        let lookups = self.lookups.take().and_then(|it| it.into_inner().ok());
+        (result, lookups.unwrap_or_default())
+    }
+
+    /// Runs a `search` without recording its own lookups. The answer to the lookup that needs it covers them.
+    fn unrecorded<T>(&self, search: impl FnOnce() -> T) -> T {
+        let Some(lookups) = &self.lookups else { return search() };
+        let locked = || lookups.lock().unwrap_or_else(PoisonError::into_inner);
+
+        let recorded = std::mem::take(&mut *locked());
+        let found = search();
+        *locked() = recorded;
+        found
     }
 
     fn note(&self, lookup: impl FnOnce() -> FileLookup) {
@@ -171,7 +192,7 @@ impl<'t> DiscoveryFiles<'t> {
 
     fn has_stack_file_named(&self, name: &str) -> bool {
         self.note(|| FileLookup::StackFileName(name.to_owned()));
-        self.named(name).iter().any(|it| self.stack_files.contains_key(*it))
+        !self.stack_files_named(name).is_empty()
     }
 
     /// Fully reads those of `files` that only have a summary from [`StackFile::glance`].
@@ -273,10 +294,22 @@ impl<'t> DiscoveryFiles<'t> {
     /// Returns the files with this name, in any directory.
     fn named(&self, name: &str) -> &[&'t String] {
         let by_name = self.by_name.get_or_init(|| {
-            let mut found: HashMap<&str, Vec<&String>> = HashMap::default();
+            let mut found: FxHashMap<_, Vec<_>> = FxHashMap::default();
+            found.reserve(self.tree.files.len());
             for file in &self.tree.files {
-                let name = file.rsplit('/').next().unwrap_or_default();
-                found.entry(name).or_default().push(file);
+                found.entry(path::name(file)).or_default().push(file);
+            }
+            found
+        });
+        by_name.get(name).map_or(&[], Vec::as_slice)
+    }
+
+    /// Returns the stack files with this name, in any directory.
+    fn stack_files_named(&self, name: &str) -> &[String] {
+        let by_name = self.stack_files_by_name.get_or_init(|| {
+            let mut found: FxHashMap<_, Vec<_>> = FxHashMap::default();
+            for file in self.stack_files.keys() {
+                found.entry(path::name(file).to_owned()).or_default().push(file.clone());
             }
             found
         });
@@ -306,7 +339,7 @@ impl<'t> DiscoveryFiles<'t> {
         if let Some(found) = cache().get(&query) {
             return found.clone();
         }
-        let found = self.search(folders, wanted, among);
+        let found = self.unrecorded(|| self.search(folders, wanted, among));
         cache().insert(query, found.clone());
         found
     }
@@ -526,12 +559,12 @@ impl<'t> DiscoveryFiles<'t> {
         };
 
         match (among, suffix.rsplit_once('/')) {
-            (SearchAmong::StackFiles | SearchAmong::Files, Some((_, name))) if !name.is_empty() => {
-                let is_wanted = |file: &&String| {
-                    among == SearchAmong::Files
-                        || self.stack_files.get(*file).is_some_and(|it| it.has_services)
-                };
-                self.named(name).iter().copied().filter(has_ends).filter(is_wanted).collect()
+            (SearchAmong::StackFiles, Some((_, name))) if !name.is_empty() => {
+                let named = self.stack_files_named(name).iter().filter(has_ends);
+                named.filter(|it| self.stack_files[*it].has_services).collect()
+            }
+            (SearchAmong::Files, Some((_, name))) if !name.is_empty() => {
+                self.named(name).iter().copied().filter(has_ends).collect()
             }
             (SearchAmong::StackFiles, _) => self
                 .stack_files
@@ -548,6 +581,11 @@ impl<'t> DiscoveryFiles<'t> {
             }
         }
     }
+}
+
+/// Returns a hash that stands for a value, so it is a stronger one than those of the maps.
+fn hash_of(value: impl Hash) -> u64 {
+    BuildHasherDefault::<DefaultHasher>::new().hash_one(value)
 }
 
 /// Returns a pattern that matches a name, but not as a part of a longer word, as `conf` is in `configure`.

@@ -5,9 +5,9 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 
-use rustc_hash::{FxHashMap, FxHashSet};
+use rustc_hash::FxHashMap;
 
 use crate::repository::discovery::Tree;
 use crate::repository::discovery::file_matching::{DiscoveryFiles, FileLookup};
@@ -21,18 +21,62 @@ use crate::repository::discovery::shell::ParsedScripts;
 use crate::repository::discovery::stack_file::StackFile;
 use crate::repository::disk::{AccessRecord, FileAccess, RecordingFiles};
 
-/// The scripts of the last search, and the world that they were followed in.
+/// The most results that are kept for one script. A search of the history goes back and forth between its versions.
+const MAX_RESULTS_PER_SCRIPT: usize = 12;
+
+/// What the earlier searches of one directory have left.
 #[derive(Default)]
-struct Search {
+struct EarlierSearches {
     root: PathBuf,
-    files: Vec<String>,
-    stack_files: BTreeMap<String, StackFile>,
-    callable: BTreeMap<String, String>,
-    answers: AccessRecord,
-    scripts: Vec<Rc<Followed>>,
-    /// The facts of all `scripts` together.
-    facts: Rc<ScriptFacts>,
+    /// The results for each script by its path, the most recently used last.
+    results: FxHashMap<String, Vec<Rc<Followed>>>,
+    /// The results that the last search has used, and the facts of all of them together.
+    last_results: Vec<Rc<Followed>>,
+    last_facts: Rc<ScriptFacts>,
+    last_answers: LookupAnswers,
     parsed: ParsedScripts,
+}
+
+impl EarlierSearches {
+    /// Returns the facts of all `results` of a search together.
+    fn combine(&mut self, results: Vec<Rc<Followed>>) -> Rc<ScriptFacts> {
+        let are_same_as_last =
+            results.iter().map(Rc::as_ptr).eq(self.last_results.iter().map(Rc::as_ptr));
+        if !are_same_as_last {
+            let mut facts = ScriptFacts::of_all(results.iter().map(|it| &it.facts));
+            let reads =
+                results.iter().map(|it| (it.script.path.clone(), it.files_read(&self.root)));
+            facts.reads = Arc::new(ScriptReads(reads.collect()));
+            self.last_facts = Rc::new(facts);
+            self.last_results = results;
+        }
+        Rc::clone(&self.last_facts)
+    }
+}
+
+/// The hashes of the answers that the files of one revision give, as far as they have been asked for.
+#[derive(Default)]
+struct LookupAnswers {
+    listing_hash: u64,
+    by_lookup: FxHashMap<FileLookup, u64>,
+}
+
+impl LookupAnswers {
+    /// Keeps the answers that hold in `world` too. After the edit of a file, that is usually all but those about the
+    /// texts of scripts.
+    fn move_to(&mut self, world: &DiscoveryFiles) {
+        let listing_hash = world.listing_hash();
+        let has_same_files = listing_hash == self.listing_hash;
+        self.listing_hash = listing_hash;
+        self.by_lookup.retain(|it, _| has_same_files && !matches!(it, FileLookup::Script(_)));
+    }
+
+    fn get(&mut self, world: &DiscoveryFiles, lookup: &FileLookup) -> u64 {
+        if let Some(known) = self.by_lookup.get(lookup) {
+            return *known;
+        }
+        *self.by_lookup.entry(lookup.clone()).or_insert(world.answer_hash(lookup))
+    }
 }
 
 /// The facts in one script, and all that they depend on.
@@ -43,57 +87,18 @@ struct Followed {
     spent_before: usize,
     /// The units that it has spent.
     spent: usize,
+    /// The files that it reads.
     questions: AccessRecord,
-    lookups: FxHashSet<FileLookup>,
+    /// Its searches for paths, each with the hash of the answer.
+    lookups: Vec<(FileLookup, u64)>,
     facts: ScriptFacts,
-}
-
-impl Search {
-    /// Returns the results of the previous search, `self`, that can be reused for the files in `world`, by the path of
-    /// their script. `diff` and the editor thus need not interpret unchanged scripts again.
-    ///
-    /// A result holds if every file that the script read (its `questions`), and every search that it made (its
-    /// `lookups`), gives the same answer. This takes the file lists out of `self`, and drops its outdated `answers`.
-    fn unaffected(&mut self, world: &DiscoveryFiles) -> FxHashMap<String, Rc<Followed>> {
-        // Rebuild the previous search's view of the repository, so that each lookup can be repeated in both views.
-        let tree = Tree::new(self.root.clone(), std::mem::take(&mut self.files), world.tree.texts);
-        let old_world = DiscoveryFiles::new(
-            &tree,
-            std::mem::take(&mut self.stack_files),
-            std::mem::take(&mut self.callable),
-        );
-        // Nothing can be reused from the search of another directory.
-        if self.root != world.tree.root {
-            self.answers = AccessRecord::default();
-            return FxHashMap::default();
-        }
-        // `answers` has what the file system returned last time. Keep those that still hold, so that `covers` below
-        // fails for a script that has read a changed file.
-        self.answers.keep_those_of(world.tree.texts);
-
-        // This is a shortcut. If the lists of files and the summaries of the stack files are unchanged, only a lookup
-        // of a script's text can differ, and the others need not be repeated.
-        let has_same_files = tree.files == world.tree.files
-            && old_world.stack_files == world.stack_files
-            && old_world.scripts.keys().eq(world.scripts.keys());
-        let agrees = |lookup: &FileLookup| {
-            let may_differ = !has_same_files || matches!(lookup, FileLookup::Script(_));
-            !may_differ || old_world.agrees_with(world, lookup)
-        };
-
-        self.scripts
-            .iter()
-            .filter(|it| self.answers.covers(&it.questions) && it.lookups.iter().all(agrees))
-            .map(|it| (it.script.path.clone(), Rc::clone(it)))
-            .collect()
-    }
 }
 
 impl Followed {
     /// Returns the paths of the script and of the files whose content it uses, relative to `root`.
     fn files_read(&self, root: &Path) -> BTreeSet<String> {
         let contents = self.questions.questions().filter(|(it, _)| *it == FileAccess::Content);
-        let called = self.lookups.iter().filter_map(|lookup| match lookup {
+        let called = self.lookups.iter().filter_map(|(lookup, _)| match lookup {
             FileLookup::Script(path) => Some(path.clone()),
             _ => None,
         });
@@ -109,6 +114,12 @@ impl Followed {
         let gets_as_far = old_share == new_share
             || starts.iter().all(|it| ScriptBudget::suffices_after(*it, self.spent));
         self.script == *script && gets_as_far && self.is_auxiliary == is_auxiliary
+    }
+
+    /// Whether each file that the script has read, and each search that it has made, gives the same answer in `world`.
+    fn holds_in(&self, world: &DiscoveryFiles, answers: &mut LookupAnswers) -> bool {
+        self.questions.holds_in(world.tree.texts)
+            && self.lookups.iter().all(|(lookup, hash)| answers.get(world, lookup) == *hash)
     }
 }
 
@@ -143,7 +154,7 @@ fn outlines(world: &DiscoveryFiles) -> BTreeMap<String, StackFile> {
     world.stack_files.iter().map(|(path, it)| (path.clone(), outline(it))).collect()
 }
 
-thread_local!(static LAST: RefCell<Search> = RefCell::default());
+thread_local!(static EARLIER: RefCell<EarlierSearches> = RefCell::default());
 
 /// Interprets `scripts`, and returns their deploy commands and related facts. A script for which `may_deploy` is false
 /// is *auxiliary*, and is not followed with every combination of values.
@@ -159,75 +170,61 @@ pub(super) fn follow(
         return Rc::default();
     }
 
-    // The previous search on this thread has results that can be reused. `outlines` reduces the summaries of the stack
-    // files to what scripts need, so that most edits of a stack file invalidate no result.
-    let mut last_search = LAST.take();
-    let unaffected = last_search.unaffected(&DiscoveryFiles::new(
-        world.tree,
-        outlines(world),
-        world.scripts.clone(),
-    ));
+    // Nothing can be reused from the search of another directory.
+    let root = &world.tree.root;
+    let mut earlier = EARLIER.take();
+    if earlier.root != *root {
+        earlier = EarlierSearches { root: root.clone(), ..EarlierSearches::default() };
+    }
 
-    // This copy of the world records what each script depends on, for the next search: the files that it reads
-    // (`questions`), and its searches for paths (`lookups`).
-    let recording = RecordingFiles::new(world.tree.texts, last_search.answers);
-    let tree = Tree::new(world.tree.root.clone(), world.tree.files.clone(), &recording);
-    let mut recorded_world = DiscoveryFiles::new(&tree, outlines(world), world.scripts.clone());
+    // This copy of the world records what each script depends on. `outlines` reduces the summaries of the stack files
+    // to what scripts need, so that most edits of a stack file invalidate no result.
+    let recording = RecordingFiles::new(world.tree.texts);
+    let tree = Tree::new(root.clone(), world.tree.files.clone(), &recording);
+    let mut world = DiscoveryFiles::new(&tree, outlines(world), world.scripts.clone());
+    let answers = &mut earlier.last_answers;
+    answers.move_to(&world);
 
-    // The parsed forms of scripts are reused too.
-    let mut parsed = last_search.parsed;
     let mut spent = 0;
     let mut results = Vec::with_capacity(scripts.len());
     for &script in scripts {
         let is_auxiliary = !may_deploy(script);
+        let kept = earlier.results.entry(script.path.clone()).or_default();
         // The scripts share one budget, so a result also depends on what the earlier scripts have spent.
-        let reusable =
-            unaffected.get(&script.path).filter(|it| it.is_for(script, spent, is_auxiliary));
+        let reusable = kept
+            .iter()
+            .rposition(|it| it.is_for(script, spent, is_auxiliary) && it.holds_in(&world, answers));
 
-        let followed = reusable.cloned().unwrap_or_else(|| {
-            recorded_world.lookups = Some(Mutex::default());
-            let facts = interpret(&recorded_world, script, is_auxiliary, spent, &mut parsed);
-            let lookups = recorded_world.lookups.take().and_then(|it| it.into_inner().ok());
+        let followed = reusable.map(|index| kept.remove(index)).unwrap_or_else(|| {
+            // The questions so far were about other results.
+            recording.take_record();
+            let (facts, lookups) = world
+                .recording(|it| interpret(it, script, is_auxiliary, spent, &mut earlier.parsed));
+            let with_answer = |lookup| {
+                let hash = answers.get(&world, &lookup);
+                (lookup, hash)
+            };
             Rc::new(Followed {
                 script: script.clone(),
                 is_auxiliary,
                 spent_before: spent,
                 spent: facts.budget.spent(),
                 questions: recording.take_record(),
-                lookups: lookups.unwrap_or_default(),
+                lookups: lookups.into_iter().map(with_answer).collect(),
                 facts: facts.without_repetitions(),
             })
         });
+
+        if kept.len() == MAX_RESULTS_PER_SCRIPT {
+            kept.remove(0);
+        }
+        kept.push(Rc::clone(&followed));
         spent += followed.spent;
         results.push(followed);
     }
 
-    // If no result has changed, neither has their combination.
-    let is_all_reused =
-        results.iter().map(Rc::as_ptr).eq(last_search.scripts.iter().map(Rc::as_ptr));
-    let facts = if is_all_reused {
-        last_search.facts
-    } else {
-        let mut facts = ScriptFacts::of_all(results.iter().map(|it| &it.facts));
-        let reads = results.iter().map(|it| (it.script.path.clone(), it.files_read(&tree.root)));
-        facts.reads = Arc::new(ScriptReads(reads.collect()));
-        Rc::new(facts)
-    };
-
-    // Keep this search for the next one.
-    let DiscoveryFiles { stack_files, scripts: callable, .. } = recorded_world;
-    let Tree { root, files, .. } = tree;
-    let answers = recording.into_known();
-    LAST.set(Search {
-        root,
-        files,
-        stack_files,
-        callable,
-        answers,
-        scripts: results,
-        facts: Rc::clone(&facts),
-        parsed,
-    });
+    let facts = earlier.combine(results);
+    EARLIER.set(earlier);
     facts
 }
 
@@ -235,7 +232,7 @@ pub(super) fn follow(
 mod tests {
     use std::rc::Rc;
 
-    use super::{Followed, LAST};
+    use super::{EARLIER, Followed};
     use crate::repository::discovery::tests::deployed;
 
     const FILES: [(&str, &str); 7] = [
@@ -250,7 +247,7 @@ mod tests {
 
     /// Returns the scripts that are followed again after a file is written, and the names of the stacks.
     fn after_writing(path: &str, text: &str) -> (Vec<String>, Vec<String>) {
-        let scripts = || LAST.with_borrow(|it| it.scripts.clone());
+        let scripts = || EARLIER.with_borrow(|it| it.last_results.clone());
         deployed(&FILES);
         let before = scripts();
         let mut files: Vec<_> = FILES.into_iter().filter(|it| it.0 != path).collect();
@@ -275,7 +272,7 @@ mod tests {
             ("up.sh", "docker stack deploy -c c.yml shop\n"),
             ("writer.sh", "cp -r sample conf\n"),
         ]);
-        let scripts = LAST.with_borrow(|it| it.scripts.clone());
+        let scripts = EARLIER.with_borrow(|it| it.last_results.clone());
         let mut followed: Vec<_> = scripts.iter().map(|it| it.script.path.as_str()).collect();
         followed.sort_unstable();
         assert_eq!(followed, ["caller.sh", "up.sh", "writer.sh"]);

@@ -21,7 +21,7 @@ use crate::repository::discovery::shell::used;
 
 /// A summary of a file with services, or of one that only adds networks, volumes, secrets or
 /// configs.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct StackFile {
     pub(super) has_services: bool,
     /// The number of signs that the file is meant for Swarm, such as Swarm-only keys.
@@ -57,7 +57,7 @@ pub(super) struct StackFile {
 }
 
 /// A `docker stack deploy` in a comment.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct CommentedDeploy {
     /// Starts at 1.
     pub(super) line: usize,

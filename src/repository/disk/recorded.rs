@@ -71,16 +71,6 @@ impl AccessRecord {
             !matter(*question, path) || question.ask(files, path) == *it
         })
     }
-
-    /// Forgets the answers that `files` do not give.
-    pub(crate) fn keep_those_of(&mut self, files: &dyn Files) {
-        self.0.retain(|(question, path), it| question.ask(files, Path::new(path)) == *it);
-    }
-
-    /// Whether it has an answer to each question of `other`.
-    pub(crate) fn covers(&self, other: &Self) -> bool {
-        other.0.keys().all(|it| self.0.contains_key(it))
-    }
 }
 
 /// A tree of files that keeps an [`AccessRecord`], and answers a repeated question from it.
@@ -99,9 +89,8 @@ struct Records {
 }
 
 impl<F: Deref<Target: Files>> RecordingFiles<F> {
-    /// Takes the answers that `files` are `known` to give.
-    pub(crate) fn new(files: F, known: AccessRecord) -> Self {
-        Self { files, records: Mutex::new(Records { known, recent: AccessRecord::default() }) }
+    pub(crate) fn new(files: F) -> Self {
+        Self { files, records: Mutex::default() }
     }
 
     /// Returns what was asked since the last call.
@@ -112,11 +101,6 @@ impl<F: Deref<Target: Files>> RecordingFiles<F> {
     /// Passes all answers so far to `read`, which must not ask these files.
     pub(crate) fn with_known<T>(&self, read: impl FnOnce(&AccessRecord) -> T) -> T {
         read(&self.records().known)
-    }
-
-    /// Returns all answers so far.
-    pub(crate) fn into_known(self) -> AccessRecord {
-        std::mem::take(&mut self.records().known)
     }
 
     fn records(&self) -> MutexGuard<'_, Records> {
