@@ -196,7 +196,7 @@ impl EarlierProject {
             Err(_) => self
                 .revision
                 .staged()
-                .renamed
+                .renamed()
                 .get(&path)
                 .or_else(|| self.moved_from(&path))
                 .cloned()

@@ -127,7 +127,7 @@ fn broken_command(
         change_removes_file && absent.is_needed && is_relative && script_fails_without_it();
 
     // If Git sees a rename, the finding can name the new file.
-    let renamed = base.staged().renamed.iter().find(|(_, old)| *old == file);
+    let renamed = base.staged().renamed().iter().find(|(_, old)| *old == file);
     Some(BrokenCommand {
         script: display_path(&today.path(&absent.script)),
         line: absent.line,

@@ -2,21 +2,71 @@
 //! takes no lock.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, OnceLock};
 
+use indexmap::IndexMap;
+use rustc_hash::FxBuildHasher;
 use swarm_plan_core::source::Files;
 
 use crate::repository::disk::{git, git_process, is_yaml};
 
 /// The entries of a tree, by their paths from the root. Names that are not UTF-8 are left out.
-pub(super) type TreeListing = BTreeMap<String, TreeEntry>;
+///
+/// Reading a file looks its path up several times, so the entries are hashed as well as sorted. The listing of an earlier
+/// commit starts as a copy of a later one, and shares its strings.
+#[derive(Clone, Debug, Default)]
+pub(super) struct TreeListing(IndexMap<Arc<str>, TreeEntry, FxBuildHasher>);
+
+impl TreeListing {
+    pub(super) fn get(&self, path: &str) -> Option<&TreeEntry> {
+        self.0.get(path)
+    }
+
+    /// Returns the entries whose paths start with `prefix`, sorted.
+    pub(super) fn starting_with(&self, prefix: &str) -> impl Iterator<Item = (&str, &TreeEntry)> {
+        let first = self.0.partition_point(|path, _| **path < *prefix);
+        let later = self.0[first..].iter().map(|(path, entry)| (&**path, entry));
+        later.take_while(move |(path, _)| path.starts_with(prefix))
+    }
+
+    /// Returns all entries, sorted by path.
+    pub(super) fn all(&self) -> impl Iterator<Item = (&str, &TreeEntry)> {
+        self.0.iter().map(|(path, entry)| (&**path, entry))
+    }
+
+    /// Returns the listing after some `edits`, each of which gives a path its new entry, or none.
+    pub(super) fn edited(&self, edits: &BTreeMap<&str, Option<&TreeEntry>>) -> Self {
+        let mut entries = self.0.clone();
+        for (path, entry) in edits {
+            match entry {
+                Some(entry) => entries.insert((*path).into(), (*entry).clone()),
+                None => entries.swap_remove(*path),
+            };
+        }
+        Self::sorted(entries)
+    }
+
+    fn sorted(mut entries: IndexMap<Arc<str>, TreeEntry, FxBuildHasher>) -> Self {
+        if !entries.keys().is_sorted() {
+            entries.sort_keys();
+        }
+        Self(entries)
+    }
+}
+
+impl<P: Into<Arc<str>>> FromIterator<(P, TreeEntry)> for TreeListing {
+    fn from_iter<I: IntoIterator<Item = (P, TreeEntry)>>(entries: I) -> Self {
+        Self::sorted(entries.into_iter().map(|(path, entry)| (path.into(), entry)).collect())
+    }
+}
 
 /// What a tree has at one path.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct TreeEntry {
     pub kind: EntryKind,
     /// The hash of the content, or of the commit of a submodule, in hexadecimal. Empty outside Git.
-    pub hash: String,
+    pub hash: Arc<str>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,7 +85,7 @@ impl TreeEntry {
             "16" => EntryKind::Submodule,
             _ => return None,
         };
-        Some(Self { kind, hash: hash.to_owned() })
+        Some(Self { kind, hash: hash.into() })
     }
 }
 
@@ -48,11 +98,9 @@ pub(super) fn of_commit(root: &Path, commit: &str) -> Option<TreeListing> {
 /// Lists what a commit of the index would have. Returns `None` if Git fails.
 pub(super) fn of_index(root: &Path) -> Option<TreeListing> {
     // `100644 <hash> 0\t<path>`
-    let mut listing = list(root, &["ls-files", "--stage", "-z"], 1)?;
-    for path in git::only_announced(root) {
-        listing.remove(&path);
-    }
-    Some(listing)
+    let listing = list(root, &["ls-files", "--stage", "-z"], 1)?;
+    let announced = git::only_announced(root);
+    Some(listing.edited(&announced.iter().map(|path| (path.as_str(), None)).collect()))
 }
 
 /// Reads the output of `git ls-files --stage -z`. Returns `None` if it has a conflict.
@@ -70,7 +118,7 @@ fn list(root: &Path, args: &[&str], hash_column: usize) -> Option<TreeListing> {
 fn parse(output: &[u8], hash_column: usize) -> TreeListing {
     let entries = output.split(|byte| *byte == 0).filter_map(|line| {
         let (head, path) = str::from_utf8(line).ok()?.split_once('\t')?;
-        Some((path.to_owned(), TreeEntry::new(head, head.split(' ').nth(hash_column)?)?))
+        Some((path, TreeEntry::new(head, head.split(' ').nth(hash_column)?)?))
     });
     entries.collect()
 }
@@ -82,14 +130,53 @@ pub(crate) struct TreeChanges {
     pub changed: BTreeSet<String>,
     /// The changed paths that pre-commit does not pass to a hook: deleted files, links and submodules.
     pub unpassed: BTreeSet<String>,
-    /// The old path of each renamed file, by its new one.
-    pub renamed: BTreeMap<String, String>,
+    renames: Renames,
     /// The earlier entries of the changed paths; `None` unless Git has compared the trees.
-    replaced: Option<TreeListing>,
+    replaced: Option<BTreeMap<String, TreeEntry>>,
+}
+
+/// The old path of each renamed file, by its new one.
+type OldPaths = BTreeMap<String, String>;
+
+/// The files that were renamed between two trees.
+#[derive(Debug, Default)]
+enum Renames {
+    /// Nobody has looked for them, as in the commits of a log.
+    #[default]
+    Unknown,
+    Known(OldPaths),
+    /// Git finds them on first use, because it has to compare the content of each added file with each deleted one.
+    InGit {
+        root: PathBuf,
+        command: Vec<String>,
+        found: OnceLock<OldPaths>,
+    },
+}
+
+/// Runs a `command` of Git that compares two trees, with further `options`. This runs no filter.
+fn compare(root: &Path, command: &[impl AsRef<str>], options: &[&str]) -> Option<String> {
+    let mut args: Vec<_> = command.iter().map(AsRef::as_ref).collect();
+    args.extend(["-r", "-z", "--ignore-submodules=none"].iter().chain(options).chain(&["--"]));
+    git::answer(root, &args)
+}
+
+/// Asks Git for the renamed files. There are none if it fails, as a partial clone can for lack of their content.
+fn find_renames(root: &Path, command: &[String]) -> OldPaths {
+    let output = compare(root, command, &["-M", "--diff-filter=R", "--name-status"]);
+    let output = output.unwrap_or_default();
+
+    // Each file has a status such as `R100`, its old path and its new path.
+    let fields: Vec<_> = output.split('\0').collect();
+    fields
+        .as_chunks()
+        .0
+        .iter()
+        .map(|[_, old, new]| ((*new).to_owned(), (*old).to_owned()))
+        .collect()
 }
 
 impl TreeChanges {
-    /// Runs a `command` of Git that compares two trees. This runs no filter.
+    /// Runs a `command` of Git that compares two trees, such as `diff-tree OLD NEW`.
     pub(super) fn of_git(root: &Path, command: &[&str]) -> Self {
         const LISTS: [&str; 4] =
             [".git/info/exclude", ".git/info/attributes", ".gitattributes", ".gitignore"];
@@ -99,40 +186,35 @@ impl TreeChanges {
             return Self::default();
         }
 
-        let compare = |renames| {
-            let options = ["-r", "-z", "--ignore-submodules=none", renames, "--"];
-            git::answer(root, &[command, &options].concat())
+        let output = compare(root, command, &["--no-renames"]);
+        let changes = output.and_then(|it| Self::parse(&it)).unwrap_or_default();
+        let renames = Renames::InGit {
+            root: root.to_owned(),
+            command: command.iter().map(|it| (*it).to_owned()).collect(),
+            found: OnceLock::new(),
         };
-        // A partial clone may lack the content that shows a rename.
-        let output = compare("-M").or_else(|| compare("--no-renames"));
-        output.and_then(|it| Self::parse(&it)).unwrap_or_default()
+        Self { renames, ..changes }
     }
 
-    /// Reads the output of a Git diff with `--raw -z`. Returns `None` if it is malformed.
+    /// Reads the output of a Git diff with `--raw -z --no-renames`. Returns `None` if it is malformed.
     ///
-    /// Besides the changed and renamed paths, the result has the old tree's entries for them (`replaced`), and the
+    /// Besides the changed paths, the result has the old tree's entries for them (`replaced`), and the
     /// paths that pre-commit would not pass to a hook (`unpassed`).
     pub(super) fn parse(output: &str) -> Option<Self> {
         let mut changes = Self::default();
-        let mut replaced = TreeListing::new();
+        let mut replaced = BTreeMap::new();
 
-        // `:100644 100644 <hash> <hash> M`, the path, and the new path of a renamed file.
+        // `:100644 100644 <hash> <hash> M`, and then the path.
         let mut fields = output.split('\0');
         while let Some((head, path)) = fields.next().zip(fields.next()) {
             let words: Vec<&str> = head.trim_start_matches(':').split(' ').collect();
-            let [old_mode, mode, old_hash, _, status] = words[..] else { return None };
-            let new_path = if status.starts_with('R') { fields.next()? } else { path };
-
-            changes.changed.extend([path, new_path].map(str::to_owned));
-            if new_path != path {
-                changes.renamed.insert(new_path.to_owned(), path.to_owned());
-                changes.unpassed.insert(path.to_owned());
-            }
+            let [old_mode, mode, old_hash, _, _] = words[..] else { return None };
+            changes.changed.insert(path.to_owned());
 
             // Deleted files, links and submodules have other modes, and pre-commit doesn't pass them to a hook.
             let is_regular_file = mode.starts_with("100");
             if !is_regular_file {
-                changes.unpassed.insert(new_path.to_owned());
+                changes.unpassed.insert(path.to_owned());
             }
 
             // A name that was not UTF-8 has lost bytes in decoding, and so identifies no entry.
@@ -171,25 +253,39 @@ impl TreeChanges {
             changes.changed.insert(name);
         }
 
-        for (content, name) in added {
-            changes
-                .renamed
-                .extend(removed_by_content.remove(&content).map(|old_name| (name, old_name)));
+        let renamed = added
+            .into_iter()
+            .filter_map(|(content, name)| Some((name, removed_by_content.remove(&content)?)));
+        Self { renames: Renames::Known(renamed.collect()), ..changes }
+    }
+
+    /// Returns the old path of each renamed file, by its new one.
+    pub(crate) fn renamed(&self) -> &OldPaths {
+        static NONE: OldPaths = OldPaths::new();
+
+        match &self.renames {
+            Renames::Known(renamed) => renamed,
+            // The old name of a renamed file is `unpassed`.
+            Renames::InGit { root, command, found } if !self.unpassed.is_empty() => {
+                found.get_or_init(|| find_renames(root, command))
+            }
+            Renames::InGit { .. } | Renames::Unknown => &NONE,
         }
-        changes
     }
 
     /// Returns the entry that the earlier tree has for a changed path.
     pub(super) fn earlier_entry(&self, path: &str) -> Option<&TreeEntry> {
         self.replaced.as_ref()?.get(path)
     }
+}
 
-    /// Derives the listing of the earlier tree from that of the `later` one, which saves a run of Git.
-    pub(super) fn undo(&self, mut later: TreeListing) -> Option<TreeListing> {
-        for path in &self.changed {
-            later.remove(path);
-        }
-        later.extend(self.replaced.clone()?);
-        Some(later)
+/// Derives the listing of an earlier tree from that of the `later` one, which saves a run of Git. The `differences`
+/// between them are newest first. Returns `None` if Git has not compared the trees.
+pub(super) fn undo(later: &TreeListing, differences: &[Arc<TreeChanges>]) -> Option<TreeListing> {
+    let mut edits = BTreeMap::new();
+    for difference in differences {
+        let replaced = difference.replaced.as_ref()?;
+        edits.extend(difference.changed.iter().map(|path| (path.as_str(), replaced.get(path))));
     }
+    Some(later.edited(&edits))
 }

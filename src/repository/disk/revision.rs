@@ -83,8 +83,7 @@ impl Descendant {
     }
 
     fn earlier_entries(&self) -> Option<TreeListing> {
-        let later = self.tree.entries().ok()?.clone();
-        self.differences.iter().try_fold(later, |listing, it| it.undo(listing))
+        listing::undo(self.tree.entries().ok()?, &self.differences)
     }
 }
 
@@ -175,7 +174,7 @@ impl Revision {
         let Some(hash) = self.commit() else { return BTreeMap::new() };
         let difference = self.since(&format!("{hash}^"));
         difference
-            .renamed
+            .renamed()
             .iter()
             .map(|(new, old)| (self.root.join(new), self.root.join(old)))
             .collect()
@@ -257,8 +256,7 @@ impl Revision {
     /// Whether there is an entry below an absolute path.
     pub(super) fn has_directory(&self, path: &Path) -> bool {
         let (Some(name), Ok(entries)) = (self.name_of(path), self.entries()) else { return false };
-        let prefix = name + "/";
-        entries.range(prefix.clone()..).next().is_some_and(|(it, _)| it.starts_with(&prefix))
+        entries.starting_with(&(name + "/")).next().is_some()
     }
 
     /// Whether the `.gitignore` files of this tree match an absolute path.
@@ -296,8 +294,8 @@ impl Revision {
     ///
     /// Git cannot be run.
     pub fn files(&self) -> io::Result<Vec<String>> {
-        let files = self.entries()?.iter().filter(|(_, entry)| entry.kind == EntryKind::File);
-        Ok(files.map(|(path, _)| path.clone()).collect())
+        let files = self.entries()?.all().filter(|(_, entry)| entry.kind == EntryKind::File);
+        Ok(files.map(|(path, _)| path.to_owned()).collect())
     }
 
     /// Like [`Self::files`], for what is checked out: with submodules, and within a sparse checkout.
@@ -317,10 +315,12 @@ impl Revision {
 
     fn submodules(&self) -> &BTreeMap<String, Self> {
         self.submodules.get_or_init(|| {
-            let entries = self.entries().into_iter().flatten();
+            let entries = self.entries().into_iter().flat_map(TreeListing::all);
             entries
                 .filter(|(_, entry)| entry.kind == EntryKind::Submodule)
-                .filter_map(|(path, entry)| Some((path.clone(), self.open_submodule(path, entry)?)))
+                .filter_map(|(path, entry)| {
+                    Some((path.to_owned(), self.open_submodule(path, entry)?))
+                })
                 .collect()
         })
     }
@@ -330,7 +330,7 @@ impl Revision {
         let root = self.root.join(path);
         git::folder(&root)?;
         let mut submodule =
-            Self::before(&self.later, &root, TreeSource::Commit(entry.hash.clone())).ok()??;
+            Self::before(&self.later, &root, TreeSource::Commit(entry.hash.to_string())).ok()??;
         submodule.is_shown = self.is_shown;
         Some(submodule)
     }
@@ -408,7 +408,7 @@ impl Revision {
                 if let Some(reason) = unreadable.first() {
                     return Err(io::Error::other(format!("cannot read {reason}")));
                 }
-                let entry = TreeEntry { kind: EntryKind::File, hash: String::new() };
+                let entry = TreeEntry { kind: EntryKind::File, hash: Arc::default() };
                 Some(files.into_iter().map(|path| (path, entry.clone())).collect())
             }
         };
@@ -422,8 +422,11 @@ impl Revision {
             return descendant.earlier_entries();
         }
         match self.later.tree_of(&self.root) {
-            Some(tree) => tree.since(commit).undo(tree.entries().ok()?.clone()),
-            None => self.staged.get()?.undo(listing::of_merged_index(self.compared_index.get()?)?),
+            Some(tree) => listing::undo(tree.entries().ok()?, &[tree.since(commit)]),
+            None => {
+                let staged = Arc::clone(self.staged.get()?);
+                listing::undo(&listing::of_merged_index(self.compared_index.get()?)?, &[staged])
+            }
         }
     }
 
@@ -541,7 +544,7 @@ impl Revision {
             return None;
         }
         let entries = self.entries().ok()?;
-        let fold = || entries.keys().map(|it| (it.to_lowercase(), it.clone())).collect();
+        let fold = || entries.all().map(|(it, _)| (it.to_lowercase(), it.to_owned())).collect();
         let listed = self.folded_paths.get_or_init(fold).get(&name.to_lowercase())?;
         git::ignores_case(&self.root).then_some(listed)
     }
@@ -737,8 +740,8 @@ impl Files for Revision {
         let (Some(inside), Ok(entries)) = (inside, self.entries()) else { return Vec::new() };
         let start = if cfg!(windows) { inside.replace('\\', "/") } else { inside.to_owned() };
 
-        let below = entries.range(start.clone()..).take_while(|(name, _)| name.starts_with(&start));
-        let files = below.filter(|(_, entry)| entry.kind == EntryKind::File);
+        let files =
+            entries.starting_with(&start).filter(|(_, entry)| entry.kind == EntryKind::File);
         files.map(|(name, _)| self.root.join(name)).filter(|it| it.starts_with(&path)).collect()
     }
 
