@@ -1,5 +1,6 @@
 //! Walks back from the base of a change through the versions of a stack, and decides which could have been deployed.
 
+use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::path::{Path, PathBuf};
@@ -175,6 +176,8 @@ pub(super) struct VersionTimeline<'a> {
     is_exhausted: bool,
     /// By the indexes of the old and the new version.
     transitions: BTreeMap<(usize, usize), Transition>,
+    /// The deploys of the new version and of the base after the oldest version within reach, if there is one.
+    after_oldest: OnceCell<Option<[Transition; 2]>>,
 }
 
 impl<'a> VersionTimeline<'a> {
@@ -196,6 +199,7 @@ impl<'a> VersionTimeline<'a> {
             filter,
             is_exhausted: false,
             transitions: BTreeMap::new(),
+            after_oldest: OnceCell::new(),
         })
     }
 
@@ -251,13 +255,13 @@ impl<'a> VersionTimeline<'a> {
     /// Whether the oldest version within reach is like the base: the base can follow it, and the new version cannot.
     /// After twenty patch releases of PostgreSQL 16, this shows that 17 is no revert without reading them all.
     fn is_base_established(&self, failure: &FailureKey) -> bool {
-        let oldest = self.before(&self.versions[BASE], MAX_VERSIONS);
-        oldest.is_some_and(|oldest| {
-            let fails = |it: usize| {
-                judge(&oldest.state, &self.versions[it].loaded, &self.filter).has(failure)
-            };
-            fails(NEW) && !fails(BASE)
-        })
+        let transitions = self.after_oldest.get_or_init(|| {
+            let oldest = self.before(&self.versions[BASE], MAX_VERSIONS)?;
+            Some(
+                [NEW, BASE].map(|it| judge(&oldest.state, &self.versions[it].loaded, &self.filter)),
+            )
+        });
+        transitions.as_ref().is_some_and(|[new, base]| new.has(failure) && !base.has(failure))
     }
 
     /// Whether each version since `old`, up to `newest`, has a failure if it is deployed after `old`. A version that
