@@ -59,7 +59,8 @@ impl StackCommits {
     /// an object is missing, and that must not make the older commits unreadable too.
     pub(crate) fn open(&self, commit: &str) -> Result<Revision, InputError> {
         let source = TreeSource::Commit(commit.to_owned());
-        Ok(earlier::revision(&Checkout::WorkTree, &self.root, &source)?.with_cache_of(&self.head))
+        let revision = earlier::revision(&Checkout::WorkTree, &self.root, &source)?;
+        Ok(revision.with_cache_of(&self.head).with_listing_from(&self.head))
     }
 
     /// Adds the inputs of one version of a `deploy` to the paths whose commits are listed. `files` is the tree of

@@ -169,6 +169,22 @@ impl Revision {
         self
     }
 
+    /// Derives the entries of this commit from those of an `other` one. In a large repository, comparing two commits is
+    /// much faster than listing one.
+    pub(crate) fn with_listing_from(self, other: &Self) -> Self {
+        let derive = || {
+            let command = ["diff-tree", self.commit()?, other.commit()?];
+            listing::undo(
+                other.entries().ok()?,
+                &[Arc::new(TreeChanges::of_git(&self.root, &command))],
+            )
+        };
+        if let Some(entries) = derive() {
+            self.entries.get_or_init(|| entries);
+        }
+        self
+    }
+
     /// Returns the old absolute path of each file that this commit renames, by its new one.
     pub(crate) fn renamed_files(&self) -> BTreeMap<PathBuf, PathBuf> {
         let Some(hash) = self.commit() else { return BTreeMap::new() };
@@ -339,6 +355,11 @@ impl Revision {
     fn is_compared_by_git(&self) -> bool {
         let is_directory = |tree: &Self| matches!(tree.source, TreeSource::Directory(_));
         !is_directory(self) && !self.later.tree_of(&self.root).is_some_and(is_directory)
+    }
+
+    /// Whether the later tree is a commit or the index, and Git has this one too.
+    fn is_before_tree_in_git(&self) -> bool {
+        self.later.tree_of(&self.root).is_some() && self.is_compared_by_git()
     }
 
     /// Returns the differences between this tree and the later one, or between `HEAD` and a shown tree. The index
@@ -571,7 +592,11 @@ impl Revision {
 
     /// Whether a file is the same in the later tree, as far as that is known without reading it.
     fn is_known_unchanged(&self, path: &str) -> bool {
-        self.shares_blob(path) || matches!(self.cached(path), Some(CachedFile::Unchanged(_)))
+        self.shares_blob(path)
+            || matches!(
+                self.cached(path),
+                Some(CachedFile::Unchanged(_) | CachedFile::UnchangedSize(_))
+            )
     }
 
     /// Returns the size in bytes of a file that was too large to read. `path` is relative to the root.
@@ -588,7 +613,9 @@ impl Revision {
         let hash = &self.entry(path).ok_or(ErrorKind::NotFound)?.hash;
         let size = match self.cache.get(path, hash) {
             Some(CachedFile::Unchanged(content)) => return Ok(content.len() as u64),
-            Some(CachedFile::OnlySize(size)) => return Ok(size),
+            Some(CachedFile::UnchangedSize(size) | CachedFile::ChangedSize(size)) => {
+                return Ok(size);
+            }
             Some(CachedFile::Changed(..)) | None => match self.check_out(path) {
                 Ok(content) => content.len() as u64,
                 Err(error) => return self.excessive_size(path).ok_or(error),
@@ -616,11 +643,14 @@ impl Revision {
             Some(CachedFile::Changed(blob, conversion)) => {
                 return self.convert(path, blob.to_vec(), conversion);
             }
-            Some(CachedFile::OnlySize(_)) | None => read_today(),
+            Some(CachedFile::UnchangedSize(_)) => return read_today(),
+            Some(CachedFile::ChangedSize(_)) | None => read_today(),
         };
 
-        // Most files are unchanged, and hashing one is faster than asking Git for it.
+        // Most files are unchanged, and hashing one is faster than asking Git for it. A later tree in Git is already
+        // known to have another version.
         if let Ok(content) = &today
+            && !self.is_before_tree_in_git()
             && has_hash(content, hash)
         {
             self.cache.add_unchanged(path, hash, content);
