@@ -1,6 +1,7 @@
 //! Compares a part of a tree with a commit.
 
 use std::collections::BTreeSet;
+use std::ops::Bound;
 use std::path::{Path, PathBuf};
 
 use swarm_plan_core::source::Files;
@@ -36,7 +37,13 @@ impl AddedFiles<'_> {
         self.committed.contains(path)
             || path.ends_with(".git")
             || path.is_symlink()
-            || self.tree.is_ignored(path)
+            || !self.has_committed_file_below(path) && self.tree.is_ignored(path)
+    }
+
+    /// Whether a path is a directory of the commit. Git seldom ignores one, so only its new entries are worth asking about.
+    fn has_committed_file_below(&self, path: &Path) -> bool {
+        let mut later = self.committed.range::<Path, _>((Bound::Excluded(path), Bound::Unbounded));
+        later.next().is_some_and(|it| it.starts_with(path))
     }
 }
 
@@ -56,7 +63,8 @@ impl Iterator for AddedFiles<'_> {
             // A directory with its own `.git` is another repository.
             let names = self.tree.file_names(&path);
             let entries = names.iter().rev().map(|name| path.join(name.trim_end_matches('/')));
-            self.pending.extend(entries.filter(|entry| !entry.join(".git").exists()));
+            let uncommitted = entries.filter(|entry| !self.committed.contains(entry));
+            self.pending.extend(uncommitted.filter(|entry| !entry.join(".git").exists()));
         }
         None
     }

@@ -3,16 +3,19 @@
 //! The `ignore` crate can read these files itself, but it opens whatever has the name. A named pipe, or a
 //! link to a device, would then block the program or fill its memory. Here only regular files are read.
 
-use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, PoisonError, RwLock};
+use std::sync::{Arc, PoisonError, RwLock};
 
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
 use ignore::{Match, WalkBuilder};
 use rustc_hash::FxHashMap;
+use swarm_plan_core::memo::Memo;
 
 use crate::repository::disk::{absolute, git, normalize_path, read_regular};
+
+/// The total size in bytes of the lists above which their compiled patterns are dropped.
+const MAX_REMEMBERED: usize = 4 << 20;
 
 /// Returns a walker that skips ignored files and `.git`, and includes other hidden files.
 pub(super) fn walker(directory: &Path) -> WalkBuilder {
@@ -51,7 +54,7 @@ pub(super) fn is_ignored_by(path: &Path, content: &dyn Fn(&Path) -> Option<Vec<u
     let excluded = git::folder(root).map(|it| (root, exclude_file(&it)));
 
     for (directory, list) in lists.chain(excluded) {
-        let patterns = compile(directory, &list, content(&list));
+        let patterns = compile(directory, content(&list));
         if let Some(is_ignored) = verdict(&patterns.matched_path_or_any_parents(path, false)) {
             return is_ignored;
         }
@@ -74,30 +77,23 @@ pub(super) fn retain_ignored(directory: &Path, paths: &mut Vec<String>) {
 
 /// Reads a list of patterns that are relative to `directory`. Like Git, skips what it cannot read.
 fn read(directory: &Path, list: &Path) -> Arc<Gitignore> {
-    compile(directory, list, read_regular(list).ok())
+    compile(directory, read_regular(list).ok())
 }
 
-fn compile(directory: &Path, list: &Path, content: Option<Vec<u8>>) -> Arc<Gitignore> {
-    /// The last content of each list, and its patterns. Compiling them takes far longer than reading the file.
-    type Compiled = BTreeMap<(PathBuf, PathBuf), (Vec<u8>, Arc<Gitignore>)>;
-    static COMPILED: Mutex<Compiled> = Mutex::new(BTreeMap::new());
+fn compile(directory: &Path, content: Option<Vec<u8>>) -> Arc<Gitignore> {
+    /// Compiling a list takes far longer than reading it, and a comparison alternates between its versions.
+    static COMPILED: Memo<Arc<Gitignore>> = Memo::with_limit(MAX_REMEMBERED);
 
     let Some(bytes) = content else { return Arc::new(Gitignore::empty()) };
-    let mut compiled = COMPILED.lock().unwrap_or_else(PoisonError::into_inner);
-    let key = (directory.to_owned(), list.to_owned());
-    if let Some((last, patterns)) = compiled.get(&key)
-        && *last == bytes
-    {
-        return Arc::clone(patterns);
-    }
-
-    let mut builder = GitignoreBuilder::new(directory);
-    for line in String::from_utf8_lossy(&bytes).trim_start_matches('\u{feff}').lines() {
-        let _ = builder.add_line(None, line);
-    }
-    let patterns = Arc::new(builder.build().unwrap_or_else(|_| Gitignore::empty()));
-    compiled.insert(key, (bytes, Arc::clone(&patterns)));
-    patterns
+    // No path has a zero byte.
+    let key = [directory.as_os_str().as_encoded_bytes(), b"\0", &bytes].concat();
+    COMPILED.of(&key, || {
+        let mut builder = GitignoreBuilder::new(directory);
+        for line in String::from_utf8_lossy(&bytes).trim_start_matches('\u{feff}').lines() {
+            let _ = builder.add_line(None, line);
+        }
+        Arc::new(builder.build().unwrap_or_else(|_| Gitignore::empty()))
+    })
 }
 
 /// Returns the path of `info/exclude` for a Git directory. All work trees of a repository share it.
