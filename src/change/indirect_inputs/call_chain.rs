@@ -17,7 +17,7 @@ use crate::change::indirect_inputs::versions::FileVersions;
 use crate::change::indirect_inputs::{ChangeReach, DeployUnknowns, cached};
 use crate::repository::discovery::programs::ProgramAction;
 use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
-use crate::repository::discovery::{is_match, is_specific, path};
+use crate::repository::discovery::{is_specific, path, path_matcher};
 
 /// The maximum number of files that one path can match. Changed files are kept beyond this limit.
 const MAX_MATCHES: usize = 256;
@@ -384,10 +384,11 @@ impl ChangeReach {
     /// `/srv/shop/ops/sites/live.env` (a checkout on a server), `sites/live.env` and `sites/*.env`.
     fn with_matching_end<'f>(&self, candidates: Vec<&'f String>, wanted: &str) -> Vec<&'f String> {
         let glob = format!("**/{}", wanted.trim_start_matches('/'));
+        let matches_glob = path_matcher(&glob);
         let has_matching_end = |file: &&String| {
-            Path::new(wanted).ends_with(file)
+            (wanted.contains('*') && matches_glob(file))
+                || Path::new(wanted).ends_with(file)
                 || Path::new(file).ends_with(wanted)
-                || (wanted.contains('*') && is_match(&glob, file))
         };
         let matches = candidates.into_iter().filter(has_matching_end).enumerate();
 

@@ -3,6 +3,7 @@
 
 use indexmap::IndexSet;
 use rustc_hash::{FxHashMap, FxHashSet};
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher, Hash};
 use std::ops::Bound;
@@ -633,14 +634,27 @@ fn below_unknown(wanted: &str) -> Option<&str> {
 }
 
 /// Returns whether `path` matches a path that can have unknown parts and glob characters.
-pub(crate) fn is_match(wanted: &str, path: &str) -> bool {
-    if placeholder::is_known(wanted) && !has_glob(wanted) {
-        return wanted == path;
+pub(super) fn is_match(wanted: &str, path: &str) -> bool {
+    path_matcher(wanted)(path)
+}
+
+/// Returns a test like [`is_match`], which prepares `wanted` only once for many paths.
+pub(crate) fn path_matcher(wanted: &str) -> impl Fn(&str) -> bool {
+    let is_literal = placeholder::is_known(wanted) && !has_glob(wanted);
+    let literal_ends = LazyCell::new(move || ends(wanted));
+    let compiled = LazyCell::new(move || compile(wanted));
+
+    move |path| {
+        if is_literal {
+            return wanted == path;
+        }
+        let (start, end) = *literal_ends;
+        path.starts_with(start)
+            && path.ends_with(end.trim_start_matches('/'))
+            && compiled
+                .as_ref()
+                .is_some_and(|(pattern, names)| values(pattern, names, path).is_some())
     }
-    let (start, end) = ends(wanted);
-    path.starts_with(start)
-        && path.ends_with(end.trim_start_matches('/'))
-        && compile(wanted).is_some_and(|(pattern, names)| values(&pattern, &names, path).is_some())
 }
 
 pub(super) fn has_glob(text: &str) -> bool {
@@ -711,6 +725,11 @@ fn glob(text: &str, pattern: &mut String) {
 /// Returns the value of each variable, or `None` if `path` does not match or a variable would need
 /// two different values.
 fn values(pattern: &Regex, names: &[String], path: &str) -> Option<Vec<(String, String)>> {
+    // Finding the groups is several times slower than only matching.
+    if names.is_empty() {
+        return pattern.is_match(path).then(Vec::new);
+    }
+
     let found = pattern.captures(path)?;
     let mut values: Vec<(String, String)> = Vec::new();
     for (at, name) in names.iter().enumerate() {

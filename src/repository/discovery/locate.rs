@@ -1,5 +1,7 @@
 //! Finds the file that a deploy command names, without mistaking a file of the same name for it.
 
+use std::cell::LazyCell;
+
 use crate::repository::discovery::file_matching::{
     DiscoveryFiles, PathMatch, SearchAmong, has_glob,
 };
@@ -79,21 +81,34 @@ pub(super) fn find(
 
     // A file that the script copies or downloads can end up at the path, and so stays. Any other stays just if the path
     // is open to interpretation, and leads to the file from a directory in which the script might be started.
+    let transfers = LazyCell::new(|| Transfers {
+        copied_paths: script.lines().flat_map(copied_paths).collect(),
+        downloads: script.lines().filter(|it| downloads(it)).collect(),
+    });
     found.retain(|file| {
-        is_transferred(&script, &file.path, downloads)
-            || (!means_literal_path && is_within_reach(&deploy.path, source, wanted, &file.path))
+        (!means_literal_path && is_within_reach(&deploy.path, source, wanted, &file.path))
+            || transfers.include(&file.path)
     });
     found
 }
 
-/// Whether the text of a script copies a file, or gets it in a line that `downloads`.
-fn is_transferred(script: &str, file: &str, downloads: impl Fn(&str) -> bool) -> bool {
-    let folder = path::folder(file);
-    let is_copied = script.lines().any(|line| copies(line, file, folder));
-    // An installer can download the file from this repository.
-    let is_downloaded = !folder.is_empty()
-        && script.lines().any(|it| downloads(it) && it.contains(&format!("/{file}")));
-    is_copied || is_downloaded
+/// The parts of a script that can bring a file to another place.
+struct Transfers<'a> {
+    copied_paths: Vec<&'a str>,
+    /// The lines that download a file with the wanted name.
+    downloads: Vec<&'a str>,
+}
+
+impl Transfers<'_> {
+    /// Whether the script copies a file or its directory, or downloads the file.
+    fn include(&self, file: &str) -> bool {
+        let folder = path::folder(file);
+        let is_copied = self.copied_paths.iter().any(|it| *it == folder || it.ends_with(file));
+        // An installer can download the file from this repository.
+        let is_downloaded =
+            !folder.is_empty() && self.downloads.iter().any(|it| it.contains(&format!("/{file}")));
+        is_copied || is_downloaded
+    }
 }
 
 /// Whether a script could run in a directory from which the path `wanted` leads to `file`.
@@ -150,11 +165,6 @@ fn is_generated(world: &DiscoveryFiles, file: &str) -> bool {
 
 pub(super) fn is_download(line: &str) -> bool {
     line.contains("curl") || line.contains("wget")
-}
-
-/// Returns whether a line copies a file, or its directory, to another place.
-fn copies(line: &str, file: &str, directory: &str) -> bool {
-    copied_paths(line).any(|it| it == directory || it.ends_with(file))
 }
 
 /// Whether the text of a script copies a file or its directory, naming it by its path from the root.

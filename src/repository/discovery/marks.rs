@@ -33,12 +33,15 @@ const SWARM_PLACEHOLDERS: [&str; 13] = [
 /// The maximum number of marks that one command yields in one file.
 const MAX_MARKS: usize = 200;
 
+/// The total size in bytes of the commands and stack files above which their marks are forgotten.
+const MAX_REMEMBERED: usize = 4 << 20;
+
 /// Returns the strings that a command replaces in a stack file. `words` are the program and its arguments.
 ///
 /// A program that is not understood may replace everything that is spelled like a mark.
 pub(super) fn replaced_by(words: &[String], text: &str) -> BTreeSet<String> {
     /// Each deploy of a file asks again, in each revision.
-    static REPLACED: Memo<BTreeSet<String>> = Memo::new();
+    static REPLACED: Memo<BTreeSet<String>> = Memo::with_limit(MAX_REMEMBERED);
 
     REPLACED.of_list(words.iter().map(String::as_str).chain([text]), || find_replaced(words, text))
 }

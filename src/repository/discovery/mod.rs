@@ -78,7 +78,7 @@ pub use deployment::{ExcludedStackFile, Found, Origin, Reason, StackDefinition};
 pub use earlier::name_of;
 pub(crate) use evidence::DeployEvidence;
 pub(crate) use facts::DeployFacts;
-pub(crate) use file_matching::{is_match, is_specific};
+pub(crate) use file_matching::{is_specific, path_matcher};
 pub use inventory::{Inventories, is_named_inventory};
 pub(crate) use inventory::{SkippedInventory, mark_as_assumed};
 pub(crate) use label::{DeployId, Qualifier, is_in_label, label};
