@@ -152,23 +152,34 @@ impl ChangeBase {
         Some(self.version(index)?.clone().described_like(new).before(new, &new.stack_name()))
     }
 
+    /// Returns the [`Self::relation`] of each of `today`'s chosen stacks.
+    pub(super) fn relations(
+        &self,
+        today: &StacksToCheck,
+        paths: &ChangedPaths,
+    ) -> Vec<ChangeProximity> {
+        let mut scripts = [&self.stacks, today].map(|it| DeployScripts::new(&*it.workspace.files));
+        let stacks = today.chosen.iter().enumerate();
+        stacks.map(|(index, new)| self.relation(index, new, &mut scripts, paths)).collect()
+    }
+
     /// Decides how the change affects today's stack `new` with this index, by comparing how the two versions are
     /// deployed: their file names, variables, flags and scripts. Edits inside the files are detected elsewhere.
     ///
     /// The result decides how much is checked again. `Touched` means that the specs can differ, `Reconfigured` that
-    /// only the settings or the script do, and `Bystander` that only findings can. `tree` has today's files, and
-    /// `paths` tells which of them are edited.
-    pub(super) fn relation(
+    /// only the settings or the script do, and `Bystander` that only findings can. `paths` tells which files are
+    /// edited.
+    fn relation(
         &self,
         index: usize,
         new: &StackDeploy,
-        tree: &dyn Files,
+        [old_scripts, new_scripts]: &mut [DeployScripts; 2],
         paths: &ChangedPaths,
     ) -> ChangeProximity {
         // The base does not have this stack.
         let Some(old) = self.version(index) else { return ChangeProximity::Touched };
 
-        let inputs = self.compare_inputs(index, old, new, tree);
+        let inputs = self.compare_inputs(index, old, new, new_scripts.files);
         let is_renamed = old.other_inferred_name(new).is_some();
         let loses_script = old.script().is_some() && new.script().is_none();
         let changes_swarm = destination::between(old, new).is_some();
@@ -177,12 +188,10 @@ impl ChangeBase {
             return ChangeProximity::Touched;
         }
 
-        // One script can deploy hundreds of stacks, so it is only read if the command can differ.
         let may_change_command = old.source.origin != new.source.origin
             || new.script().is_some_and(|it| paths.differs(&new.source.root.join(it)));
         let changes_script = old.script() != new.script()
-            || may_change_command
-                && command_line(old, &*self.stacks.workspace.files) != command_line(new, tree);
+            || may_change_command && old_scripts.command_line(old) != new_scripts.command_line(new);
         if changes_script || old.configuration_files().ne(new.configuration_files()) {
             return ChangeProximity::Reconfigured;
         }
@@ -236,11 +245,26 @@ impl ChangeBase {
     }
 }
 
-/// Returns the line of a script that has the deploy command of a stack, as it is written.
-fn command_line(deploy: &StackDeploy, files: &dyn Files) -> Option<String> {
-    let Some(Origin::Deployed { line, .. }) = &deploy.source.origin else { return None };
-    let script = read::text(files, &deploy.source.root.join(deploy.script()?))?;
-    script.lines().nth(line.checked_sub(1)?).map(|it| it.trim().to_owned())
+/// The scripts of one tree. One script can deploy hundreds of stacks, so each is read only once.
+struct DeployScripts<'a> {
+    files: &'a dyn Files,
+    lines_by_script: BTreeMap<PathBuf, Vec<String>>,
+}
+
+impl<'a> DeployScripts<'a> {
+    fn new(files: &'a dyn Files) -> Self {
+        Self { files, lines_by_script: BTreeMap::new() }
+    }
+
+    /// Returns the line of a script that has the deploy command of a stack, as it is written.
+    fn command_line(&mut self, deploy: &StackDeploy) -> Option<&str> {
+        let Some(Origin::Deployed { line, .. }) = &deploy.source.origin else { return None };
+        let script = deploy.source.root.join(deploy.script()?);
+        let lines = self.lines_by_script.entry(script).or_insert_with_key(|script| {
+            read::text(self.files, script).unwrap_or_default().lines().map(str::to_owned).collect()
+        });
+        lines.get(line.checked_sub(1)?).map(|it| it.trim())
+    }
 }
 
 /// Finds the stack among `old_deploys` whose findings each of today's `chosen` stacks is compared with.

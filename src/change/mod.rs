@@ -285,9 +285,9 @@ impl RepositoryChange {
     /// Raises the relations of the stacks that the first base deploys or judges in another way, and of their neighbors.
     fn relate_to_first_base(&mut self, today: &mut StacksToCheck) {
         let Some(base) = self.bases.first_mut() else { return };
-        for (at, relation) in self.relations.iter_mut().enumerate() {
-            let files = &*today.workspace.files;
-            *relation = base.relation(at, &today.chosen[at], files, &self.paths).max(*relation);
+        for (relation, to_base) in self.relations.iter_mut().zip(base.relations(today, &self.paths))
+        {
+            *relation = to_base.max(*relation);
         }
 
         base.reuse(today, |at| self.relations[at] == ChangeProximity::Unaffected);

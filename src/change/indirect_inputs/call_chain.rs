@@ -88,12 +88,27 @@ pub(super) struct ChainFile {
     /// Whether a script outside the file's stack directory refers to it.
     pub is_shared: bool,
     is_visited: bool,
+    /// The result of [`Self::new_references`], which each stack of a shared script asks for.
+    new_references: OnceLock<Vec<String>>,
 }
 
 impl ChainFile {
     /// Whether a statement of the file is in a job that the chain runs, or outside all jobs.
     pub(super) fn includes(&self, statement: &Statement) -> bool {
         statement.scope.job.as_ref().is_none_or(|it| self.jobs.contains(it))
+    }
+
+    /// Returns the files that the included statements of this `file` refer to, and did not before the change.
+    pub(super) fn new_references(&self, file: &FileVersions, reach: &ChangeReach) -> &[String] {
+        self.new_references.get_or_init(|| {
+            let [old, new] = [file.old_outline(), file.outline()].map(|outline| {
+                let statements = outline.statements.iter().filter(|it| self.includes(it));
+                statements
+                    .flat_map(|it| reach.referenced_paths(&file.path, it).files.clone())
+                    .collect::<BTreeSet<_>>()
+            });
+            new.difference(&old).cloned().collect()
+        })
     }
 
     /// Adds the jobs that `call` names, and the jobs that they depend on. Returns those that were not yet in the chain.

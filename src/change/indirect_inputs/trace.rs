@@ -594,17 +594,11 @@ impl<'a> Trace<'a> {
             return false;
         }
 
-        let [old, new] = [file.old_outline(), file.outline()].map(|outline| {
-            let statements = outline.statements.iter().filter(|it| usage.includes(it));
-            statements
-                .flat_map(|it| self.reach.referenced_paths(&file.path, it).files.clone())
-                .collect::<BTreeSet<_>>()
-        });
         let assigns_traced_variable = |it: &String| {
             self.assigning_settings_files.contains(it.as_str())
                 && !self.unknowns.env_files.contains(it)
         };
-        !file.is_new() && new.difference(&old).any(assigns_traced_variable)
+        !file.is_new() && usage.new_references(file, self.reach).iter().any(assigns_traced_variable)
     }
 
     /// Whether a changed `file` of the call chain might be used to generate a file or variables for the deploy, even
