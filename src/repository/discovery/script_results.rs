@@ -232,7 +232,7 @@ pub(super) fn follow(
 mod tests {
     use std::rc::Rc;
 
-    use super::{EARLIER, Followed};
+    use super::{EARLIER, Followed, MAX_RESULTS_PER_SCRIPT};
     use crate::repository::discovery::tests::deployed;
 
     const FILES: [(&str, &str); 7] = [
@@ -260,6 +260,23 @@ mod tests {
             scripts().into_iter().filter(is_new).map(|it| it.script.path.clone()).collect();
         again.sort();
         (again, names)
+    }
+
+    #[test]
+    fn each_version_of_a_script_is_followed_once() {
+        let search = |tag: &str| {
+            let stacks = deployed(&[("size.env", &format!("TAG={tag}\n")), FILES[6]]);
+            assert_eq!(stacks[0].stack.name, Some(format!("v{tag}")));
+            EARLIER.with_borrow(|it| Rc::clone(&it.last_results[0]))
+        };
+
+        let (first, second) = (search("1"), search("2"));
+        assert!(Rc::ptr_eq(&first, &search("1")) && Rc::ptr_eq(&second, &search("2")));
+
+        for tag in 0..MAX_RESULTS_PER_SCRIPT {
+            search(&format!("new{tag}"));
+        }
+        assert!(!Rc::ptr_eq(&first, &search("1")), "old results are dropped");
     }
 
     #[test]

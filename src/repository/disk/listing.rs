@@ -289,3 +289,34 @@ pub(super) fn undo(later: &TreeListing, differences: &[Arc<TreeChanges>]) -> Opt
     }
     Some(later.edited(&edits))
 }
+
+#[cfg(test)]
+#[expect(clippy::unwrap_used, reason = "a test may panic")]
+mod tests {
+    use super::*;
+
+    fn listing(files: &[(&str, &str)]) -> TreeListing {
+        files.iter().map(|(path, hash)| (*path, TreeEntry::new("100644", hash).unwrap())).collect()
+    }
+
+    #[test]
+    fn undoing_commits_gives_the_oldest_entries_in_order() {
+        let later = listing(&[("conf/a", "a3"), ("conf/b", "b1"), ("kept", "k1"), ("z", "z3")]);
+        let newer = ":100644 100644 z2 z3 M\0z\0:000000 100644 00 b1 A\0conf/b\0";
+        // The file `conf` becomes a directory.
+        let older = ":100644 000000 c1 00 D\0conf\0:000000 100644 00 a3 A\0conf/a\0:100644 100644 z1 z2 M\0z\0";
+        let differences = [newer, older].map(|it| Arc::new(TreeChanges::parse(it).unwrap()));
+
+        let earlier = undo(&later, &differences).unwrap();
+        let entries: Vec<_> = earlier.all().map(|(path, it)| (path, &*it.hash)).collect();
+        assert_eq!(entries, [("conf", "c1"), ("kept", "k1"), ("z", "z1")]);
+        assert!(undo(&later, &[Arc::default()]).is_none(), "a failed comparison derives nothing");
+    }
+
+    #[test]
+    fn a_prefix_selects_only_its_own_entries() {
+        let files = listing(&[("web/b", ""), ("web.yml", ""), ("web/a", ""), ("webs/a", "")]);
+        let paths: Vec<_> = files.starting_with("web/").map(|(path, _)| path).collect();
+        assert_eq!(paths, ["web/a", "web/b"]);
+    }
+}
