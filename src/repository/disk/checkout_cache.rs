@@ -31,11 +31,8 @@ pub(super) enum CachedFile {
     Unchanged(Arc<[u8]>),
     /// The later tree has another content, or none. Holds what Git stores, and what a checkout does to it.
     Changed(Arc<[u8]>, CheckoutConversion),
-    /// Like `Unchanged`, but there was no room to keep the content. Holds its size in bytes.
-    UnchangedSize(u64),
-    /// Like `Changed`, but there was no room to keep the content. Holds its size in bytes, which discovery asks for in
-    /// every commit.
-    ChangedSize(u64),
+    /// There was no room to keep the content. Holds its size in bytes, which discovery asks for in every commit.
+    OnlySize(u64),
 }
 
 impl CheckoutCache {
@@ -46,12 +43,12 @@ impl CheckoutCache {
         Some(file.clone())
     }
 
-    /// Keeps a version that the later tree has too. If there is no room for it, keeps only its size.
+    /// Keeps a version that the later tree has too, if there is room for it.
     pub(super) fn add_unchanged(&self, path: &str, hash: &str, content: &[u8]) {
         let mut files = locked(&self.0);
-        let only_size = CachedFile::UnchangedSize(content.len() as u64);
-        let file = files.keep(content).map_or(only_size, CachedFile::Unchanged);
-        files.add(path, hash, file);
+        if let Some(content) = files.keep(content) {
+            files.add(path, hash, CachedFile::Unchanged(content));
+        }
     }
 
     /// Keeps the stored `blob` of a version that the later tree lacks, if there is room for it.
@@ -68,10 +65,10 @@ impl CheckoutCache {
         }
     }
 
-    /// Records the size in bytes of a version, unless something is kept of it already.
+    /// Records the size in bytes of a version, unless its content is kept.
     pub(super) fn add_size(&self, path: &str, hash: &str, size: u64) {
         if self.get(path, hash).is_none() {
-            locked(&self.0).add(path, hash, CachedFile::ChangedSize(size));
+            locked(&self.0).add(path, hash, CachedFile::OnlySize(size));
         }
     }
 }

@@ -174,10 +174,8 @@ impl Revision {
     pub(crate) fn with_listing_from(self, other: &Self) -> Self {
         let derive = || {
             let command = ["diff-tree", self.commit()?, other.commit()?];
-            listing::undo(
-                other.entries().ok()?,
-                &[Arc::new(TreeChanges::of_git(&self.root, &command))],
-            )
+            let difference = Arc::new(TreeChanges::of_git(&self.root, &command));
+            listing::undo(other.entries().ok()?, &[difference])
         };
         if let Some(entries) = derive() {
             self.entries.get_or_init(|| entries);
@@ -592,11 +590,7 @@ impl Revision {
 
     /// Whether a file is the same in the later tree, as far as that is known without reading it.
     fn is_known_unchanged(&self, path: &str) -> bool {
-        self.shares_blob(path)
-            || matches!(
-                self.cached(path),
-                Some(CachedFile::Unchanged(_) | CachedFile::UnchangedSize(_))
-            )
+        self.shares_blob(path) || matches!(self.cached(path), Some(CachedFile::Unchanged(_)))
     }
 
     /// Returns the size in bytes of a file that was too large to read. `path` is relative to the root.
@@ -613,9 +607,7 @@ impl Revision {
         let hash = &self.entry(path).ok_or(ErrorKind::NotFound)?.hash;
         let size = match self.cache.get(path, hash) {
             Some(CachedFile::Unchanged(content)) => return Ok(content.len() as u64),
-            Some(CachedFile::UnchangedSize(size) | CachedFile::ChangedSize(size)) => {
-                return Ok(size);
-            }
+            Some(CachedFile::OnlySize(size)) => return Ok(size),
             Some(CachedFile::Changed(..)) | None => match self.check_out(path) {
                 Ok(content) => content.len() as u64,
                 Err(error) => return self.excessive_size(path).ok_or(error),
@@ -643,8 +635,7 @@ impl Revision {
             Some(CachedFile::Changed(blob, conversion)) => {
                 return self.convert(path, blob.to_vec(), conversion);
             }
-            Some(CachedFile::UnchangedSize(_)) => return read_today(),
-            Some(CachedFile::ChangedSize(_)) | None => read_today(),
+            Some(CachedFile::OnlySize(_)) | None => read_today(),
         };
 
         // Most files are unchanged, and hashing one is faster than asking Git for it. A later tree in Git is already
