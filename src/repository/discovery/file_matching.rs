@@ -140,11 +140,6 @@ impl<'t> DiscoveryFiles<'t> {
         }
     }
 
-    /// Returns a hash of all that the answers depend on, except for the texts of the scripts.
-    pub(super) fn listing_hash(&self) -> u64 {
-        hash_of((&self.tree.files, &self.stack_files, Vec::from_iter(self.scripts.keys())))
-    }
-
     /// Runs `work`, and also returns the lookups that it makes.
     pub(super) fn recording<T>(
         &mut self,

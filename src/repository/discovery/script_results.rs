@@ -33,7 +33,6 @@ struct EarlierSearches {
     /// The results that the last search has used, and the facts of all of them together.
     last_results: Vec<Rc<Followed>>,
     last_facts: Rc<ScriptFacts>,
-    last_answers: LookupAnswers,
     parsed: ParsedScripts,
 }
 
@@ -56,26 +55,14 @@ impl EarlierSearches {
 
 /// The hashes of the answers that the files of one revision give, as far as they have been asked for.
 #[derive(Default)]
-struct LookupAnswers {
-    listing_hash: u64,
-    by_lookup: FxHashMap<FileLookup, u64>,
-}
+struct LookupAnswers(FxHashMap<FileLookup, u64>);
 
 impl LookupAnswers {
-    /// Keeps the answers that hold in `world` too. After the edit of a file, that is usually all but those about the
-    /// texts of scripts.
-    fn move_to(&mut self, world: &DiscoveryFiles) {
-        let listing_hash = world.listing_hash();
-        let has_same_files = listing_hash == self.listing_hash;
-        self.listing_hash = listing_hash;
-        self.by_lookup.retain(|it, _| has_same_files && !matches!(it, FileLookup::Script(_)));
-    }
-
     fn get(&mut self, world: &DiscoveryFiles, lookup: &FileLookup) -> u64 {
-        if let Some(known) = self.by_lookup.get(lookup) {
+        if let Some(known) = self.0.get(lookup) {
             return *known;
         }
-        *self.by_lookup.entry(lookup.clone()).or_insert(world.answer_hash(lookup))
+        *self.0.entry(lookup.clone()).or_insert(world.answer_hash(lookup))
     }
 }
 
@@ -182,8 +169,7 @@ pub(super) fn follow(
     let recording = RecordingFiles::new(world.tree.texts);
     let tree = Tree::new(root.clone(), world.tree.files.clone(), &recording);
     let mut world = DiscoveryFiles::new(&tree, outlines(world), world.scripts.clone());
-    let answers = &mut earlier.last_answers;
-    answers.move_to(&world);
+    let answers = &mut LookupAnswers::default();
 
     let mut spent = 0;
     let mut results = Vec::with_capacity(scripts.len());
@@ -195,7 +181,9 @@ pub(super) fn follow(
             .iter()
             .rposition(|it| it.is_for(script, spent, is_auxiliary) && it.holds_in(&world, answers));
 
-        let followed = reusable.map(|index| kept.remove(index)).unwrap_or_else(|| {
+        let followed = if let Some(index) = reusable {
+            kept.remove(index)
+        } else {
             // The questions so far were about other results.
             recording.take_record();
             let (facts, lookups) = world
@@ -213,7 +201,7 @@ pub(super) fn follow(
                 lookups: lookups.into_iter().map(with_answer).collect(),
                 facts: facts.without_repetitions(),
             })
-        });
+        };
 
         if kept.len() == MAX_RESULTS_PER_SCRIPT {
             kept.remove(0);
