@@ -127,14 +127,16 @@ impl<'t> DiscoveryFiles<'t> {
         match lookup {
             FileLookup::Has(path, among) => hash_of(self.has(path, *among)),
             FileLookup::Matching(path, among) => hash_of(self.matching(path, *among)),
-            FileLookup::Below(path, folders) => hash_of(Vec::from_iter(self.below(path, *folders))),
+            FileLookup::Below(path, folders) => {
+                hash_of(self.below(path, *folders).collect::<Vec<_>>())
+            }
             FileLookup::Find((folders, path, among)) => hash_of(self.find(folders, path, *among)),
             FileLookup::Script(path) => hash_of(self.scripts.get(path)),
             FileLookup::Command(word) => hash_of(self.is_command(word)),
             FileLookup::Call(text) => hash_of(self.has_call(text)),
             FileLookup::StackFile(path) => hash_of(self.stack_file(path)),
             FileLookup::StackFileName(name) => hash_of(self.has_stack_file_named(name)),
-            FileLookup::StackPaths => hash_of(Vec::from_iter(self.stack_paths())),
+            FileLookup::StackPaths => hash_of(self.stack_paths().collect::<Vec<_>>()),
             FileLookup::SearchCost => hash_of(self.search_cost()),
             FileLookup::Missing => hash_of(self.missing().map(Regex::as_str)),
         }

@@ -440,13 +440,11 @@ impl Revision {
         if let Some(descendant) = &self.descendant {
             return descendant.earlier_entries();
         }
-        match self.later.tree_of(&self.root) {
-            Some(tree) => listing::undo(tree.entries().ok()?, &[tree.since(commit)]),
-            None => {
-                let staged = Arc::clone(self.staged.get()?);
-                listing::undo(&listing::of_merged_index(self.compared_index.get()?)?, &[staged])
-            }
+        if let Some(tree) = self.later.tree_of(&self.root) {
+            return listing::undo(tree.entries().ok()?, &[tree.since(commit)]);
         }
+        let staged = Arc::clone(self.staged.get()?);
+        listing::undo(&listing::of_merged_index(self.compared_index.get()?)?, &[staged])
     }
 
     /// Returns the error for something that the tree has, and that Git cannot give.
