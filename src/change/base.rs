@@ -166,9 +166,11 @@ impl ChangeBase {
     /// Decides how the change affects today's stack `new` with this index, by comparing how the two versions are
     /// deployed: their file names, variables, flags and scripts. Edits inside the files are detected elsewhere.
     ///
-    /// The result decides how much is checked again. `Touched` means that the specs can differ, `Reconfigured` that
-    /// only the settings or the script do, and `Bystander` that only findings can. `paths` tells which files are
-    /// edited.
+    /// The result decides how much is checked again:
+    ///
+    /// - `Touched`: the specs can differ.
+    /// - `Reconfigured`: the specs are the same, but the settings or the script differ.
+    /// - `Bystander`: only the findings can differ.
     fn relation(
         &self,
         index: usize,

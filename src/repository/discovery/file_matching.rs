@@ -47,13 +47,13 @@ pub(super) struct DiscoveryFiles<'t> {
     folders: OnceLock<Vec<String>>,
     /// The paths of the files, indexed by file name.
     by_name: OnceLock<FxHashMap<&'t str, Vec<&'t String>>>,
-    /// The same for the stack files alone, which are often the only ones that are searched.
+    /// The paths of the stack files, indexed by file name. A search for a stack file then needs no index of all files.
     stack_files_by_name: OnceLock<FxHashMap<String, Vec<String>>>,
     /// The results of earlier searches. Scripts often name the same files repeatedly.
     cache: Mutex<FxHashMap<Query, Vec<PathMatch>>>,
     /// The paths that lead to no file on the disk. Each branch of a script looks for the same ones.
     absent: Mutex<FxHashSet<String>>,
-    /// All that was asked, during [`Self::recording`].
+    /// The lookups that were made so far, while [`Self::recording`] runs.
     lookups: Option<Mutex<FxHashSet<FileLookup>>>,
 }
 
@@ -581,7 +581,7 @@ impl<'t> DiscoveryFiles<'t> {
     }
 }
 
-/// Returns a hash that stands for a value, so it is a stronger one than those of the maps.
+/// Hashes an answer. Equal hashes are taken for equal answers, so this avoids the collision-prone `FxHasher`.
 fn hash_of(value: impl Hash) -> u64 {
     BuildHasherDefault::<DefaultHasher>::new().hash_one(value)
 }

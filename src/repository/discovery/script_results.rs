@@ -24,7 +24,7 @@ use crate::repository::disk::{AccessRecord, FileAccess, RecordingFiles};
 /// The most results that are kept for one script. A search of the history goes back and forth between its versions.
 const MAX_RESULTS_PER_SCRIPT: usize = 12;
 
-/// What the earlier searches of one directory have left.
+/// The results of earlier searches of one directory, which the next search can reuse.
 #[derive(Default)]
 struct EarlierSearches {
     root: PathBuf,
@@ -258,8 +258,10 @@ mod tests {
             EARLIER.with_borrow(|it| Rc::clone(&it.last_results[0]))
         };
 
-        let (first, second) = (search("1"), search("2"));
-        assert!(Rc::ptr_eq(&first, &search("1")) && Rc::ptr_eq(&second, &search("2")));
+        let first = search("1");
+        let second = search("2");
+        assert!(Rc::ptr_eq(&first, &search("1")));
+        assert!(Rc::ptr_eq(&second, &search("2")));
 
         for tag in 0..MAX_RESULTS_PER_SCRIPT {
             search(&format!("new{tag}"));

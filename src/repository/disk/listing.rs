@@ -141,11 +141,11 @@ type OldPaths = BTreeMap<String, String>;
 /// The files that were renamed between two trees.
 #[derive(Debug, Default)]
 enum Renames {
-    /// Nobody has looked for them, as in the commits of a log.
+    /// Renames were not searched for, as for the commits that `git log --no-renames` lists.
     #[default]
     Unknown,
     Known(OldPaths),
-    /// Git finds them on first use, because it has to compare the content of each added file with each deleted one.
+    /// Git is asked on first use. That is slow, because it compares each added file with each deleted one.
     InGit {
         root: PathBuf,
         command: Vec<String>,
@@ -160,7 +160,8 @@ fn compare(root: &Path, command: &[impl AsRef<str>], options: &[&str]) -> Option
     git::answer(root, &args)
 }
 
-/// Asks Git for the renamed files. There are none if it fails, as a partial clone can for lack of their content.
+/// Asks Git for the renamed files. Returns an empty map if Git fails, which can happen in a partial clone that lacks
+/// the content of the files.
 fn find_renames(root: &Path, command: &[String]) -> OldPaths {
     let output = compare(root, command, &["-M", "--diff-filter=R", "--name-status"]);
     let output = output.unwrap_or_default();
