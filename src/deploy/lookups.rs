@@ -6,6 +6,7 @@ use std::sync::Arc;
 use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::image::facts::{DeployImages, ScriptLogin};
 use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::Stack;
 
 use crate::analysis::not_checked::Gap;
@@ -133,10 +134,22 @@ fn registry_host(address: &str) -> &str {
 pub(crate) fn failures(stack: &Stack, sources: &Sources) -> Vec<Gap> {
     let failures = stack.services.iter().filter_map(|service| {
         let problem = stack.images.facts(service)?.problem.as_ref()?;
-        let span = service.image.as_ref()?.span();
-        let written = sources.get(span.source).text.get(span.range())?;
-        let name = written.trim().trim_matches(['"', '\'']);
-        Some(Gap::new(name.to_owned(), problem, None))
+        Some(Gap::new(written_image(service, sources)?, problem, None))
     });
     failures.collect()
+}
+
+/// Returns the image of a service as it is written, but with a login such as `ann:password@registry/web` masked.
+pub(super) fn written_image(service: &Service, sources: &Sources) -> Option<String> {
+    let span = service.image.as_ref()?.span();
+    let name = sources.get(span.source).text.get(span.range())?.trim().trim_matches(['"', '\'']);
+
+    // The `@` of a digest, as in `web@sha256:…` or `web@${DIGEST}`, ends no login.
+    let is_digest = |rest: &str| {
+        !rest.contains('/') && ["sha", "$", "{", "_"].iter().any(|it| rest.starts_with(it))
+    };
+    Some(match name.rmatch_indices('@').find(|(at, _)| !is_digest(&name[at + 1..])) {
+        Some((at, _)) => format!("****{}", &name[at..]),
+        None => name.to_owned(),
+    })
 }

@@ -104,11 +104,7 @@ impl DeployInputs {
     fn add_unread_images(&self, stack: &Stack, sources: &Sources, gaps: &mut NotChecked) {
         if self.deploy.options.images.is_none() {
             let unread = stack.services.iter().filter(|it| stack.images.facts(it).is_none());
-            let images = unread.filter_map(|it| it.image.as_ref());
-            let written = images.filter_map(|image| {
-                sources.get(image.span().source).text.get(image.span().range())
-            });
-            gaps.add(GapKind::Images, written.map(|it| it.trim().trim_matches(['"', '\''])));
+            gaps.add(GapKind::Images, unread.filter_map(|it| lookups::written_image(it, sources)));
         }
         gaps.add(GapKind::ImageLookups, lookups::failures(stack, sources));
     }

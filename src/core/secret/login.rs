@@ -4,14 +4,13 @@ use std::ops::Range;
 
 use memchr::memmem;
 
+use crate::secret::url_key::LoneUser;
+
 /// The schemes of an `Authorization` header that are followed by one credential.
 const SCHEMES: [&str; 4] = ["basic", "bearer", "token", "apikey"];
 
 /// The minimum length in bytes of the credential in a header.
 const MIN_CREDENTIAL: usize = 4;
-
-/// The minimum length in bytes of a key that takes the place of the user in a URL.
-const MIN_KEY: usize = 12;
 
 /// The most bytes of a credential that are examined.
 const MAX_CREDENTIAL: usize = 4096;
@@ -19,8 +18,8 @@ const MAX_CREDENTIAL: usize = 4096;
 /// Returns the byte ranges of the keys in URLs and of the credentials in `Authorization` headers.
 pub(super) fn in_text(text: &str) -> Vec<Range<usize>> {
     let bytes = text.as_bytes();
-    let mut found: Vec<_> =
-        memchr::memchr_iter(b'@', bytes).filter_map(|at| key_before(text, at)).collect();
+    let users = memchr::memchr_iter(b'@', bytes).filter_map(|at| LoneUser::before(text, at));
+    let mut found: Vec<_> = users.filter(LoneUser::might_be_key).map(|it| it.range).collect();
 
     for name in ["uthorization", "UTHORIZATION"] {
         for at in memmem::find_iter(bytes, name) {
@@ -52,14 +51,4 @@ fn credential(text: &str, at: usize) -> Option<Range<usize>> {
 
     let start = text.len() - rest.len();
     (length >= MIN_CREDENTIAL && !is_prose).then_some(start..start + length)
-}
-
-/// Returns the key in an address such as Sentry's `https://KEY@host/1`, whose `@` is at byte `at`.
-fn key_before(text: &str, at: usize) -> Option<Range<usize>> {
-    let scheme = text[..at].trim_end_matches(|it: char| it.is_ascii_alphanumeric() || it == '-');
-    let key = &text[scheme.len()..at];
-
-    let is_http = scheme.ends_with("http://") || scheme.ends_with("https://");
-    let is_key = key.len() >= MIN_KEY && key.contains(|it: char| it.is_ascii_digit());
-    (is_http && is_key).then_some(scheme.len()..at)
 }

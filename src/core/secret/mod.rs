@@ -49,6 +49,7 @@ mod text;
 mod token;
 pub(crate) mod unmistakable;
 mod url;
+mod url_key;
 mod userinfo;
 mod value;
 mod words;

@@ -9,6 +9,7 @@ use crate::secret::named::credential;
 use crate::secret::reference::is_reference;
 use crate::secret::strength::looks_random;
 use crate::secret::unmistakable::looks_like_password;
+use crate::secret::url_key::LoneUser;
 use crate::secret::userinfo::{is_delimiter, password_after, password_before, rest_of_url};
 use crate::secret::value::judge_url_password;
 use crate::secret::written::InterpolatedText;
@@ -27,13 +28,14 @@ pub(super) fn find(written: &InterpolatedText, found: &mut LeakCollector) {
 
     for sign in signs {
         let has_scheme = text[..sign].ends_with(|it: char| it.is_ascii_alphanumeric());
-        if has_scheme && let Some(range) = password(text, sign + "://".len()) {
+        if has_scheme && let Some(range) = password_after(text, sign + "://".len(), ':') {
             report(range, written, found);
         }
     }
     in_connection_strings(written, found);
     for at in memchr::memchr_iter(b'@', text.as_bytes()) {
-        if let Some(range) = password_without_scheme(text, at) {
+        let key = LoneUser::before(text, at).filter(LoneUser::is_secret_key).map(|it| it.range);
+        if let Some(range) = key.or_else(|| password_without_scheme(text, at)) {
             report(range, written, found);
         }
     }
@@ -107,15 +109,6 @@ fn signs(text: &str) -> impl Iterator<Item = usize> {
     slashes
         .filter(|at| bytes[at + 1..].starts_with(b"/") && bytes[..*at].ends_with(b":"))
         .map(|at| at - 1)
-}
-
-/// Returns the range of a token used as the user name, as in `discord://token@channel`.
-fn token(word: &str) -> Option<Range<usize>> {
-    let (user, _) = word.split_once('@')?;
-    let has = |it: fn(&u8) -> bool| user.bytes().any(|byte| it(&byte));
-    let is_mixed = has(u8::is_ascii_lowercase) && has(u8::is_ascii_uppercase);
-    let is_plain = user.bytes().all(|it| it.is_ascii_alphanumeric() || b"-_".contains(&it));
-    (user.len() >= 20 && is_mixed && is_plain && looks_random(user)).then_some(0..user.len())
 }
 
 /// URL schemes of the notification libraries Apprise and Shoutrrr that have a token in the path.
@@ -229,12 +222,6 @@ fn report(range: Range<usize>, written: &InterpolatedText, found: &mut LeakColle
         let confidence = if is_template { Confidence::Low } else { Confidence::High };
         found.add(written, RawLeak { range, kind, name: None, gravity, confidence });
     }
-}
-
-/// Returns the range of the password in the URL whose authority starts at `at`.
-fn password(text: &str, at: usize) -> Option<Range<usize>> {
-    password_after(text, at, ':')
-        .or_else(|| token(rest_of_url(text, at)).map(|it| at + it.start..at + it.end))
 }
 
 #[cfg(test)]
