@@ -4,6 +4,7 @@ mod examples;
 mod help;
 mod hook;
 mod links;
+mod recipe;
 mod rule_pages;
 mod swarms;
 
