@@ -278,6 +278,7 @@ impl<'a> Trial<'a, '_> {
         // Stage 4: apply the ignore comments. This can add findings, such as `unused-ignore`.
         let SuppressedFindings { all: silenced, unnamed_impacts } =
             self.apply_comments(&mut findings, &unparsed, &uncertainty);
+        rules::offer_partial_releases(&mut findings, stack);
 
         // Stage 5: give each finding the identity by which it is recognized in another commit, and sort the list.
         let findings = identify(findings, stack, sources, environment);

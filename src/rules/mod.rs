@@ -81,6 +81,7 @@ pub(crate) use refusals::is_compose_key;
 pub(crate) use refusals::is_compose_only;
 pub(crate) use refusals::is_misspelled_key;
 pub use refusals::is_refusal;
+pub(crate) use rollout::partial_release::offer_all as offer_partial_releases;
 pub(crate) use rollout::change_effect_unknown::{
     is_doubt, is_unchecked_input, of_file as unknown_effect,
 };

@@ -308,12 +308,18 @@ fn undeclared(stack: &Stack) -> Vec<(&'static str, &str)> {
 
 /// Returns the section and name of each object that a service uses, and of itself if it has no image.
 fn needs(service: &Named<Service>) -> impl Iterator<Item = (&'static str, &Text)> {
-    let networks = service.networks.iter().map(|it| ("networks", &it.name));
-    let mounts = service.volumes.iter().filter(|it| it.has_type(MountType::Volume));
-    let volumes = mounts.filter_map(|it| Some(("volumes", it.source.as_ref()?)));
-    let secrets = service.secrets.iter().filter_map(|it| Some(("secrets", it.source.as_ref()?)));
-    let configs = service.configs.iter().filter_map(|it| Some(("configs", it.source.as_ref()?)));
-    let image = service.image.is_none().then_some(("services", &service.name));
+    service.used_objects().chain(service.image.is_none().then_some(("services", &service.name)))
+}
 
-    networks.chain(volumes).chain(secrets).chain(configs).chain(image)
+impl Service {
+    /// Returns the top-level section and the key of each network, volume, secret and config that it uses.
+    #[doc(hidden)]
+    pub fn used_objects(&self) -> impl Iterator<Item = (&'static str, &Text)> {
+        let networks = self.networks.iter().map(|it| ("networks", &it.name));
+        let mounts = self.volumes.iter().filter(|it| it.has_type(MountType::Volume));
+        let volumes = mounts.filter_map(|it| Some(("volumes", it.source.as_ref()?)));
+        let secrets = self.secrets.iter().filter_map(|it| Some(("secrets", it.source.as_ref()?)));
+        let configs = self.configs.iter().filter_map(|it| Some(("configs", it.source.as_ref()?)));
+        networks.chain(volumes).chain(secrets).chain(configs)
+    }
 }

@@ -178,9 +178,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             Outage::Starting => format!("wait until {database} has started"),
             Outage::Lasting => format!("get {database} running first"),
         });
-        if let Some(release @ PartialRelease::Possible(_)) = partial_release.flatten() {
-            release.offer(finding);
-        }
+        finding.partial_release = partial_release.flatten().filter(|it| it.is_possible());
 
         let other_callers: Vec<&str> = harmed.map(|(it, _)| it.name.value.as_str()).collect();
         if !other_callers.is_empty() {

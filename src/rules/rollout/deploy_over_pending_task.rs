@@ -149,9 +149,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         if up > 0 {
             finding.note("That command also restarts the running tasks.");
         }
-        if let Some(release) = partial_release {
-            release.offer(finding);
-        }
+        finding.partial_release = partial_release;
     }
 }
 

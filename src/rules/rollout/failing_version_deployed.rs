@@ -168,9 +168,7 @@ fn report_stopped_task(
     finding.notes.extend(prospect.map(|it| it.note));
 
     finding.help(if is_certain { help } else { format!("{help}; {IF_FIXED}") });
-    if let Some(release) = partial_release {
-        release.offer(finding);
-    }
+    finding.partial_release = partial_release;
 }
 
 /// Reports a deploy that keeps a failing version, and so overwrites the spec of the working one.
@@ -220,9 +218,7 @@ fn check_previous_spec(
     finding.service.clone_from(&change.key);
     finding.notes.extend(prospect.map(|it| it.note));
     finding.help(format!("{}\n{IF_FIXED}", help(target.other_image())));
-    if let Some(release) = partial_release {
-        release.offer(finding);
-    }
+    finding.partial_release = partial_release;
 }
 
 /// Returns the help, given the image of the last working version if that is known.

@@ -24,7 +24,7 @@ pub(super) mod job_runs_again;
 pub(super) mod manual_change_overwritten;
 pub(super) mod one_shot_repeated;
 pub(super) mod orphaned_service;
-mod partial_release;
+pub(crate) mod partial_release;
 pub(super) mod platform_filter_removed;
 mod prospect;
 pub(super) mod quorum_update_without_pause;

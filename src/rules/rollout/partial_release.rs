@@ -4,30 +4,35 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::cluster::running::RunningTask;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
-use swarm_plan_core::stack::Stack;
+use swarm_plan_core::source::{Named, Spanned};
+use swarm_plan_core::stack::{Service, Stack};
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::deploy_tools::{DeployFlags, ResolveImage};
 use crate::models::message_format::{backticked, backticked_sorted_list};
-use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::RuleContext;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::{Finding, JudgedFinding};
+use crate::rules::framework::rule::{FailureScope, RuleContext};
 use crate::rules::rollout::prospect::down_callee;
 
-/// The command that deploys only the changed services that an outage does not affect.
-pub(super) enum PartialRelease {
-    /// Holds the line of help that offers it.
-    Possible(String),
-    /// Holds the clause that says why there is no such command.
-    Impossible(String),
+/// A deploy of only the changed services that an outage does not affect.
+///
+/// A rule attaches it to a finding. [`offer_all`] puts it into words once the errors of all rules are known.
+#[derive(Clone, Debug)]
+pub(crate) struct PartialRelease {
+    /// The keys of the services to deploy.
+    keys: Vec<String>,
+    /// A clause that says why a changed service is not among them.
+    obstacle: Option<String>,
+    stack_name: String,
+    deploy: SuggestedCommand,
 }
 
 impl PartialRelease {
-    /// Works out how to deploy only the changed services, for a stack whose full deploy would harm a failing one.
-    ///
-    /// The result is a command that pipes `swarm-plan config --only` into the deploy, or the reason why that is
-    /// unsafe. Returns `None` if there is no other service to release.
-    pub(super) fn of(diff: &Diff, stack: &Stack, context: &RuleContext) -> Option<Self> {
-        let mut released_keys = Vec::new();
+    /// Works out which changed services can be deployed, for a stack whose full deploy would harm a failing one.
+    /// Returns `None` if there is no other service to release.
+    pub(super) fn of(diff: &Diff, stack: &Stack, context: &RuleContext) -> Option<Box<Self>> {
+        let mut keys = Vec::new();
         let mut obstacle = None;
         for change in diff.changes().filter(|it| is_released(it, diff)) {
             // A new task of a service whose database is down might not start.
@@ -39,25 +44,36 @@ impl PartialRelease {
                         backticked(&callee)
                     ));
                 }
-                None => released_keys.extend(change.key.as_deref()),
+                None => keys.extend(change.key.clone()),
             }
         }
-        if released_keys.is_empty() {
-            return obstacle.map(Self::Impossible);
+        if keys.is_empty() && obstacle.is_none() {
+            return None;
         }
-        if !stack.unknown.reaches_docker_unchanged() {
+        if !keys.is_empty() && !stack.unknown.reaches_docker_unchanged() {
             let reason =
                 "the deploy might change or add to the stack files before Docker reads them";
-            return Some(Self::Impossible(reason.to_owned()));
+            obstacle = Some(reason.to_owned());
+            keys.clear();
         }
 
-        let print = SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "config")
-            .option("--only", &released_keys.join(","))
-            .with_stack(diff.name);
-        let watch = SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "watch");
         let deploy = SuggestedCommand::deploy(&context.swarm_selection(), flags(stack))
             .text("-c -")
             .argument(diff.name);
+        Some(Box::new(Self { keys, obstacle, stack_name: diff.name.to_owned(), deploy }))
+    }
+
+    /// Whether it has a service to deploy.
+    pub(super) fn is_possible(&self) -> bool {
+        !self.keys.is_empty()
+    }
+
+    /// Returns the line of help that pipes `swarm-plan config --only` into the deploy.
+    fn help(&self, stack: &Stack) -> String {
+        let print = SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "config")
+            .option("--only", &self.keys.join(","))
+            .with_stack(&self.stack_name);
+        let watch = SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "watch");
 
         let variable_names: BTreeSet<&str> =
             stack.variables.iter().map(|it| it.name.as_str()).collect();
@@ -67,26 +83,70 @@ impl PartialRelease {
         } else {
             format!("export {} and ", backticked_sorted_list(variable_names))
         };
-        let help = format!(
-            "to release only the other services, {export}run `{print} | {watch} -- {deploy}`"
-        );
-        Some(Self::Possible(help))
+        format!(
+            "to release only the other services, {export}run `{print} | {watch} -- {}`",
+            self.deploy
+        )
     }
 
-    /// Adds the command to the help of a finding, or says why there is none.
-    pub(super) fn offer(&self, finding: &mut Finding) {
-        match self {
-            Self::Possible(command) => {
-                let help = finding.help.take().map(|it| it + "\n").unwrap_or_default();
-                finding.help(help + command);
-            }
-            Self::Impossible(reason) => {
-                finding.essential_note(format!(
-                    "The other changes cannot be released on their own, because {reason}."
-                ));
-            }
+    /// Adds the command to the help of a finding, without the `faulty` services, or says why there is none.
+    fn offer(mut self, finding: &mut Finding, faulty: &BTreeSet<&str>, stack: &Stack) {
+        for key in self.keys.extract_if(.., |it| faulty.contains(it.as_str())) {
+            self.obstacle.get_or_insert_with(|| format!("{} has an error", backticked(&key)));
+        }
+
+        if self.is_possible() {
+            let help = finding.help.take().map(|it| it + "\n").unwrap_or_default();
+            finding.help(help + &self.help(stack));
+        } else if let Some(reason) = self.obstacle {
+            finding.essential_note(format!(
+                "The other changes cannot be released on their own, because {reason}."
+            ));
         }
     }
+}
+
+/// Puts the partial releases of a stack's `findings` into words. None includes a service that has an error.
+pub(crate) fn offer_all(findings: &mut [JudgedFinding], stack: &Stack) {
+    if findings.iter().all(|it| it.partial_release.is_none()) {
+        return;
+    }
+
+    // Lowering a rule in the settings doesn't make the deploy work.
+    let is_error = |it: &&JudgedFinding| {
+        it.highest_level() == Severity::Error
+            || it.is_error_in_diff
+            || it.is_certain && it.stops != FailureScope::Nothing
+    };
+    let errors: Vec<_> = findings.iter().filter(is_error).collect();
+    let faulty = stack
+        .services
+        .iter()
+        .filter(|service| errors.iter().any(|it| concerns(it, service, stack)));
+    let faulty = faulty.map(|it| it.name.value.as_str()).collect();
+
+    for finding in findings {
+        if let Some(release) = finding.partial_release.take() {
+            release.offer(finding, &faulty, stack);
+        }
+    }
+}
+
+/// Whether a finding is about a service, or about a network, volume, secret or config that the service uses.
+fn concerns(finding: &Finding, service: &Named<Service>, stack: &Stack) -> bool {
+    if finding.service.as_ref() == Some(&service.name.value) {
+        return true;
+    }
+
+    let is_in_entry = |(section, name): (&str, &Spanned<String>)| {
+        let sections = stack.files.iter().filter_map(|it| it.document.root.get(section)?.as_map());
+        let mut entries =
+            sections.flat_map(|it| &it.entries).filter(|it| it.key.text == name.value);
+        entries
+            .any(|it| it.key.span.contains(finding.span) || it.node.span().contains(finding.span))
+    };
+    let own_entry = finding.service.is_none().then_some(("services", &service.name));
+    service.used_objects().chain(own_entry).any(is_in_entry)
 }
 
 /// Returns the flags of the stack's deploy, except for `--prune`, which would remove all other services.

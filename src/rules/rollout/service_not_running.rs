@@ -142,9 +142,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             .report(span, message);
         finding.notes.extend(prospect.filter(|_| is_retried).map(|it| it.note));
         finding.help(help).service.clone_from(&change.key);
-        if let Some(release) = partial_release.flatten() {
-            release.offer(finding);
-        }
+        finding.partial_release = partial_release.flatten();
     }
 }
 

@@ -28,6 +28,7 @@ use crate::rules::framework::change::ChangeDoubt;
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::rule::FailureScope;
 use crate::rules::framework::shared_cause::SharedCause;
+use crate::rules::rollout::partial_release::PartialRelease;
 
 /// What a rule states about a problem, before assumptions and settings adjust its severity.
 ///
@@ -59,6 +60,8 @@ pub(crate) struct Finding {
     pub acceptance_keys: Vec<String>,
     /// The number of findings that it stands for, if it is beyond the limit of its rule and only counted.
     pub unlisted: Option<usize>,
+    /// The services that could be deployed without running into it, until that becomes a part of its help.
+    pub partial_release: Option<Box<PartialRelease>>,
 }
 
 /// What a rule knows about the cause of a finding. Findings with one cause are reported together.
@@ -113,6 +116,7 @@ impl Finding {
             is_mild_unless_added: false,
             acceptance_keys: Vec::new(),
             unlisted: None,
+            partial_release: None,
         }
     }
 
