@@ -33,24 +33,25 @@ pub(super) fn crash(
     service: &Service,
     simulate: impl Fn(TieBreaker) -> Timeline,
 ) -> Crash {
-    let usual = crashed(old, service, &simulate(TieBreaker::ByName));
+    let usual = crashed(old, service.name, &simulate(TieBreaker::ByName));
     let config = service.spec.update_config.as_ref();
     if config.is_none_or(|it| it.failure_action != "rollback") {
         return usual;
     }
 
-    let other = crashed(old, service, &simulate(TieBreaker::Reverse));
+    let other = crashed(old, service.name, &simulate(TieBreaker::Reverse));
     let min_running = usual.min_running.min(other.min_running);
     Crash { min_running, ..usual }
 }
 
-fn crashed(old: &[&ServiceSpec], service: &Service, timeline: &Timeline) -> Crash {
-    let Some(course) = timeline.course(service.name) else { return Crash::default() };
+/// Reads from a timeline how the update of the service with this name ends. `old` are its earlier versions.
+pub(super) fn crashed(old: &[&ServiceSpec], service: &str, timeline: &Timeline) -> Crash {
+    let Some(course) = timeline.course(service) else { return Crash::default() };
     let is_of = |image: &str, it: &ServiceSpec| it.task_template.container_spec.image == image;
     let is_old = |(state, image): &&(TaskState, Rc<str>)| {
         *state == TaskState::Running && old.iter().any(|it| is_of(image, it))
     };
-    let end = timeline.outcome(service.name).map(|(_, status)| status).or(course.update.as_ref());
+    let end = timeline.outcome(service).map(|(_, status)| status).or(course.update.as_ref());
 
     Crash {
         state: end.map(|it| it.state).unwrap_or_default(),

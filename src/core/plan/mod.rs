@@ -58,6 +58,7 @@ mod tests;
 mod timeline_index;
 #[doc(hidden)]
 pub mod undo;
+mod unhealthy;
 mod update;
 mod update_fixes;
 mod update_simulation;
@@ -100,6 +101,8 @@ pub use service::{Change, Down, Service, is_pending, is_running};
 pub use stacks::{DeployedStacks, can_compete, reserves};
 #[doc(hidden)]
 pub use subnet::subnet_size;
+#[doc(hidden)]
+pub use unhealthy::unhealthy_release;
 pub use update::{Happens, Step, Track, Update};
 pub use what_if::{WhatIf, add_nodes};
 

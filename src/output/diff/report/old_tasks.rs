@@ -1,7 +1,9 @@
 //! Tells whether an update has running tasks to stop. If it has none, or keeps them, no caller notices it.
 
 use swarm_plan_core::plan::diff::{Change, Outcome, Remark, RetryKind, ServiceNote};
+use swarm_plan_core::plan::unhealthy_release;
 use swarm_plan_core::swarm::lifetime::has_health_check;
+use swarm_plan_core::swarm::spec::Mode;
 
 use crate::output::diff::ReviewedComparison;
 use crate::rules;
@@ -23,7 +25,7 @@ impl ReviewedComparison<'_> {
     }
 
     /// Whether the old tasks outlast an update whose new tasks fail. With `start-first`, Swarm stops an old task only
-    /// once its successor counts as running.
+    /// once its successor counts as running, or the update has completed.
     pub(super) fn keeps_old_tasks(&self, change: &Change) -> bool {
         let Some(spec) = self.spec(change) else { return false };
         let mut findings = self.review.status_findings.iter().filter(|it| it.service == change.key);
@@ -31,6 +33,10 @@ impl ReviewedComparison<'_> {
             has_health_check(spec) || findings.any(|it| it.rule == rules::id::IMAGE_NOT_FOUND);
         let resumes_update =
             matches!(change.retry(), Some(RetryKind::StopsServing | RetryKind::MayStopServing));
-        spec.starts_first() && never_runs && !resumes_update
+        let tasks = if let Mode::Replicated(mode) = &spec.mode { mode.replicas } else { None };
+        spec.starts_first()
+            && never_runs
+            && !resumes_update
+            && unhealthy_release(spec, tasks.unwrap_or(1)).min_running > 0
     }
 }

@@ -1,7 +1,9 @@
 //! The wording of rolling updates and jobs.
 
 use swarm_plan_core::amount::format_duration;
-use swarm_plan_core::plan::{Assumptions, Happens, Job, Plan, Service, Update, usual};
+use swarm_plan_core::plan::{
+    Assumptions, Happens, Job, Plan, Service, Update, unhealthy_release, usual,
+};
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::rollout::{DeadEnd, DeadEndKind, PATIENCE, SlotOrNode, UpdateState};
 use swarm_plan_core::swarm::spec::ServiceSpec;
@@ -170,7 +172,7 @@ pub(in crate::output::plan) fn crash(
 }
 
 /// Says what happens if no new task ever passes its health check. That differs from a crash only with `start-first`,
-/// where Swarm stops an old task once its successor is healthy.
+/// where Swarm stops an old task once its successor is healthy, or the update has completed.
 pub(in crate::output::plan) fn unhealthy_result(
     spec: &ServiceSpec,
     update: &Update,
@@ -183,13 +185,22 @@ pub(in crate::output::plan) fn unhealthy_result(
         return None;
     }
 
-    let action = match spec.update_config.as_ref().map(|it| it.failure_action.as_str()) {
-        Some("rollback") => "Swarm will roll back",
-        Some("continue") => "Swarm will keep trying",
-        _ => "the update will pause",
+    let end = unhealthy_release(spec, update.course.initial_running);
+    let action = match end.state {
+        UpdateState::RollbackStarted
+        | UpdateState::RollbackCompleted
+        | UpdateState::RollbackPaused => "Swarm will roll back",
+        UpdateState::Paused => "the update will pause",
+        UpdateState::Completed | UpdateState::Updating | UpdateState::None => {
+            "the update will continue"
+        }
     };
-    // Any change to a node makes Swarm replace an outdated global task there at once, even in a paused update.
-    let old_tasks = if spec.mode.is_per_node() {
+    let old_tasks = if end.old_running == 0 {
+        "and the service will be down"
+    } else if end.min_running == 0 {
+        "and the service will be down meanwhile"
+    } else if spec.mode.is_per_node() {
+        // Any change to a node makes Swarm replace an outdated global task there at once, even in a paused update.
         "but other changes to a node can still stop its old task"
     } else {
         "and the old version will keep running"
