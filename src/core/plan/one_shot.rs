@@ -1,11 +1,14 @@
 //! Defines the services whose tasks are meant to end.
 
 use crate::cluster::running::expectation::TaskExpectation;
-use crate::swarm::lifetime::{Lifetime, is_cron_job};
+use crate::swarm::lifetime::{Lifetime, is_cron_job, is_named_like_server};
 use crate::swarm::spec::ServiceSpec;
 
 /// Servers also get restart delays of up to this many milliseconds, which only slow down a crash loop.
 const LONGEST_BACKOFF: u64 = 120_000;
+
+/// No worker waits this many milliseconds after a crash, so such a delay is a schedule whatever the service is called.
+const CERTAIN_SCHEDULE: u64 = 3_600_000;
 
 /// A service that does its work and ends. It has no downtime, and nothing waits for it to be running.
 #[doc(hidden)]
@@ -31,12 +34,7 @@ impl OneShot {
 
         // Searching for callers is slow, and can only disprove a one-shot, so it comes last.
         let expectation = TaskExpectation::of_spec(spec);
-        let container = &spec.task_template.container_spec;
-        let might_be_script = !container.command.is_empty()
-            || container.args.first().is_some_and(|it| !it.starts_with('-'));
-        let repeats = expectation.is_scheduled()
-            && (might_be_script || expectation.restart_delay > LONGEST_BACKOFF);
-        let kind = if is_cron_job(spec) || repeats {
+        let kind = if is_cron_job(spec) || restarts_on_schedule(spec, expectation) {
             Self::Scheduled
         } else if expectation.lifetime == Lifetime::OneShot {
             Self::Once
@@ -45,4 +43,16 @@ impl OneShot {
         };
         (Lifetime::of_spec(spec, all) != Lifetime::Server).then_some(kind)
     }
+}
+
+/// Whether the restart delay is the time between two runs, and not a pause after a crash.
+fn restarts_on_schedule(spec: &ServiceSpec, expectation: TaskExpectation) -> bool {
+    let delay = expectation.restart_delay;
+    if !expectation.is_scheduled() || delay <= LONGEST_BACKOFF {
+        return false;
+    }
+
+    // A schedule would end after `max_attempts` runs.
+    let attempts = spec.task_template.restart_policy.as_ref().and_then(|it| it.max_attempts);
+    delay >= CERTAIN_SCHEDULE || attempts.unwrap_or(0) == 0 && !is_named_like_server(spec)
 }

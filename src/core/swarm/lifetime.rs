@@ -198,6 +198,16 @@ fn names_server(name: &str) -> bool {
     name.split(NAME_SEPARATORS).any(|part| SERVING.split(' ').any(|it| it == part))
 }
 
+/// Whether the name or the command of a service says that it keeps running, as `worker` and `./start-consumer.sh` do.
+pub(crate) fn is_named_like_server(spec: &ServiceSpec) -> bool {
+    let container = &spec.task_template.container_spec;
+    let words: Vec<_> =
+        container.command.iter().chain(&container.args).map(String::as_str).collect();
+    let stack = spec.labels.get(NAMESPACE_LABEL);
+    names_server(stack.map_or(spec.name.as_str(), |it| Namespace(it).strip(&spec.name)))
+        || operands(&words).iter().any(|(name, _)| names_server(name))
+}
+
 /// The characters between the words of a name such as `db:migrate` or `run-migrations.sh`.
 const NAME_SEPARATORS: [char; 4] = ['-', '_', '.', ':'];
 
