@@ -118,8 +118,10 @@ pub(in crate::output) fn table(table: &ColumnTable, out: &mut dyn Write) -> io::
     let heads: Vec<String> =
         table.heads.iter().map(|it| escape_markdown(&it.to_lowercase())).collect();
     writeln!(out, "| {} |\n|{}", heads.join(" | "), "---|".repeat(heads.len()))?;
+    let has_headings = table.groups.values().any(|it| !it.is_empty());
     for (index, row) in table.rows.iter().enumerate() {
-        if let Some(title) = table.groups.get(&index).filter(|it| !it.is_empty()) {
+        let group = table.groups.get(&index);
+        if let Some(title) = group.filter(|it| !it.is_empty()) {
             writeln!(out, "| **{}** |{}", escape_markdown(title), " |".repeat(heads.len() - 1))?;
         }
         let cells = row.iter().map(|cell| {
@@ -132,7 +134,11 @@ pub(in crate::output) fn table(table: &ColumnTable, out: &mut dyn Write) -> io::
                 .collect::<Vec<_>>()
                 .join("<br>")
         });
-        let cells: Vec<_> = cells.collect();
+        let mut cells: Vec<_> = cells.collect();
+        // Markdown has no indentation, so a row that is a group of its own must look like a heading.
+        if has_headings && group.is_some_and(String::is_empty) {
+            cells[0] = format!("**{}**", cells[0]);
+        }
         writeln!(out, "| {} |", cells.join(" | "))?;
     }
     Ok(())

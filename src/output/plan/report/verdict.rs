@@ -192,6 +192,8 @@ fn result_despite_findings(planned: &SwarmPlan, findings: &[&ReportedFinding]) -
     // findings that might stop tasks, another error, missing external objects, and data at risk.
     let result = success(&[planned]);
     let risks: Vec<_> = other_findings.iter().filter(|it| might_stop_tasks(it)).collect();
+    // With `--down` or `--drain`, the simulation says which data that failure endangers. The findings are about any node.
+    let data_risk = data_at_risk(&other_findings).filter(|_| planned.plan.what_if.is_none());
     Some(if !risks.is_empty() {
         let services: IndexSet<_> = risks.iter().filter_map(|it| it.service.as_deref()).collect();
         // With `--down` or `--drain`, keep the answer to that question. Otherwise, name what might not start.
@@ -222,13 +224,13 @@ fn result_despite_findings(planned: &SwarmPlan, findings: &[&ReportedFinding]) -
             ),
         };
         // Lost data is worse than a task that doesn't start, so it is named if there is room.
-        let with_data = data_at_risk(&other_findings).map(|it| format!("{it}; {uncertain_start}"));
+        let with_data = data_risk.map(|it| format!("{it}; {uncertain_start}"));
         with_data.filter(|it| it.len() <= LONGEST_RESULT).unwrap_or(uncertain_start)
     } else if let Some(error) = other_findings.iter().find(|it| it.severity == Severity::Error) {
         // This error keeps no task from running, as with a closed port, so the promise stands and the error follows.
         format!("{result}, but {}", error.short_cause())
     } else if about_missing_objects.is_empty() {
-        match data_at_risk(&other_findings) {
+        match data_risk {
             Some(risk) => format!("{result}, but {risk}"),
             None => result,
         }
