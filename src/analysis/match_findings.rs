@@ -7,6 +7,7 @@
 //! 3. All others are new. So is a finding with a further subject, or with a higher level.
 
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
@@ -38,6 +39,18 @@ pub(crate) struct Matches<'a> {
     pub are_new: Vec<bool>,
     /// The earlier findings that are gone.
     pub gone: Vec<TallyEntry<'a>>,
+    /// The identities that have no partner, each after the index of its later finding.
+    unmatched: BTreeSet<(usize, FindingIdentity)>,
+}
+
+impl Matches<'_> {
+    /// Returns whether the later `finding` with this index is new. If it has old locations too, moves it to a new one.
+    pub(crate) fn locate_new(&self, index: usize, finding: &mut TrackedFinding) -> bool {
+        finding.lead_with(|part| {
+            part.identities.iter().any(|it| self.unmatched.contains(&(index, *it)))
+        });
+        self.are_new[index]
+    }
 }
 
 /// A reason to take two entries for the same.
@@ -227,10 +240,18 @@ impl<'a> FindingTally<'a> {
         earlier.retain(|it| it.can_leave && !replaced.contains(&place(it)));
 
         // The remaining entries have found no partner.
-        for (index, _) in later {
+        let mut unmatched = BTreeSet::new();
+        for (index, entry) in later {
             are_new[index] = true;
+            unmatched.insert((index, entry.identity));
         }
-        Matches { are_new, gone: earlier }
+        Matches { are_new, gone: earlier, unmatched }
+    }
+
+    /// Like [`Self::lacks`], but also moves each finding that has old and new locations to a new one.
+    pub(crate) fn locate_new(&self, findings: &mut [TrackedFinding]) -> Vec<bool> {
+        let matches = self.matches(findings.iter().map(|it| (0, it)));
+        findings.iter_mut().enumerate().map(|(index, it)| matches.locate_new(index, it)).collect()
     }
 
     /// Returns for each finding of one stack whether the tally [of](Self::of) its earlier version lacks it.

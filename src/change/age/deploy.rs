@@ -8,6 +8,7 @@ use crate::change::age::running::SwarmEdits;
 use crate::change::age::{age_in_base, compare_with};
 use crate::change::old_state::{OldStack, OldState};
 use crate::deploy::DeployInputs;
+use crate::rules::framework::age::Age;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{FindingOrigin, TrackedFinding};
 use crate::rules::framework::suppression::Silenced;
@@ -47,6 +48,7 @@ pub(in crate::change) fn set_ages(
         let edits = SwarmEdits::new(diff, sources, inputs);
         // `highest_level` is the severity that a finding gets if it turns out to be new.
         for finding in findings.iter_mut().filter(|it| it.highest_level() >= least) {
+            finding.lead_with(|part| matches!(edits.age_of(part), Age::New(_)));
             // A finding of a rule about changes is new from the start, and stays so.
             let age = if finding.is_new() { finding.age } else { edits.age_of(finding) };
             finding.settle_age(age);
@@ -87,7 +89,7 @@ fn compare_remaining(
         return;
     }
 
-    let are_absent = old.findings().lacks(findings.iter());
+    let are_absent = old.findings().locate_new(findings);
     for (finding, is_absent) in findings.iter_mut().zip(are_absent) {
         if needs_comparison(finding) {
             finding.settle_age(age_in_base(is_absent));

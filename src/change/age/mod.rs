@@ -112,7 +112,7 @@ impl RepositoryChange {
 
 /// Sets the ages of one stack's `findings`, given those of its `earlier` version.
 pub(crate) fn compare_with(earlier: &FindingTally, findings: &mut [TrackedFinding]) {
-    let are_absent = earlier.lacks(findings.iter());
+    let are_absent = earlier.locate_new(findings);
     for (finding, is_absent) in findings.iter_mut().zip(are_absent) {
         let age = match finding.origin {
             FindingOrigin::Restart => Age::Existing(WhyExisting::CausedByAnyRestart),

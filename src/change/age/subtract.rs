@@ -235,7 +235,7 @@ impl ChangeBase {
         for stack in &mut report.stacks {
             let counts_all_findings = relations[stack.index] == ChangeProximity::CountsInFull;
             for finding in &mut stack.findings {
-                let was_listed = !against_listed.are_new[position];
+                let was_listed = !against_listed.locate_new(position, finding);
                 let was_accepted = !against_accepted.are_new[position];
                 position += 1;
 

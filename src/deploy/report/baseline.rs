@@ -141,7 +141,8 @@ impl Baseline {
                 (home(&absolute(stack.file_of(it.span)), it.conflict().is_some()), &it.tracked)
             })
         });
-        let mut are_new = self.tally(stacks).matches(findings).are_new;
+        let matches = self.tally(stacks).matches(findings);
+        let mut are_new = matches.are_new.clone();
         // The matching above uses *subjects*, which identify what a finding is about. A baseline from an earlier
         // release has none, so its entries are matched by fingerprint and location. A match of either kind is enough.
         if !self.without_subjects.is_empty() {
@@ -156,7 +157,11 @@ impl Baseline {
             stacks.iter_mut().flat_map(|it| &mut it.findings).filter(|it| it.listing.is_some());
         // `are_new` has one flag for each listed finding, in the same order.
         let mut refusal_count = 0;
-        for (finding, _) in listed.zip(are_new).filter(|(_, is_new)| !is_new) {
+        for (index, finding) in listed.enumerate() {
+            if are_new[index] {
+                matches.locate_new(index, finding);
+                continue;
+            }
             finding.is_accepted = !rules::is_refusal(finding.rule, finding.severity);
             refusal_count += usize::from(!finding.is_accepted);
         }

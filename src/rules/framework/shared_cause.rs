@@ -50,11 +50,23 @@ pub(super) fn join(findings: Vec<TrackedFinding>) -> Vec<TrackedFinding> {
     joined
 }
 
+impl TrackedFinding {
+    /// If it joins several findings, moves it to the first of them that `is_wanted`, such as the one that a change adds.
+    pub(crate) fn lead_with(&mut self, is_wanted: impl Fn(&Self) -> bool) {
+        let Some(index @ 1..) = self.parts.iter().position(is_wanted) else { return };
+        let mut others = std::mem::take(&mut self.parts);
+        let mut first = others.remove(index);
+        absorb(&mut first, others);
+        *self = Self { age: self.age, ..first };
+    }
+}
+
 /// Merges `others`, which have the same cause as `first`, into it, so that one mistake gives one finding.
 ///
 /// For example, several NFS volumes with `soft` get one message that names them all. `first` takes over the others'
 /// services, notes, subjects and fixes, and shows their locations until it has `MAX_LABELS` related ones.
 fn absorb(first: &mut TrackedFinding, others: Vec<TrackedFinding>) {
+    first.parts = [&*first].into_iter().chain(&others).cloned().collect();
     let Some(cause) = first.cause.shared.take() else { return };
     let causes = [&cause].into_iter().chain(others.iter().flat_map(|it| &it.cause.shared));
     let affected: IndexSet<_> = causes.map(|it| it.affected.as_str()).collect();

@@ -28,13 +28,22 @@ pub(crate) struct TrackedFinding {
     pub values: u64,
     /// Whether a change introduces it, and why.
     pub age: Age,
+    /// The findings with a shared cause that were joined into this one, if there are several.
+    pub parts: Vec<Self>,
 }
 
 impl TrackedFinding {
     /// Gives a finding its identities. Without any, it matches no finding of another version.
     pub(crate) fn new(judged: JudgedFinding, identities: Vec<FindingIdentity>) -> Self {
         let age = Age::without_base(judged.origin);
-        Self { judged, identities, covered_identities: Vec::new(), values: 0, age }
+        Self {
+            judged,
+            identities,
+            covered_identities: Vec::new(),
+            values: 0,
+            age,
+            parts: Vec::new(),
+        }
     }
 
     /// Drops everything but the texts, the locations and the fix.
