@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use crate::change::history::stack_commits::{Candidate, StackCommits};
 use crate::cli::args::{GlobalArgs, PlanFormatArg};
+use crate::cli::choose;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::operands;
 use crate::cli::diff::pair::OldSideSource;
@@ -13,7 +14,6 @@ use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::terminal::Terminal;
-use crate::cli::{check, choose};
 use crate::deploy::SharedFileSource;
 use crate::masking::mask::Mask;
 use crate::output::{CommitVerdict, ComparedChange, LastCommits, PlanFormat, ReportOptions};
@@ -63,12 +63,8 @@ pub(super) fn run(
     args.format = PlanFormatArg::Human;
 
     let mut review = HistoryReview { search: StackCommits::new(&root, head), root, args, global };
-    let has_stacks = review.start_with_current_stacks(&mut projects)?;
+    review.start_with_current_stacks(&mut projects)?;
     let report = review.last_commits(wanted);
-    // A repository without stacks is only an error if its history has none either.
-    if !has_stacks && report.is_empty() {
-        return Err(check::no_stacks(&review.args.stack, &mut projects));
-    }
 
     match format {
         PlanFormat::Json => report.write_json(terminal.out())?,
@@ -78,10 +74,10 @@ pub(super) fn run(
 }
 
 impl HistoryReview<'_> {
-    /// Gives the search the inputs of today's stacks, and returns whether there are any.
+    /// Gives the search the inputs of today's stacks.
     ///
     /// Fails where `diff HEAD` does, as for a mistyped `--env-file`. Any later error is then about one commit.
-    fn start_with_current_stacks(&mut self, projects: &mut OpenProjects) -> Result<bool, Error> {
+    fn start_with_current_stacks(&mut self, projects: &mut OpenProjects) -> Result<(), Error> {
         let deploys = choose::all(&self.args.sides, &self.args.stack, projects)?;
         let files: SharedFileSource = projects.texts.clone();
         for deploy in &deploys {
@@ -97,7 +93,7 @@ impl HistoryReview<'_> {
             );
         }
         self.compare_with("HEAD", projects)?;
-        Ok(!deploys.is_empty())
+        Ok(())
     }
 
     /// Goes back in the history, comparing commits with their parents, until it has rows for `wanted` commits.

@@ -168,10 +168,6 @@ impl LastCommits {
         }
     }
 
-    pub(crate) fn is_empty(&self) -> bool {
-        self.commits.is_empty() && self.unchecked == 0
-    }
-
     pub(crate) fn write_json(&self, out: &mut dyn WriteColor) -> io::Result<()> {
         write_json(out, self)?;
         writeln!(out)
