@@ -744,3 +744,19 @@ fn the_gitlab_job_gives_diff_its_own_arguments() {
         fs::remove_file(job.path("swarm-plan.xml")).unwrap();
     }
 }
+
+#[test]
+fn other_actions_are_pinned_to_commits() {
+    let action = fs::read_to_string(root().join("action.yml")).unwrap();
+    let used: Vec<_> = action
+        .lines()
+        .filter_map(|it| it.split_once("uses: ")?.1.split(['@', ' ']).nth(1))
+        .collect();
+    assert!(!used.is_empty());
+    for revision in used {
+        assert!(
+            revision.len() == 40 && revision.bytes().all(|it| it.is_ascii_hexdigit()),
+            "{revision}"
+        );
+    }
+}
