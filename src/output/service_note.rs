@@ -21,7 +21,7 @@ pub(super) fn sentence(note: &ServiceNote) -> Option<String> {
             ..
         }) => return None,
         ServiceNote::StopsLastWorkingTask => {
-            "The last working task will stop, so the service will be down if this version fails too.".to_owned()
+            "The last working task can stop, so the service might be down if this version fails too.".to_owned()
         }
         ServiceNote::Unpinned => {
             "Without the digest, tasks will restart if the tag points to another image.".to_owned()

@@ -106,7 +106,7 @@ fn crashing_image(swarm: &Swarm) {
     assert_stops(&job, "will stop an old task that still works");
 
     job.commit("fixed", KEYS, "");
-    job.shell("swarm-plan diff --live crash").says("The last working task will stop");
+    job.shell("swarm-plan diff --live crash").says("The last working task can stop");
     assert_eq!(job.objection(), None);
     swarm.remove_stack("crash");
 }

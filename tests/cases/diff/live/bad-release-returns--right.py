@@ -36,4 +36,4 @@ for ago in (50, 40, 30, 12):
     past_task(engine, "shop_till", "failed", ago, ago - 7, slot=2)
 past_task(engine, "shop_till", "ready", 4, 4, slot=2)
 put("stack.yml", STACK.replace(good, newer))
-run("diff --live --new --fail-on warning shop").says("The last working task will stop").exits(0)
+run("diff --live --new --fail-on warning shop").says("The last working task can stop").exits(0)
