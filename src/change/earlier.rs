@@ -14,6 +14,7 @@ use crate::repository::discovery::{
     DeployEvidence, Inventories, Project, SettingsCache, StackDefinition, Tree, deployed_by,
     name_of, path,
 };
+use crate::repository::disk::remove_hidden;
 use crate::repository::disk::revision::{Revision, TreeSource};
 use crate::repository::disk::{Checkout, history};
 
@@ -129,8 +130,9 @@ impl EarlierProject {
         settings: Option<PathBuf>,
         later: Option<&Project>,
     ) -> Result<Self, InputError> {
-        let files =
+        let mut files =
             revision.files_with_submodules().map_err(|it| InputError::Git(it.to_string()))?;
+        remove_hidden(root, &mut files);
         let tree = Tree::new(root.to_owned(), files.clone(), &*revision);
         let project = Project::open_before(&tree, SettingsCache::new(settings), later)?;
         if let Some(path) = revision.lost.get() {

@@ -8,7 +8,7 @@ use swarm_plan_core::source::Files;
 
 use crate::repository::disk::listing::TreeChanges;
 use crate::repository::disk::revision::Revision;
-use crate::repository::disk::{Disk, absolute, git, walk};
+use crate::repository::disk::{Disk, absolute, git, remove_hidden, walk};
 
 /// The files that a command judges. Those outside the repository, and those that Git ignores, come from the disk.
 #[derive(Clone, Debug, Default)]
@@ -97,10 +97,7 @@ impl Checkout {
             Err(error) => return (Vec::new(), vec![error.to_string()]),
         };
 
-        if root.join(".ignore").exists() || files.iter().any(|it| it.ends_with("/.ignore")) {
-            let (wanted, _) = walk::files(root);
-            files.retain(|it| wanted.binary_search(it).is_ok() || !root.join(it).exists());
-        }
+        remove_hidden(root, &mut files);
         (files, Vec::new())
     }
 }

@@ -75,6 +75,29 @@ pub(super) fn retain_ignored(directory: &Path, paths: &mut Vec<String>) {
     });
 }
 
+/// Removes the files that the work tree's `.ignore` files hide. The paths are relative to `directory`, and need not exist.
+///
+/// Both sides of a comparison use the same lists. Otherwise, a hidden deploy script would look deleted.
+pub(crate) fn remove_hidden(directory: &Path, paths: &mut Vec<String>) {
+    let top = absolute(directory).map(|it| normalize_path(&it)).unwrap_or_default();
+    let has_list = top.ancestors().any(|it| it.join(".ignore").exists())
+        || paths.iter().any(|it| it.ends_with("/.ignore"));
+    if !has_list {
+        return;
+    }
+
+    let cache = Cache::default();
+    let is_hidden = |entry: &str, is_directory: bool| {
+        let path = top.join(entry);
+        let lists = path.parent().map(|it| cache.lists(it)).unwrap_or_default();
+        lists.own.iter().find_map(|it| verdict(&it.matched(&path, is_directory))).unwrap_or(false)
+    };
+    paths.retain(|path| {
+        !path.match_indices('/').any(|(end, _)| is_hidden(&path[..end], true))
+            && !is_hidden(path, false)
+    });
+}
+
 /// Reads a list of patterns that are relative to `directory`. Like Git, skips what it cannot read.
 fn read(directory: &Path, list: &Path) -> Arc<Gitignore> {
     compile(directory, read_regular(list).ok())

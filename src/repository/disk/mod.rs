@@ -47,6 +47,7 @@ pub(crate) use git::{
     run as run_git,
 };
 pub use head::Head;
+pub(crate) use ignores::remove_hidden;
 pub use metadata_cache::Remembered;
 pub(crate) use overlay::DirectoryOverlay;
 pub(crate) use path::{absolute, below, is_tidy};

@@ -137,6 +137,7 @@ fn committed_but_ignored(root: &Path, listed: &[String]) -> Vec<String> {
 
     paths.dedup();
     ignores::retain_ignored(root, &mut paths);
+    ignores::remove_hidden(root, &mut paths);
     paths.retain(|path| fs::symlink_metadata(root.join(path)).is_ok_and(|it| it.is_file()));
     paths
 }
