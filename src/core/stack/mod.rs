@@ -16,6 +16,8 @@
 #[doc(hidden)]
 pub mod assumed_nodes;
 pub mod beside;
+#[doc(hidden)]
+pub mod candidates;
 pub mod check;
 mod decode;
 #[doc(hidden)]

@@ -3,16 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, OnceLock};
 
-use rustc_hash::FxHashMap;
-
-use crate::source::{self, Files, Named, SourceId, Span, ValueLocation};
-use crate::stack::Stack;
-use crate::stack::model::{Service, Text};
+use crate::source::{Files, Span, ValueLocation};
+use crate::stack::candidates::Candidates;
 use crate::stack::placeholder::Placeholders;
-use crate::value::keyword::MountType;
-use crate::yaml::{self, Node};
 
 /// Which inputs of a deploy are unknown. With the default, all are known: a variable that is not set
 /// is unset, and a file that is not there is missing.
@@ -59,7 +53,7 @@ pub struct UnknownDeployInputs {
     /// Whether another deploy may merge these files with others, which a fix could then break.
     pub shared: bool,
     /// The files that may supply what the stack lacks. `None` if a deploy command lists its files.
-    pub candidates: Option<Arc<Candidates>>,
+    pub candidates: Option<Candidates>,
 }
 
 impl UnknownDeployInputs {
@@ -213,113 +207,5 @@ impl Elsewhere {
     pub(crate) fn explains(&self, error: &io::Error, path: &Path, disk: &dyn Files) -> bool {
         matches!(error.kind(), ErrorKind::NotFound | ErrorKind::PermissionDenied)
             && self.may_have(path, disk)
-    }
-}
-
-/// The stack files of a repository. They are parsed only when a stack lacks a declaration.
-#[derive(Debug)]
-pub struct Candidates {
-    root: PathBuf,
-    paths: Vec<String>,
-    /// For each section and name, the index in `paths` of the first file that declares it.
-    declarations: OnceLock<FxHashMap<(&'static str, String), usize>>,
-}
-
-impl PartialEq for Candidates {
-    fn eq(&self, other: &Self) -> bool {
-        self.root == other.root && self.paths == other.paths
-    }
-}
-
-impl Eq for Candidates {}
-
-impl Candidates {
-    /// Takes the absolute root of a repository, and paths relative to it.
-    pub fn new(root: PathBuf, paths: Vec<String>) -> Self {
-        Self { root, paths, declarations: OnceLock::new() }
-    }
-
-    /// Returns a file that declares an object, or the image of a service, that the stack lacks.
-    pub(super) fn supplier(&self, stack: &Stack, disk: &dyn Files) -> Option<&str> {
-        let index = undeclared(stack).into_iter().find_map(|(section, name)| {
-            let declarations = self.declarations.get_or_init(|| self.read(disk));
-            declarations.get(&(section, name.to_owned()))
-        });
-        self.paths.get(*index?).map(String::as_str)
-    }
-
-    /// Returns whether one of the files declares `name` in a top-level section.
-    pub(super) fn declares(&self, section: &'static str, name: &str, disk: &dyn Files) -> bool {
-        self.declarations.get_or_init(|| self.read(disk)).contains_key(&(section, name.to_owned()))
-    }
-
-    fn read(&self, disk: &dyn Files) -> FxHashMap<(&'static str, String), usize> {
-        let mut declarations = FxHashMap::default();
-        for (index, path) in self.paths.iter().enumerate() {
-            let bytes = disk.read_hint(&self.root.join(path)).unwrap_or_default();
-            let text = source::decode(bytes).unwrap_or_default();
-            let document = yaml::parse(SourceId::default(), &text);
-
-            for section in ["services", "networks", "volumes", "secrets", "configs"] {
-                let map = document.root.get(section).and_then(Node::as_map);
-                for entry in map.iter().flat_map(|it| &it.entries) {
-                    if section != "services" || entry.node.get("image").is_some() {
-                        declarations.entry((section, entry.key.text.clone())).or_insert(index);
-                    }
-                }
-            }
-        }
-        declarations
-    }
-}
-
-impl Stack {
-    /// Whether a service uses a network, volume, secret or config that the files do not declare.
-    #[doc(hidden)]
-    pub fn has_undeclared_object(&self) -> bool {
-        undeclared(self).iter().any(|(section, _)| *section != "services")
-    }
-}
-
-/// Returns the section and name of each undeclared object, and of each service without an image.
-fn undeclared(stack: &Stack) -> Vec<(&'static str, &str)> {
-    fn names<'s, T>(
-        section: &'static str,
-        all: &'s [Named<T>],
-    ) -> impl Iterator<Item = (&'static str, &'s str)> {
-        all.iter().map(move |it| (section, it.name.value.as_str()))
-    }
-
-    let declared: rustc_hash::FxHashSet<_> = names("networks", &stack.networks)
-        .chain([("networks", "default")])
-        .chain(names("volumes", &stack.volumes))
-        .chain(names("secrets", &stack.secrets))
-        .chain(names("configs", &stack.configs))
-        .collect();
-
-    let mut lacking = Vec::new();
-    for service in &stack.services {
-        let known = needs(service).filter(|(_, name)| !name.place.is_unset());
-        let needed = known.map(|(section, name)| (section, name.value.as_str()));
-        lacking.extend(needed.filter(|it| !declared.contains(it)));
-    }
-    lacking
-}
-
-/// Returns the section and name of each object that a service uses, and of itself if it has no image.
-fn needs(service: &Named<Service>) -> impl Iterator<Item = (&'static str, &Text)> {
-    service.used_objects().chain(service.image.is_none().then_some(("services", &service.name)))
-}
-
-impl Service {
-    /// Returns the top-level section and the key of each network, volume, secret and config that it uses.
-    #[doc(hidden)]
-    pub fn used_objects(&self) -> impl Iterator<Item = (&'static str, &Text)> {
-        let networks = self.networks.iter().map(|it| ("networks", &it.name));
-        let mounts = self.volumes.iter().filter(|it| it.has_type(MountType::Volume));
-        let volumes = mounts.filter_map(|it| Some(("volumes", it.source.as_ref()?)));
-        let secrets = self.secrets.iter().filter_map(|it| Some(("secrets", it.source.as_ref()?)));
-        let configs = self.configs.iter().filter_map(|it| Some(("configs", it.source.as_ref()?)));
-        networks.chain(volumes).chain(secrets).chain(configs)
     }
 }

@@ -6,7 +6,8 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use swarm_plan_core::stack::unknown::{Candidates, Elsewhere, PartialStack, UnknownDeployInputs};
+use swarm_plan_core::stack::candidates::{Candidates, RepositoryStackFiles};
+use swarm_plan_core::stack::unknown::{Elsewhere, PartialStack, UnknownDeployInputs};
 
 use crate::models::message_format::is_misspelling;
 use crate::repository::discovery::DeployEvidence;
@@ -79,7 +80,13 @@ pub(super) fn record(
         if may_be_part {
             // This roughly tests whether there is a candidate besides the stack's own files.
             if candidate_count > stack.files.len() {
-                unknown.candidates = Some(candidates.clone());
+                let mergeable = stack
+                    .files
+                    .iter()
+                    .filter(|it| !is_described_alone(world, it))
+                    .cloned()
+                    .collect();
+                unknown.candidates = Some(Candidates { all: candidates.clone(), mergeable });
             }
             record_foreign_aliases(world, &anchors, stack, unknown);
         }
@@ -93,6 +100,12 @@ pub(super) fn record(
 fn may_be_part(found: &DiscoveredStack) -> bool {
     let mut programs = found.processing.filters.iter().filter_map(|it| it.first());
     found.stack.from == Origin::Look || programs.any(|it| is_own_program(it))
+}
+
+/// Whether a comment in a file deploys it without any other file.
+fn is_described_alone(world: &DiscoveryFiles, file: &str) -> bool {
+    let mut comments = world.stack_files.get(file).into_iter().flat_map(|it| &it.comments);
+    comments.any(|it| matches!(&it.files[..], [only] if path::name(only) == path::name(file)))
 }
 
 /// Returns the paths that the repository lacks, but that might exist when the stack `found` is deployed. Rules then do
@@ -398,13 +411,16 @@ fn names_after(sign: char, text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Returns the stack files that are not samples, and their number.
-fn candidates(world: &DiscoveryFiles, left_out: &[ExcludedStackFile]) -> (Arc<Candidates>, usize) {
+fn candidates(
+    world: &DiscoveryFiles,
+    left_out: &[ExcludedStackFile],
+) -> (Arc<RepositoryStackFiles>, usize) {
     let samples = left_out.iter().filter(|it| it.reason == Reason::Sample);
     let samples: FxHashSet<&String> = samples.map(|it| &it.path).collect();
     let paths: Vec<_> =
         world.stack_files.keys().filter(|it| !samples.contains(it)).cloned().collect();
     let count = paths.len();
-    (Arc::new(Candidates::new(world.tree.root.clone(), paths)), count)
+    (Arc::new(RepositoryStackFiles::new(world.tree.root.clone(), paths)), count)
 }
 
 /// Returns the files that are deployed in several combinations, or are in the same directory as an

@@ -1,0 +1,250 @@
+//! Decides whether another file of the repository completes a stack that lacks a declaration or an image.
+//!
+//! That another file has the name is no evidence, because most stacks of a swarm declare the same proxy network. The
+//! thresholds were fitted to public repositories.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, OnceLock};
+
+use crate::source::{self, Files, Named, SourceId};
+use crate::stack::Stack;
+use crate::stack::model::{Service, Text};
+use crate::value::keyword::MountType;
+use crate::yaml::{self, Entry, Node};
+
+/// The top-level sections with the objects that services use.
+const OBJECT_SECTIONS: [&str; 4] = ["networks", "volumes", "secrets", "configs"];
+
+/// With this many services without an image, the images were not just forgotten.
+const MIN_WITHOUT_IMAGE: usize = 2;
+
+/// If this many files rely on the declarations of another one, they are fragments that a tool merges.
+const MIN_FRAGMENTS: usize = 3;
+
+/// A top-level section and a key in it. Under `services`, it stands for the image of that service.
+type Piece = (&'static str, String);
+
+/// The stack files of a repository. They are parsed only when a stack lacks something.
+#[derive(Debug)]
+pub struct RepositoryStackFiles {
+    root: PathBuf,
+    paths: Vec<String>,
+    outlines: OnceLock<Vec<FileOutline>>,
+}
+
+impl PartialEq for RepositoryStackFiles {
+    fn eq(&self, other: &Self) -> bool {
+        self.root == other.root && self.paths == other.paths
+    }
+}
+
+impl Eq for RepositoryStackFiles {}
+
+impl RepositoryStackFiles {
+    /// Takes the absolute root of a repository, and paths relative to it.
+    pub fn new(root: PathBuf, paths: Vec<String>) -> Self {
+        Self { root, paths, outlines: OnceLock::new() }
+    }
+
+    fn outlines(&self, disk: &dyn Files) -> &[FileOutline] {
+        self.outlines.get_or_init(|| {
+            self.paths.iter().map(|it| FileOutline::read(&self.root, it, disk)).collect()
+        })
+    }
+}
+
+/// The files that might be merged with those of one stack.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Candidates {
+    pub all: Arc<RepositoryStackFiles>,
+    /// The files of the stack that no comment deploys alone, so that their names can suggest a base or an override.
+    pub mergeable: Vec<String>,
+}
+
+impl Candidates {
+    /// Returns a file that has something which the stack lacks, if there is other evidence that the two are merged.
+    pub(super) fn supplier(&self, stack: &Stack, disk: &dyn Files) -> Option<&str> {
+        let lacking = missing_pieces(stack);
+        if lacking.is_empty() {
+            return None;
+        }
+
+        let outlines = self.all.outlines(disk);
+        let own: Vec<_> = outlines.iter().filter(|it| self.mergeable.contains(&it.path)).collect();
+        let incomplete: Vec<_> = outlines.iter().filter(|it| !it.undeclared.is_empty()).collect();
+        let without_image = lacking.iter().filter(|(section, _)| *section == "services").count();
+        let is_merged = |other: &&FileOutline| {
+            // The overrides of a file say nothing about the stacks beside it.
+            let fragments = incomplete
+                .iter()
+                .filter(|it| !it.undeclared.is_disjoint(&other.declared) && !it.overrides(other));
+            other.services.is_empty()
+                || without_image >= MIN_WITHOUT_IMAGE
+                || own.iter().any(|it| it.is_named_as_partner_of(other))
+                || fragments.count() >= MIN_FRAGMENTS
+        };
+        let mut suppliers = outlines.iter().filter(|it| !it.declared.is_disjoint(&lacking));
+        suppliers.find(is_merged).map(|it| it.path.as_str())
+    }
+
+    /// Whether the stack lacks something, and other files have gained all of it since the `earlier` state of the `disk`.
+    pub fn have_gained_missing_pieces(
+        &self,
+        stack: &Stack,
+        earlier: &dyn Files,
+        disk: &dyn Files,
+    ) -> bool {
+        let has_moved = |piece: &Piece| {
+            let mut suppliers =
+                self.all.outlines(disk).iter().filter(|it| it.declared.contains(piece));
+            suppliers.any(|it| {
+                !FileOutline::read(&self.all.root, &it.path, earlier).declared.contains(piece)
+            })
+        };
+        let lacking = missing_pieces(stack);
+        !lacking.is_empty() && lacking.iter().all(has_moved)
+    }
+
+    /// Returns whether one of the files declares `name` in a top-level section.
+    pub(super) fn declares(&self, section: &'static str, name: &str, disk: &dyn Files) -> bool {
+        let piece = (section, name.to_owned());
+        self.all.outlines(disk).iter().any(|it| it.declared.contains(&piece))
+    }
+}
+
+/// What one file declares, and what it leaves to others.
+#[derive(Debug, Default)]
+struct FileOutline {
+    path: String,
+    services: BTreeSet<String>,
+    declared: BTreeSet<Piece>,
+    /// The objects that its services use, and that it does not declare.
+    undeclared: BTreeSet<Piece>,
+}
+
+impl FileOutline {
+    fn read(root: &Path, path: &str, disk: &dyn Files) -> Self {
+        let text = source::decode(disk.read_hint(&root.join(path)).unwrap_or_default())
+            .unwrap_or_default();
+        let document = yaml::parse(SourceId::default(), &text);
+
+        let mut outline = Self { path: path.to_owned(), ..Self::default() };
+        for section in OBJECT_SECTIONS {
+            outline.declared.extend(
+                entries(&document.root, section).iter().map(|it| (section, it.key.text.clone())),
+            );
+        }
+        for Entry { key, node } in entries(&document.root, "services") {
+            outline.services.insert(key.text.clone());
+            outline.declared.extend(node.get("image").map(|_| ("services", key.text.clone())));
+            let used = OBJECT_SECTIONS.into_iter().flat_map(|section| {
+                used_keys(node, section).map(move |it| (section, it.to_owned()))
+            });
+            outline.undeclared.extend(used.filter(|it| !outline.declared.contains(it)));
+        }
+        outline
+    }
+
+    /// Whether one of its services has no image, and gets one from `base`.
+    fn overrides(&self, base: &Self) -> bool {
+        let mut images = self.services.iter().map(|it| ("services", it.clone()));
+        images.any(|it| !self.declared.contains(&it) && base.declared.contains(&it))
+    }
+
+    /// Whether the names of two files suggest a base and its override, as `stack.yml` and `stack.prod.yml` do.
+    fn is_named_as_partner_of(&self, other: &Self) -> bool {
+        const OF_BASE: [&str; 4] = ["base", "common", "core", "shared"];
+
+        let [own_folder, other_folder] =
+            [self, other].map(|it| Path::new(&it.path).parent().unwrap_or(Path::new("")));
+        if !own_folder.starts_with(other_folder) {
+            return false;
+        }
+
+        let [own_words, other_words] = [self, other].map(Self::distinctive_words);
+        let has_base_word =
+            own_words.union(&other_words).any(|it| OF_BASE.contains(it) || *it == "override");
+        // `stack.wiki.yml` beside `stack.yml` is just another stack, unless they have a service in common.
+        let extends_other =
+            other_words.is_subset(&own_words) && !self.services.is_disjoint(&other.services);
+        let is_extended = own_words.is_subset(&other_words) && other.overrides(self);
+        has_base_word || extends_other || is_extended
+    }
+
+    /// Returns the words of its name that not every stack file could have.
+    fn distinctive_words(&self) -> BTreeSet<&str> {
+        const GENERIC: [&str; 5] = ["compose", "docker", "stack", "yaml", "yml"];
+
+        let name = self.path.rsplit('/').next().unwrap_or_default();
+        name.split(['.', '-', '_']).filter(|it| !GENERIC.contains(it)).collect()
+    }
+}
+
+fn entries<'n>(node: &'n Node, key: &str) -> &'n [Entry] {
+    node.get(key).and_then(Node::as_map).map_or(&[], |it| &it.entries)
+}
+
+/// Returns the keys in a top-level `section` that a service refers to, in the short or the long syntax.
+fn used_keys<'n>(service: &'n Node, section: &'static str) -> impl Iterator<Item = &'n str> {
+    let items = service.get(section).and_then(Node::as_list).unwrap_or_default();
+    let listed =
+        items.iter().filter_map(|it| it.get("source").unwrap_or(it).as_text()?.split(':').next());
+    let keys = listed.chain(entries(service, section).iter().map(|it| it.key.text.as_str()));
+    keys.filter(|it| it.starts_with(char::is_alphanumeric) && *it != "default")
+}
+
+fn missing_pieces(stack: &Stack) -> BTreeSet<Piece> {
+    undeclared(stack).into_iter().map(|(section, name)| (section, name.to_owned())).collect()
+}
+
+impl Stack {
+    /// Whether a service uses a network, volume, secret or config that the files do not declare.
+    #[doc(hidden)]
+    pub fn has_undeclared_object(&self) -> bool {
+        undeclared(self).iter().any(|(section, _)| *section != "services")
+    }
+}
+
+/// Returns the section and name of each undeclared object, and of each service without an image.
+fn undeclared(stack: &Stack) -> Vec<(&'static str, &str)> {
+    fn names<'s, T>(
+        section: &'static str,
+        all: &'s [Named<T>],
+    ) -> impl Iterator<Item = (&'static str, &'s str)> {
+        all.iter().map(move |it| (section, it.name.value.as_str()))
+    }
+
+    let declared: rustc_hash::FxHashSet<_> = names("networks", &stack.networks)
+        .chain([("networks", "default")])
+        .chain(names("volumes", &stack.volumes))
+        .chain(names("secrets", &stack.secrets))
+        .chain(names("configs", &stack.configs))
+        .collect();
+
+    let mut lacking = Vec::new();
+    for service in &stack.services {
+        let known = needs(service).filter(|(_, name)| !name.place.is_unset());
+        let needed = known.map(|(section, name)| (section, name.value.as_str()));
+        lacking.extend(needed.filter(|it| !declared.contains(it)));
+    }
+    lacking
+}
+
+/// Returns the section and name of each object that a service uses, and of itself if it has no image.
+fn needs(service: &Named<Service>) -> impl Iterator<Item = (&'static str, &Text)> {
+    service.used_objects().chain(service.image.is_none().then_some(("services", &service.name)))
+}
+
+impl Service {
+    /// Returns the top-level section and the key of each network, volume, secret and config that it uses.
+    #[doc(hidden)]
+    pub fn used_objects(&self) -> impl Iterator<Item = (&'static str, &Text)> {
+        let networks = self.networks.iter().map(|it| ("networks", &it.name));
+        let mounts = self.volumes.iter().filter(|it| it.has_type(MountType::Volume));
+        let volumes = mounts.filter_map(|it| Some(("volumes", it.source.as_ref()?)));
+        let secrets = self.secrets.iter().filter_map(|it| Some(("secrets", it.source.as_ref()?)));
+        let configs = self.configs.iter().filter_map(|it| Some(("configs", it.source.as_ref()?)));
+        networks.chain(volumes).chain(secrets).chain(configs)
+    }
+}
