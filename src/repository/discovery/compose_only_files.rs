@@ -2,16 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use swarm_plan_core::source::{SourceId, Sources};
+use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::environment::{DeployTimeVariables, Environment};
 use swarm_plan_core::stack::{self, Input};
-use swarm_plan_core::yaml;
 
 use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::heuristics::RepositoryContext;
-use crate::repository::discovery::role::is_named_for_swarm;
-use crate::repository::discovery::{DeployEvidence, ExcludedStackFile, Reason, path, script};
+use crate::repository::discovery::role::{is_named_for_swarm, is_stack_by_name};
+use crate::repository::discovery::services::service_names;
+use crate::repository::discovery::{DeployEvidence, ExcludedStackFile, Reason, path};
 use crate::rules;
 
 /// Removes the guessed stacks that only Compose could run, if other files are clearly the stacks. Returns their files.
@@ -39,6 +39,9 @@ pub(super) fn take(
         .filter_map(guessed_file)
         .filter(|it| {
             has_clear_stack && !is_clearly_stack(it) || has_likely_stack && !is_for_swarm(it)
+        })
+        .filter(|it| {
+            !world.stack_files.get(*it).is_some_and(|summary| is_stack_by_name(it, summary))
         })
         .filter(|it| needs_compose(world, it))
         .cloned()
@@ -80,11 +83,6 @@ fn is_among_stacks(world: &DiscoveryFiles, file: &str, stacks: &[&String]) -> bo
         let is_near = path::folder(path::folder(other)) == path::folder(folder);
         path::name(other) == path::name(file) || is_near && !is_twin(other)
     })
-}
-
-fn service_names(world: &DiscoveryFiles, file: &str) -> BTreeSet<String> {
-    let root = yaml::parse(SourceId::default(), &world.stack_text(file)).root;
-    script::entries(root.get("services")).iter().map(|it| it.key.text.clone()).collect()
 }
 
 /// Whether Docker refuses a file, and only for what Compose accepts.

@@ -12,7 +12,7 @@ use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::file_matching::DiscoveryFiles;
 
 /// The evidence for a stack, from the weakest to the strongest.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
 pub(crate) enum DeployEvidence {

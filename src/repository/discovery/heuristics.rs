@@ -15,8 +15,9 @@ use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::marks::without_template_ending;
 use crate::repository::discovery::purpose::{PathPurposes, PathWordMeaning, is_vendored, means};
 use crate::repository::discovery::role::{FileRole, needs_swarm};
+use crate::repository::discovery::services::is_override;
 use crate::repository::discovery::stack_file::{StackFile, is_true};
-use crate::repository::discovery::{path, script};
+use crate::repository::discovery::{DeployEvidence, path, script};
 use crate::repository::disk::discover::{Kind, kind_of};
 
 /// The facts about the repository that the heuristics use.
@@ -26,8 +27,8 @@ pub(super) struct RepositoryContext {
     pub(super) folders: BTreeSet<String>,
     /// The directories named `stacks` in which most files have a sign of Swarm.
     pub(super) collections: BTreeSet<String>,
-    /// Files that Compose starts.
-    pub(super) started: BTreeSet<String>,
+    /// Files that Compose starts, each with whether a script does so or a document describes it.
+    pub(super) started: BTreeMap<String, DeployEvidence>,
     /// Files that a document or a comment starts with Compose.
     pub(super) instructed: BTreeSet<String>,
     /// Whether the path of a stack file names production or staging.
@@ -65,7 +66,7 @@ pub(super) fn skip_reason(
     let name = path::name(file).to_ascii_lowercase();
     let is_named_override = name.split(|it: char| !it.is_alphanumeric()).any(|it| it == "override");
     // A file is partial if a service has no image, so that another file must supply it.
-    if stack_file.is_partial || is_named_override {
+    if is_named_override || stack_file.is_partial && is_override(world, file) {
         return Some(Reason::Override);
     }
 
@@ -173,7 +174,7 @@ pub(super) fn is_sample(file: &str, stack_file: &StackFile, context: &Repository
 
 /// Returns whether Compose runs the files of a stack too.
 pub(super) fn compose_use(stack: &StackDefinition, context: &RepositoryContext) -> ComposeUse {
-    if stack.files.iter().any(|it| context.started.contains(it)) {
+    if stack.files.iter().any(|it| context.started.contains_key(it)) {
         ComposeUse::Known
     } else if stack.from == Origin::Look && !stack.files.iter().any(|it| is_called_stack(it)) {
         ComposeUse::Possible
@@ -254,7 +255,8 @@ impl Guesser<'_, '_> {
         // like a stack and has no such sibling is a stack with a missing image, not an overlay.
         let is_alone = sibling.is_none() && is_called_stack(file);
         // The sibling counts as the base only if no service in this file has an image or a build.
-        let base = if summary.is_some_and(|it| it.lacks_images) { sibling } else { None };
+        let base =
+            sibling.filter(|_| reason.is_some() && summary.is_some_and(|it| it.lacks_images));
 
         // An override of a file that is run with Compose is for development too, unless it needs a swarm.
         let extends_compose = base.as_ref().is_some_and(|it| self.is_for_compose(it));

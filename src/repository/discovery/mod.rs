@@ -62,6 +62,7 @@ mod script;
 mod script_facts;
 pub(crate) mod script_format;
 mod script_results;
+mod services;
 mod settings;
 mod shell;
 mod skipped;
@@ -436,17 +437,21 @@ fn repository_context(
 }
 
 /// Returns the files that a command starts with Compose. A file of the same name elsewhere does not count.
-fn started_files(world: &DiscoveryFiles, facts: &ScriptFacts) -> BTreeSet<String> {
-    let found = facts.started.iter().flat_map(|source| {
+fn started_files(world: &DiscoveryFiles, facts: &ScriptFacts) -> BTreeMap<String, DeployEvidence> {
+    let mut started = BTreeMap::new();
+    for (source, evidence) in &facts.started {
         let written = placeholder::settled(&source.path).unwrap_or(source.path.as_str().into());
         let paths: Vec<_> = source.folders.iter().map(|it| path::join(it, &written)).collect();
         let mut found = world.find(&source.folders, &source.path, SearchAmong::StackFiles);
         // A path on a server can only be matched by its end.
         let is_copy = found.len() == 1 && paths.first().is_some_and(|it| writes::is_outside(it));
         found.retain(|it| is_copy || paths.contains(&it.path));
-        found
-    });
-    found.map(|it| it.path).collect()
+        for file in found {
+            let strongest = started.entry(file.path).or_insert(*evidence);
+            *strongest = (*evidence).max(*strongest);
+        }
+    }
+    started
 }
 
 fn is_requested(tree: &Tree, stack: &StackDefinition) -> bool {

@@ -362,10 +362,10 @@ impl Resolver<'_, '_> {
         locate::find(self.world, self.deploy, source, wanted, among)
     }
 
-    /// Returns whether no service in the files has an image or a build, so that they can only be
-    /// overlays.
+    /// Returns whether no service in the files has an image or a build, and they seem to be overrides.
     fn lacks_images(&self, files: &[String]) -> bool {
         files.iter().all(|it| self.world.stack_files.get(it).is_some_and(|it| it.lacks_images))
+            && files.iter().any(|it| super::services::is_override(self.world, it))
     }
 
     /// Finds stack files that discovery did not read, such as those with an unusual extension.

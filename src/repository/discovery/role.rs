@@ -6,7 +6,7 @@ use swarm_plan_core::stack::nodes::NodeSigns;
 
 use crate::deploy_tools::Tool;
 use crate::repository::discovery::file_matching::DiscoveryFiles;
-use crate::repository::discovery::heuristics::{RepositoryContext, is_sample};
+use crate::repository::discovery::heuristics::{RepositoryContext, is_called_stack, is_sample};
 use crate::repository::discovery::purpose::{PathWordMeaning, is_retired, is_test, means};
 use crate::repository::discovery::script::ScriptFile;
 use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
@@ -14,7 +14,9 @@ use crate::repository::discovery::stack_file::StackFile;
 use crate::repository::discovery::words::{
     EnvironmentSet, GENERIC, split_lowercase_words, stem_words,
 };
-use crate::repository::discovery::{DeployFacts, DeployRoute, StackDefinition, path};
+use crate::repository::discovery::{
+    DeployEvidence, DeployFacts, DeployRoute, StackDefinition, path,
+};
 
 /// What a file with services is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -106,6 +108,11 @@ pub(super) fn is_named_for_swarm(file: &str) -> bool {
     stem_words(file).iter().any(|it| it == "stack" || it == "swarm")
 }
 
+/// Whether a file is called like `stack.yml` and has a `deploy` key, so that a key of Compose in it is a mistake.
+pub(super) fn is_stack_by_name(file: &str, summary: &StackFile) -> bool {
+    summary.has_deploy && is_called_stack(file)
+}
+
 /// Whether a file has something that means nothing to Compose, or is named for a swarm. Compose also reads
 /// `replicas` and `configs`.
 pub(super) fn needs_swarm(file: &str, summary: &StackFile) -> bool {
@@ -124,14 +131,19 @@ fn is_for_compose(
 ) -> bool {
     let is_among_stacks =
         summary.signs > 1 && path::folder(file).split('/').any(|it| it == "stacks");
-    let is_local = summary.builds && !is_among_stacks
+    let is_local = summary.builds && !is_among_stacks && !is_stack_by_name(file, summary)
         || stem_words(file).iter().any(|it| means(it, PathWordMeaning::Local));
     let is_private = path::name(file).contains(".local.")
         && summary.comments.is_empty()
         && !is_named_for_swarm(file);
-    let has_sign = || context.instructed.contains(file) || reserves_gpu(&world.stack_text(file));
+    let started = context.started.get(file);
+    let has_sign = || {
+        started.is_some()
+            || context.instructed.contains(file)
+            || reserves_gpu(&world.stack_text(file))
+    };
 
-    context.started.contains(file)
+    started == Some(&DeployEvidence::Deployed)
         || is_private
         || is_local && !summary.is_for_swarm && !(is_named_for_swarm(file) && summary.signs > 1)
         || !needs_swarm(file, summary) && has_sign()

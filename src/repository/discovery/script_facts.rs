@@ -55,8 +55,8 @@ pub(super) struct ScriptFacts {
     pub(super) is_auxiliary: bool,
     /// What a workflow step writes to `$GITHUB_ENV` for later steps.
     pub(super) handed_on: Vec<ProgramOutput>,
-    /// Files that Compose starts.
-    pub(super) started: Vec<ScriptPath>,
+    /// Files that Compose starts, each with whether a script does so or a document describes it.
+    pub(super) started: Vec<(ScriptPath, DeployEvidence)>,
     /// The builds and pushes of images.
     pub(super) builds: BuildFacts,
     /// Commands that can edit a YAML file in place.
@@ -274,6 +274,13 @@ impl ScriptFacts {
         keep_last(&mut self.steps);
         keep_last(&mut self.started);
         self
+    }
+
+    /// Records that the file which is being read starts these files with Compose.
+    pub(super) fn start_with_compose(&mut self, files: impl IntoIterator<Item = ScriptPath>) {
+        let evidence =
+            if self.is_example { DeployEvidence::Described } else { DeployEvidence::Deployed };
+        self.started.extend(files.into_iter().map(|it| (it, evidence)));
     }
 
     /// Joins the facts of the scripts of a repository.

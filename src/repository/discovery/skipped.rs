@@ -110,7 +110,7 @@ impl DiscoveryResults<'_, '_> {
                 // `compose.prod.yml`. Or no script starts it with Compose, and it needs a swarm or might be the input
                 // that a command lacks.
                 Reason::Development => {
-                    let is_started_by_compose = self.context.started.contains(file);
+                    let is_started_by_compose = self.context.started.contains_key(file);
                     let may_be_base = is_read_by_compose(file)
                         && !file.contains(".override.")
                         && above_overlays.contains(path::folder(file));

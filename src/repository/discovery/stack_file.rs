@@ -158,7 +158,7 @@ impl StackFile {
         let mut document = yaml::parse(SourceId::default(), text);
         let mut placeholders =
             if document.errors.is_empty() { Vec::new() } else { template_marks(text) };
-        let needs_marks = !placeholders.is_empty();
+        let mut needs_marks = !placeholders.is_empty();
         if needs_marks {
             placeholders.extend(jinja::unread_parts(text).into_iter().map(str::to_owned));
             document = swarm_plan_core::stack::substitution_markers::parse(
@@ -169,6 +169,8 @@ impl StackFile {
         }
 
         let is_unreadable = !document.errors.is_empty();
+        // A label such as Caddy's `"{{upstreams 80}}"` is valid YAML, so it cannot be the cause of the error.
+        needs_marks &= !is_unreadable || has_placeholder_outside_strings(text);
         // Even that failed, so it is a template that must be rendered first. Without `services`, it is some other file.
         if is_unreadable && needs_marks {
             let stack_file = Self { has_services, is_template: true, ..Self::default() };
@@ -349,6 +351,15 @@ fn is_template(text: &str) -> bool {
         || has("{# ") && has(" #}")
         || has("<%")
         || has("{{") && text.lines().map(str::trim).any(is_directive)
+}
+
+/// Whether a placeholder stands where it is not valid YAML, or might stand for whole keys.
+fn has_placeholder_outside_strings(text: &str) -> bool {
+    let breaks_line = |line: &str| {
+        line.starts_with("{{") || !yaml::parse(SourceId::default(), line).errors.is_empty()
+    };
+    text.contains("{%")
+        || text.lines().map(str::trim).filter(|it| it.contains("{{")).any(breaks_line)
 }
 
 /// Whether the Jinja statements of a template leave its keys and lists as they are, so that the rest can be checked.

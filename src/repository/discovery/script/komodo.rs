@@ -168,7 +168,7 @@ fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptF
         let files = config.files(&directory);
         if config.swarm.is_empty() {
             if !config.server.is_empty() {
-                facts.started.extend(files);
+                facts.start_with_compose(files);
             }
             continue;
         }

@@ -105,7 +105,7 @@ fn portainer_stack(
     let mut state = start(&place.path);
     match text("deployment_type").as_deref() {
         Some("swarm") => {}
-        Some("standalone") => return facts.started.push(state.source(&file)),
+        Some("standalone") => return facts.start_with_compose([state.source(&file)]),
         _ => return,
     }
 

@@ -323,7 +323,7 @@ impl ShellInterpreter<'_, '_> {
             state.wait();
             match command {
                 "build" => self.record_compose_build(&state, &files, &words[command_index + 1..]),
-                "up" | "run" | "start" => self.facts.started.extend(sources),
+                "up" | "run" | "start" => self.facts.start_with_compose(sources),
                 _ => {}
             }
             return state;
