@@ -75,6 +75,8 @@ const PROGRAMS: &[Row] = &[
          printf pushd read rg rm sftp sha1sum sha256sum shasum slurp ssh-add ssh-agent ssh-copy-id \
          ssh-keygen ssh-keyscan stat tar touch trap type wc wget zip",
     ),
+    // They move files between machines, or manage the host.
+    row(ProgramAction::Reads, "aws az gcloud gsutil journalctl rclone s3cmd service systemctl"),
     // Checkers, and formatters, which keep the meaning.
     row(
         ProgramAction::Reads,
@@ -97,7 +99,7 @@ const PROGRAMS: &[Row] = &[
          ibiqlik/action-yamllint karancode/yamllint-github-action shimataro/ssh-key-action \
          tj-actions/changed-files webfactory/ssh-agent wlixcc/sftp-deploy-action",
     ),
-    instant(ProgramAction::Passes, "cat tee"),
+    instant(ProgramAction::Passes, "cat sponge tee"),
     row(ProgramAction::Passes, "sort tac uniq"),
     instant(ProgramAction::Selects, "grep"),
     row(ProgramAction::Selects, "egrep head tail"),

@@ -38,6 +38,10 @@ pub(super) fn is_understood(words: &[String]) -> bool {
         | ProgramAction::FillsMarks
         | ProgramAction::Recodes
         | ProgramAction::RunsRemotely => true,
+        // A download or an upload keeps the content. `cut` and `jq` print something else than they read.
+        ProgramAction::Reads => {
+            !matches!(program.as_str(), "cut" | "jq" | "rg" | "echo" | "printf")
+        }
         // A `sed` with at least one script, each of which replaces just a word or a mark. This arm is needed for
         // `s/{{DOMAIN}}/x/` in a CI file. There, the whole pattern has become an unknown value, which the last arm
         // rejects.

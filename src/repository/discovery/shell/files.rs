@@ -34,7 +34,7 @@ impl ShellInterpreter<'_, '_> {
         // For a known input and a modeled filter, as in `echo a.b | tr . _`, the exact output is all that is needed.
         // `tee` goes on, because it also writes files.
         if let Some(text) = self.filtered_text(program, words, &output)
-            && program != "tee"
+            && !matches!(program, "sponge" | "tee")
         {
             state.output = ProgramOutput { text: Some(text), ..output }.into();
             return;
@@ -66,7 +66,7 @@ impl ShellInterpreter<'_, '_> {
 
         // Remember the command without its YAML files, to work out later what it does to them. `cat` and `tee` change
         // nothing, and so are no filters.
-        if !matches!(program, "cat" | "tee") {
+        if !matches!(program, "cat" | "sponge" | "tee") {
             let arguments = words.iter().filter(|it| !is_yaml(it)).cloned();
             let command = [program.to_owned()].into_iter().chain(arguments).collect();
             output.processing.filters.push(command);
@@ -342,7 +342,7 @@ fn written_files(program: &str, words: &[String]) -> Vec<String> {
     let named_outputs =
         options(words, &["-o", "--output", "--out", "-out", "-keyout", "--output-document"]);
     match (program, operands.as_slice()) {
-        ("tee" | "touch", _) => operands.into_iter().cloned().collect(),
+        ("sponge" | "tee" | "touch", _) => operands.into_iter().cloned().collect(),
         ("curl", _) if has_short_option('O') => names_from_urls(),
         ("curl", _) if named_outputs.is_empty() => option_values('o'),
         ("wget", _) if has_short_option('O') => option_values('O'),
