@@ -12,9 +12,7 @@ use crate::change::context::ChangeContext;
 use crate::change::departed_services::DepartedServices;
 use crate::change::history::StackHistory;
 use crate::change::lost_inputs::ReportedVersion;
-use crate::change::{
-    ChangeProximity, RepositoryChange, debug_log, destination, lost_inputs, withdraw_assumptions,
-};
+use crate::change::{ChangeProximity, RepositoryChange, debug_log, destination, lost_inputs};
 use crate::deploy::report::{RepositoryFinding, RepositoryReport, StackReport, StacksToCheck};
 use crate::deploy::{InputError, SharedFileSource, StackDeploy, full_path};
 use crate::repository::disk::ReadAhead;
@@ -97,10 +95,7 @@ impl RepositoryChange {
             base.subtract(&old_report, &fully_checked_stacks, report, relations);
         self.keep_hidden_findings_old(&old_report, today, report);
 
-        // A new unknown key is an error, even if `check` would give the deploy script the benefit of the doubt.
         let base = &self.bases[0];
-        withdraw_assumptions::raise_new_refusals_to_errors(base, today, &old_report, report);
-
         // A Traefik finding is not fixed if it only disappears because we can no longer read Traefik's configuration.
         base.drop_fixes_in_unread_routing(&old_report, report, &mut gone_findings);
         difference.repaired = count_fixed_problems(&gone_findings, report);

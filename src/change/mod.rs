@@ -27,8 +27,10 @@ mod debug_log;
 mod departed_services;
 mod destination;
 mod difference;
+mod disputed_ports;
 pub(crate) mod documentation_edits;
 pub(crate) mod earlier;
+pub(crate) mod excuses;
 pub(crate) mod existing_failures;
 pub(crate) mod history;
 mod indirect_inputs;
@@ -46,7 +48,6 @@ mod stack_version;
 mod unfollowed_files;
 mod unshown_edits;
 mod unused_inputs;
-mod withdraw_assumptions;
 mod yaml_text_diff;
 
 pub(crate) use consequences::{Consequences, consequences};
@@ -291,7 +292,8 @@ impl RepositoryChange {
         }
 
         base.reuse(today, |at| self.relations[at] == ChangeProximity::Unaffected);
-        withdraw_assumptions::mark_disputed_ports(base, today, &self.relations);
+        disputed_ports::mark_disputed_ports(base, today, &self.relations);
+        excuses::withdraw_from_edited(base, today, &self.relations);
 
         // The stacks that are not chosen were not asked what they read.
         self.only_neighbors_differ &=

@@ -68,6 +68,11 @@ impl StackDeploy {
         self
     }
 
+    /// Stops guessing that another file or a step of the deploy repairs the stack files.
+    pub(crate) fn withdraw_excuses(&mut self) {
+        self.own_source().unknown.withdraw_excuses();
+    }
+
     /// Counts unknown inputs as absent.
     pub(crate) fn into_strict(mut self) -> Self {
         self.options.strict = true;
@@ -124,6 +129,7 @@ impl StackDeploy {
         used.method.builds.created = Arc::default();
         used.method.builds.rewritten = Arc::default();
         used.unknown.files.created.clear();
+        used.unknown.files.guessed.clear();
         self
     }
 

@@ -210,6 +210,7 @@ impl StackDeploy {
         };
         self.has_same_inputs(other)
             && has_same_settings
+            && self.source.unknown.candidates.is_some() == other.source.unknown.candidates.is_some()
             && self.options.levels.object_names() == other.options.levels.object_names()
             && self.swarm.live.is_some() == other.swarm.live.is_some()
             && self.swarm.nodes == other.swarm.nodes

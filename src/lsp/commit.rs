@@ -12,6 +12,7 @@ use swarm_plan_core::stack::neighborhood::Neighborhood;
 use crate::analysis::PreparationDepth;
 use crate::change::consequences;
 use crate::change::earlier::EarlierProject;
+use crate::change::excuses::unexcused_rejections;
 use crate::change::old_state::OldState;
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::{InputError, SharedFileSource, StackDeploy};
@@ -265,5 +266,9 @@ fn different(snapshot: &CheckSnapshot, old: Arc<OldState>) -> SinceLastCommit {
             && !is_explained()
             && !checked.iter().any(|it| it.is_at_place_of(new))
     });
+
+    if let Some(before) = old.stack.as_ref().and_then(|it| it.written_inputs()) {
+        found.extend(unexcused_rejections(before, snapshot, &snapshot.analysis.stack));
+    }
     SinceLastCommit::Different(old, found)
 }

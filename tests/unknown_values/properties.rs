@@ -66,7 +66,7 @@ fn making_an_input_unknown_adds_no_error_and_no_safe_fix() {
         }
         let before = certain(&case);
         let open = UnknownDeployInputs { variables: true, ..UnknownDeployInputs::default() };
-        let files = Elsewhere { repository: None, created: vec!["/".into()] };
+        let files = Elsewhere { created: vec!["/".into()], ..Elsewhere::default() };
         let partial = Some(PartialStack::MissingFile("base.yml".to_owned()));
         let mut without_files = with_unknown(&case, UnknownDeployInputs { files, ..open.clone() });
         without_files.beside.clear();

@@ -82,6 +82,24 @@ impl UnknownDeployInputs {
         self.partial.is_none() && !self.may_be_repaired()
     }
 
+    /// Whether a guess can keep a rejection of the files from being an error.
+    pub fn has_excuse(&self) -> bool {
+        self.may_be_repaired()
+            || self.partial.as_ref().is_some_and(PartialStack::is_guess)
+            || !self.files.guessed.is_empty()
+    }
+
+    /// Withdraws those guesses. Variables, placeholders and the files that only the deploy has stay unknown.
+    pub fn withdraw_excuses(&mut self) {
+        self.steps.clear();
+        self.doubt = None;
+        self.candidates = None;
+        self.partial.take_if(|it| it.is_guess());
+        self.files.guessed.clear();
+        // These are the YAML aliases whose anchors another file was assumed to supply.
+        self.substitution_markers.retain(|it| !it.starts_with('*'));
+    }
+
     /// Whether the deploy might work although Docker refuses these files as they are.
     pub fn may_be_repaired(&self) -> bool {
         !self.steps.is_empty() || self.doubt.is_some()
@@ -166,11 +184,18 @@ pub enum PartialStack {
     MissingFile(String),
     /// No command gives the files to Docker as they are, and this file supplies something that it lacks.
     SuppliedBy(String),
+    /// No service has an image, and the deploy might have more files. The string is a clause that says why.
+    WithoutImages(String),
     /// The deploy could not be followed to its end. The string is a clause that says why.
     Unread(String),
 }
 
 impl PartialStack {
+    /// Whether it is inferred from what the files lack, so that a mistake looks the same.
+    pub fn is_guess(&self) -> bool {
+        matches!(self, Self::SuppliedBy(_) | Self::WithoutImages(_))
+    }
+
     /// Returns the evidence as a clause, such as "the deploy adds lines to the file".
     pub fn reason(&self) -> String {
         match self {
@@ -180,7 +205,7 @@ impl PartialStack {
             Self::SuppliedBy(path) => {
                 format!("no command deploys this file alone, and `{path}` may complete it")
             }
-            Self::Unread(reason) => reason.clone(),
+            Self::WithoutImages(reason) | Self::Unread(reason) => reason.clone(),
         }
     }
 }
@@ -193,13 +218,15 @@ pub struct Elsewhere {
     pub repository: Option<PathBuf>,
     /// Absolute paths of files and directories that the deploy creates or fetches, such as submodules.
     pub created: Vec<PathBuf>,
+    /// Absolute paths that an unknown deploy tool might resolve from another directory.
+    pub guessed: Vec<PathBuf>,
 }
 
 impl Elsewhere {
     /// Returns whether the deploy may find a file at this absolute path although it is missing here.
     pub fn may_have(&self, path: &Path, disk: &dyn Files) -> bool {
         let is_not_committed = |root: &PathBuf| !path.starts_with(root) || disk.is_ignored(path);
-        self.created.iter().any(|it| path.starts_with(it))
+        self.created.iter().chain(&self.guessed).any(|it| path.starts_with(it))
             || self.repository.as_ref().is_some_and(is_not_committed)
     }
 

@@ -537,10 +537,10 @@ impl Resolver<'_, '_> {
 
         if !reading.values.is_empty() && self.lacks_images(&reading.files) {
             let reason = format!("a variable in `{}` selects the file", self.deploy.path);
-            return Some(PartialStack::Unread(reason));
+            return Some(PartialStack::WithoutImages(reason));
         }
         (reading.is_printed && self.lacks_images(&reading.files)).then(|| {
-            PartialStack::Unread(format!(
+            PartialStack::WithoutImages(format!(
                 "`{}` generates the file that it deploys",
                 self.deploy.path
             ))

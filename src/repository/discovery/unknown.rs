@@ -136,15 +136,14 @@ fn files_elsewhere<'s>(
 
     // For a guessed stack, or one that a script of the repository generates, we don't know from which directory its
     // paths are resolved. A missing file then counts as possible if a directory above has it.
-    if may_be_part(found) {
-        may_exist.extend(files_in_other_directory(world, stack));
-    }
+    let guessed =
+        if may_be_part(found) { files_in_other_directory(world, stack) } else { Vec::new() };
     // A script that downloads its stack file runs outside this repository, where any file might exist. The root stands
     // for every path below it.
     if runs_elsewhere(scripts, stack, downloads) {
         may_exist.push(tree.root.clone());
     }
-    Elsewhere { repository: Some(tree.root.clone()), created: may_exist }
+    Elsewhere { repository: Some(tree.root.clone()), created: may_exist, guessed }
 }
 
 /// Adds the placeholders that a step might replace although none is seen to, and decides whether the stack is a template.

@@ -1,22 +1,18 @@
-//! Withdraws the benefit of the doubt from problems that a change introduces.
+//! Finds the port conflicts that a change introduces.
 //!
-//! `check` assumes that a repository works: two stacks with the same port are probably on different swarms, and an invalid
-//! file is probably fixed by a step of the deploy. Neither is a good assumption about a line that was just edited.
+//! `check` assumes that a repository works, so two stacks with the same port are probably on different swarms. That is a
+//! bad assumption about a port that was just added.
 
 use std::collections::BTreeSet;
 
 use swarm_plan_core::parallel::in_parallel;
 
-use crate::analysis::debug_log::rule_and_location;
 use crate::change::ChangeProximity;
 use crate::change::base::{ChangeBase, Predecessor};
 use crate::deploy::footprint::{Footprint, LoadPurpose};
-use crate::deploy::report::{RepositoryFinding, RepositoryReport, StackReport, StacksToCheck};
+use crate::deploy::report::StacksToCheck;
 use crate::deploy::{StackDeploy, Workspace};
 use crate::repository::discovery::ingress_ports;
-use crate::rules::framework::assumption::Assumption;
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::FailureScope;
 
 /// Marks the stacks between which the change creates a port conflict, so that the conflict is not taken as evidence that
 /// they are on different swarms.
@@ -109,64 +105,4 @@ fn stacks_with_disputed_ports(
         }
     }
     disputed
-}
-
-/// Whether the assumption is that a step of the deploy does not repair the file before Docker gets it.
-fn is_about_repair(assumption: &Assumption) -> bool {
-    matches!(assumption, Assumption::NotRepairedBy(_))
-}
-
-/// Whether Docker refuses the file as it is written.
-fn is_refusal(finding: &RepositoryFinding) -> bool {
-    let stops_deploy = finding.stops == FailureScope::Deploy && finding.is_certain;
-    stops_deploy || finding.assumptions.iter().any(is_about_repair)
-}
-
-/// Turns new warnings about invalid files into errors, if Docker accepted the earlier file as it was written.
-///
-/// Such findings are only warnings if the file passes through a program like `envsubst`, which might fix it. But that
-/// program had nothing to fix before, so it is unlikely to fix a new mistake.
-pub(super) fn raise_new_refusals_to_errors(
-    base: &ChangeBase,
-    today: &StacksToCheck,
-    earlier: &RepositoryReport,
-    report: &mut RepositoryReport,
-) {
-    for stack in &mut report.stacks {
-        let Predecessor::SameStack(old_index) = base.predecessors[stack.index] else { continue };
-        let deploy = &today.chosen[stack.index];
-        // A program that the settings name, as in `rewritten-by = "expand.py"`, might also repair a new mistake.
-        if deploy.source.rendering.rewritten_by.is_some() {
-            continue;
-        }
-
-        let old_deploy = &base.stacks.chosen[old_index];
-        let passes_through_same_programs =
-            old_deploy.source.unknown.steps == deploy.source.unknown.steps;
-        let was_accepted =
-            earlier.stack(old_index).is_some_and(|it| !it.findings.iter().any(is_refusal));
-        if was_accepted && passes_through_same_programs {
-            withdraw_repair_excuses(stack);
-        }
-    }
-}
-
-/// Makes each new finding a certain error if its only excuse is that a program might repair the file.
-fn withdraw_repair_excuses(stack: &mut StackReport) {
-    for finding in &mut stack.findings {
-        let is_excused_only_by_repair =
-            matches!(&finding.assumptions[..], [only] if is_about_repair(only));
-        if finding.is_new() && is_excused_only_by_repair {
-            log::debug!(
-                "{} is an error again, because Docker accepted the file before this change",
-                rule_and_location(finding, &stack.sources)
-            );
-            finding.assumptions.clear();
-            finding.severity = Severity::Error;
-            finding.is_certain = true;
-            finding.note(
-                "That is unlikely: before this change, Docker accepted the file as it stood.",
-            );
-        }
-    }
 }

@@ -1,0 +1,147 @@
+//! Keeps an edit from earning its file an excuse.
+//!
+//! `check` assumes that a repository works. If Docker rejects a file as it is written, it may guess that another file
+//! completes it, or that a step of the deploy repairs it. But a file that Docker accepted needed no such help, so an edit
+//! that gets it rejected is a mistake. This module decides that for the hook, CI, `diff` and the editor.
+
+use std::path::{Path, PathBuf};
+
+use swarm_plan_core::parallel::in_parallel;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::unknown::{Doubt, PartialStack};
+
+use crate::analysis;
+use crate::analysis::match_findings::FindingTally;
+use crate::change::ChangeProximity;
+use crate::change::base::{ChangeBase, Predecessor};
+use crate::change::read::OrLog;
+use crate::deploy::report::StacksToCheck;
+use crate::deploy::{DeployInputs, StackDeploy, Workspace};
+use crate::rules;
+use crate::rules::framework::finding::TrackedFinding;
+use crate::rules::framework::rule::FailureScope;
+
+/// Withdraws the excuses of each edited stack that has [`unexcused_rejections`].
+pub(super) fn withdraw_from_edited(
+    base: &mut ChangeBase,
+    today: &mut StacksToCheck,
+    relations: &[ChangeProximity],
+) {
+    let edited = (0..relations.len()).filter(|it| relations[*it] == ChangeProximity::Touched);
+    let mistaken = in_parallel(edited.collect(), |index: usize| {
+        let Predecessor::SameStack(old_index) = base.predecessors[index] else { return None };
+        let unknown = &today.chosen[index].source.unknown;
+        if !unknown.has_excuse() && unknown.candidates.is_none() {
+            return None;
+        }
+
+        let new = read(&today.chosen[index], &today.workspace)?;
+        let old = read(&base.stacks.chosen[old_index], &base.stacks.workspace)?;
+        let (_, stack) = &*today.workspace.parse_cache.load_shared(&new);
+        (!unexcused_rejections(&old, &new, stack).is_empty()).then_some((old_index, index))
+    });
+
+    for (old_index, index) in mistaken.into_iter().flatten() {
+        let deploy = &mut today.chosen[index];
+        log::debug!(
+            "no guess excuses a rejection of {}, because Docker accepted it before this change",
+            deploy.source.files[0].display()
+        );
+        deploy.withdraw_excuses();
+        // Otherwise, the old findings that the same guesses have lowered would look new.
+        base.stacks.chosen[old_index].withdraw_excuses();
+    }
+}
+
+fn read(deploy: &StackDeploy, workspace: &Workspace) -> Option<DeployInputs> {
+    let repeatable = deploy.is_repeatable().then(|| deploy.without_lookups())?;
+    repeatable.read_from(workspace).or_log("a new rejection can remain a warning")
+}
+
+/// Returns the errors for which Docker rejects the `new` version of a `stack`, if only a guess would excuse them, and
+/// the `old` version disproves that guess.
+pub(crate) fn unexcused_rejections(
+    old: &DeployInputs,
+    new: &DeployInputs,
+    stack: &Stack,
+) -> Vec<TrackedFinding> {
+    // A program that the settings name is no guess.
+    let has_declared_step = new.deploy.source.rendering.rewritten_by.is_some();
+    if !stack.unknown.has_excuse()
+        || has_declared_step
+        || !is_deployed_alike(old, new)
+        || moves_missing_pieces(old, new, stack)
+    {
+        return Vec::new();
+    }
+
+    let rejections = rejections_as_written(new);
+    if rejections.is_empty() {
+        return rejections;
+    }
+
+    // That the swarm lacks an external object doesn't show that the files need repairing.
+    let earlier = rejections_as_written(old);
+    if !earlier.iter().all(|it| rules::id::MISSING_EXTERNAL_OBJECTS.contains(&it.rule)) {
+        return Vec::new();
+    }
+    let are_new = FindingTally::of(&earlier).lacks(rejections.iter());
+    rejections.into_iter().zip(are_new).filter_map(|(it, is_new)| is_new.then_some(it)).collect()
+}
+
+/// Returns the errors that stop the deploy if Docker gets these files, unchanged and without any others.
+fn rejections_as_written(inputs: &DeployInputs) -> Vec<TrackedFinding> {
+    let inputs = inputs.without_excuses();
+    let analyzed =
+        analysis::findings_of(vec![(&mut inputs.sources.clone(), inputs.context())]).pop();
+    let mut findings = analyzed.unwrap_or_default().report.findings;
+    findings
+        .retain(|it| it.is_certain && it.stops == FailureScope::Deploy && it.conflict().is_none());
+    findings
+}
+
+/// Whether both versions pass through the same, unedited programs, and no command adds a file that we cannot read.
+fn is_deployed_alike(old: &DeployInputs, new: &DeployInputs) -> bool {
+    let [before, after] = [old, new].map(|it| &it.deploy.source.unknown);
+    let has_unread_part =
+        [before, after].iter().flat_map(|it| &it.partial).any(|it| !it.is_guess());
+    let has_new_step = after.steps.iter().any(|it| !before.steps.contains(it));
+    let has_new_doubt = after.doubt.is_some() && after.doubt != before.doubt;
+
+    !has_unread_part
+        && !has_new_step
+        && !has_new_doubt
+        && !program_paths(&new.deploy).iter().any(|it| is_edited(it, old, new))
+}
+
+/// Returns the paths at which the repository can have the programs that get a stack's files before Docker does.
+fn program_paths(deploy: &StackDeploy) -> Vec<PathBuf> {
+    let unknown = &deploy.source.unknown;
+    let mut paths: Vec<_> = unknown.steps.iter().map(PathBuf::from).collect();
+    if let Some(script) = deploy.script() {
+        paths.extend(unknown.steps.iter().map(|it| Path::new(script).with_file_name(it)));
+    }
+    if let Some(Doubt::UnfollowedDeploy(path)) = &unknown.doubt {
+        paths.push(path.into());
+    }
+    paths
+}
+
+/// Whether the change moves the declarations, images or anchors that the `stack` now lacks to other files.
+fn moves_missing_pieces(old: &DeployInputs, new: &DeployInputs, stack: &Stack) -> bool {
+    let unknown = &new.deploy.source.unknown;
+    // Before the stack is loaded, only a file with its missing anchors is known as a supplier.
+    let moves_anchors = matches!(&unknown.partial, Some(PartialStack::SuppliedBy(path)) if is_edited(path.as_ref(), old, new));
+    moves_anchors
+        || unknown
+            .candidates
+            .as_ref()
+            .is_some_and(|it| it.have_gained_missing_pieces(stack, old.tree(), new.tree()))
+}
+
+/// Whether a file differs between the versions. Its `path` is relative to the root of the repository.
+fn is_edited(path: &Path, old: &DeployInputs, new: &DeployInputs) -> bool {
+    let path = new.deploy.source.root.join(path);
+    let [before, after] = [old, new].map(|it| it.tree().read_hint(&path).unwrap_or_default());
+    before != after
+}
