@@ -130,11 +130,20 @@ impl GapKind {
     }
 }
 
+/// How much an unchecked input can hide, from most to least.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum GapWeight {
+    /// It is probably a whole stack, so the verdict cannot be `✓`.
+    Stack,
+    Usual,
+    /// It is unlikely to hide a failure, as a file for development is.
+    Minor,
+}
+
 /// One thing that was not checked.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Gap {
-    /// Whether it is unlikely to hide a failure, as a file for development is. These sort last.
-    pub is_minor: bool,
+    pub weight: GapWeight,
     pub name: String,
     /// Why it was not checked, if the kind does not imply that.
     pub cause: Option<String>,
@@ -145,7 +154,12 @@ pub(crate) struct Gap {
 impl Gap {
     /// Creates a gap that has its own cause.
     pub(crate) fn new(name: String, cause: &str, remedy: Option<&'static str>) -> Self {
-        Self { is_minor: false, name, cause: Some(cause.to_owned()), remedy }
+        Self { weight: GapWeight::Usual, name, cause: Some(cause.to_owned()), remedy }
+    }
+
+    /// Whether it is unlikely to hide a failure.
+    pub(crate) fn is_minor(&self) -> bool {
+        self.weight == GapWeight::Minor
     }
 
     /// Returns the cause, followed by the remedy if there is one.
@@ -162,18 +176,19 @@ pub(crate) struct UnreadFilePart {
     /// The one-based line, unless it is the whole file.
     pub line: Option<usize>,
     pub reason: &'static str,
+    pub weight: GapWeight,
 }
 
 impl From<UnreadFilePart> for Gap {
-    fn from(UnreadFilePart { path, line, reason }: UnreadFilePart) -> Self {
+    fn from(UnreadFilePart { path, line, reason, weight }: UnreadFilePart) -> Self {
         let name = line.map_or_else(|| path.clone(), |line| format!("{path}:{line}"));
-        Self::new(name, reason, None)
+        Self { weight, ..Self::new(name, reason, None) }
     }
 }
 
 impl<T: Into<String>> From<T> for Gap {
     fn from(name: T) -> Self {
-        Self { is_minor: false, name: name.into(), cause: None, remedy: None }
+        Self { weight: GapWeight::Usual, name: name.into(), cause: None, remedy: None }
     }
 }
 
@@ -260,6 +275,11 @@ impl NotChecked {
     /// Whether it has this gap.
     pub(crate) fn has(&self, kind: GapKind, gap: &Gap) -> bool {
         self.0.get(&kind).is_some_and(|gaps| gaps.contains(gap))
+    }
+
+    /// Returns the gaps that are whole stacks, each with its kind.
+    pub(crate) fn stacks(&self) -> impl Iterator<Item = (GapKind, &Gap)> {
+        self.each().filter(|(_, it)| it.weight == GapWeight::Stack)
     }
 
     /// Returns each gap with its kind.

@@ -12,7 +12,7 @@ use swarm_plan_core::stack::model::{FileObject, is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
+use crate::analysis::not_checked::{Gap, GapKind, GapWeight, NotChecked};
 use crate::deploy::lookups;
 use crate::deploy::{DeployInputs, relativize_path};
 use crate::models::calls;
@@ -57,7 +57,8 @@ impl DeployInputs {
             let knows_services = self.cluster.as_ref().is_some_and(|it| it.services.is_some());
             // A minor gap is unlikely to hide a failure, and sorts last.
             let is_minor = !knows_services && !depends_on_name(stack, sources);
-            gaps.add(GapKind::StackName, [Gap { is_minor, ..Gap::from(&self.name) }]);
+            let weight = if is_minor { GapWeight::Minor } else { GapWeight::Usual };
+            gaps.add(GapKind::StackName, [Gap { weight, ..Gap::from(&self.name) }]);
         }
         gaps
     }

@@ -16,7 +16,7 @@ use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::unknown::UnknownDeployInputs;
 use swarm_plan_core::yaml;
 
-use crate::analysis::not_checked::UnreadFilePart;
+use crate::analysis::not_checked::{GapWeight, UnreadFilePart};
 use crate::analysis::settings::RenderingSettings;
 use crate::analysis::value_origin::{EnvFileLocation, VariableOrigins};
 use crate::deploy::DeployInputs;
@@ -453,6 +453,7 @@ impl Reader<'_> {
             };
             if let Some(unread) = first_relevant {
                 unread_lines.push(UnreadFilePart {
+                    weight: GapWeight::Usual,
                     path: path_for_display(path),
                     line: Some(unread.line),
                     reason,
@@ -498,6 +499,7 @@ impl Reader<'_> {
             let path = deploy.source.root.join(&file.path);
             let mut note_line = |line, reason| {
                 unread_lines.push(UnreadFilePart {
+                    weight: GapWeight::Usual,
                     path: path_for_display(&relativize_path(path.clone())),
                     line: Some(line),
                     reason,

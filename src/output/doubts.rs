@@ -4,6 +4,7 @@ use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::plural::format_count;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
+use crate::output::not_checked::advice_for_stacks;
 use crate::output::plan::capitalized;
 use crate::output::text::{join_abbreviated, join_at_most, join_with_and};
 use crate::rules::framework::change::ChangeDoubt;
@@ -19,6 +20,8 @@ pub(super) struct Doubts {
     files: IndexMap<String, String>,
     /// The edited files that are not taken for stacks, each with the reason. They leave the verdict alone.
     skipped: IndexMap<String, String>,
+    /// The sentences that say how to get the edited stacks among them checked.
+    advice: IndexSet<String>,
     /// The sentences about data that a service might leave behind.
     data_risks: IndexSet<String>,
     /// The sentences about other inputs.
@@ -48,6 +51,10 @@ impl Doubts {
 
     /// Adds the skipped files among the `gaps` of a change, unless a finding has named them.
     pub(super) fn add_skipped_files(&mut self, gaps: &NotChecked) {
+        let mut files = gaps.clone();
+        files.keep(GapKind::SkippedFiles);
+        self.advice.extend(advice_for_stacks(&files));
+
         for (kind, gap) in gaps.each() {
             if kind == GapKind::SkippedFiles
                 && !self.files.contains_key(&gap.name)
@@ -98,7 +105,7 @@ impl Doubts {
         let files =
             (!files.is_empty()).then(|| format!("Changed, but not checked: {}.", files.join("; ")));
         let others = self.data_risks.iter().take(most).chain(self.others.iter().take(most));
-        files.into_iter().chain(others.cloned()).collect()
+        files.into_iter().chain(self.advice.iter().chain(others).cloned()).collect()
     }
 
     /// Returns the part of the verdict that counts them.

@@ -105,6 +105,12 @@ impl Entry {
         Self { stack: name.to_owned(), rule: None, weight }
     }
 
+    /// Returns the entry for a stack that was not checked, given the path of its file or its deploy command.
+    pub(crate) fn of_unchecked_stack(path: &str) -> Self {
+        let weight = ProblemAssessment::without_finding(Effect::Unknown, Blame::Deploy);
+        Self { stack: path.to_owned(), rule: None, weight }
+    }
+
     /// Returns the entry for a finding in a list of nodes.
     pub(crate) fn of_inventory(finding: &Diagnostic) -> Self {
         let weight = ProblemAssessment::of_listed(finding, None);

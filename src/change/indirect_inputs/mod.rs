@@ -49,6 +49,7 @@ use crate::change::indirect_inputs::purpose::is_application_file;
 use crate::change::indirect_inputs::versions::FileVersions;
 use crate::change::read;
 use crate::deploy::StackDeploy;
+use crate::repository::discovery::SkippedFile;
 use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::{
     DeployGap, Project, Reason, RepositoryOverview, deployed_by, is_stack_template, path,
@@ -204,7 +205,8 @@ impl ChangeReach {
         // Possible inputs are the programs in the `rewritten-by` setting, the stack files that discovery skipped, and
         // the files that the unfollowed deploys read.
         let mut possible_inputs = project.declarations.rewriters();
-        possible_inputs.extend(project.skipped().filter(|it| it.may_be_deployed).map(|it| it.path));
+        possible_inputs
+            .extend(project.skipped().filter(SkippedFile::may_be_deployed).map(|it| it.path));
         possible_inputs.extend(unfollowed_deploys.iter().flat_map(|it| it.reads.iter().cloned()));
 
         // A file that the user has excluded is never reported.

@@ -134,6 +134,11 @@ impl CheckResults {
             let weight = ProblemAssessment::of_old_failure(failure.is_refusal);
             entries.push(Entry { stack: failure.stack.clone(), rule: None, weight });
         }
+        // A change has a finding for each such file that it edits.
+        if self.novelty.is_none() {
+            entries
+                .extend(self.skipped.stacks().map(|(_, it)| Entry::of_unchecked_stack(&it.name)));
+        }
         entries
     }
 

@@ -7,7 +7,7 @@ use std::path::Path;
 
 use swarm_plan_core::source::{Files, decode};
 
-use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
+use crate::analysis::not_checked::{Gap, GapKind, GapWeight, NotChecked};
 use crate::cli::args::StackArgs;
 use crate::cli::error::Error;
 use crate::cli::project::{OpenProjects, SearchDepth};
@@ -41,13 +41,17 @@ fn gap(file: &SkippedFile) -> Gap {
         }
         _ => None,
     };
-    Gap { is_minor: is_minor(file), ..Gap::new(file.path.clone(), &describe_reason(file), remedy) }
+    let weight = if is_minor(file) { GapWeight::Minor } else { file.weight.min(GapWeight::Usual) };
+    Gap { weight, ..Gap::new(file.path.clone(), &describe_reason(file), remedy) }
 }
 
 /// Whether a skipped file is unlikely to be deployed to a swarm.
 fn is_minor(file: &SkippedFile) -> bool {
-    !file.may_be_deployed
-        && matches!(file.reason, Reason::Development | Reason::Sample | Reason::NoServices)
+    !file.may_be_deployed()
+        && matches!(
+            file.reason,
+            Reason::Development | Reason::Sample | Reason::NoServices | Reason::NoSign
+        )
 }
 
 /// Whether the report of a change names a skipped file that the change edits.

@@ -87,7 +87,7 @@ impl StackList<'_> {
 
     /// Returns a commented entry for each skipped file that might be a stack.
     fn skipped_entries(&self) -> impl Iterator<Item = String> {
-        let files = self.project.skipped().filter(|it| it.may_be_deployed || it.has_swarm_keys);
+        let files = self.project.skipped().filter(|it| it.may_be_deployed() || it.has_swarm_keys);
         files.filter(|it| self.project.path(&it.path).starts_with(self.folder)).map(|file| {
             let stack = StackDefinition { files: vec![file.path], ..StackDefinition::default() };
             commented_out(&entry(&self.name_and_files(&stack), "skipped"))

@@ -11,7 +11,7 @@ use swarm_plan_core::stack::StackProblemDetails;
 use swarm_plan_core::value::constraint::Role;
 
 use crate::analysis::AnalyzedDeploy;
-use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
+use crate::analysis::not_checked::{Gap, GapKind, GapWeight, NotChecked};
 use crate::deploy::report::RepositoryFinding;
 use crate::deploy::{DeployInputs, make_names_relative};
 use crate::models::traefik;
@@ -172,7 +172,7 @@ fn assumed_nodes_gap(finding: &Finding, sources: &Sources) -> Option<Gap> {
             );
             Gap::new(name, &cause, None)
         }
-        _ => Gap { is_minor: true, ..Gap::new(name, assumed, None) },
+        _ => Gap { weight: GapWeight::Minor, ..Gap::new(name, assumed, None) },
     })
 }
 

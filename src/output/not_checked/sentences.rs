@@ -4,7 +4,7 @@ use swarm_plan_core::plural::format_count;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::output::not_checked::topic::{Coverage, UncheckedTopic, topics};
-use crate::output::text::join_with_and;
+use crate::output::text::{join_at_most, join_with_and};
 
 /// The most reasons that "Could not read" gives.
 const MAX_REASONS: usize = 2;
@@ -59,17 +59,15 @@ fn place(kind: GapKind) -> Place {
 pub(in crate::output) fn unread_inputs(gaps: &NotChecked) -> Option<String> {
     let mut serious = NotChecked::default();
     for (kind, gap) in
-        gaps.each().filter(|(kind, it)| place(*kind) == Place::Unread && !it.is_minor)
+        gaps.each().filter(|(kind, it)| place(*kind) == Place::Unread && !it.is_minor())
     {
         serious.add(kind, [gap.clone()]);
     }
 
     let mut topics = topics(&serious, Coverage::Usual);
     // A file that is known to be deployed matters more than one that only might be.
-    topics.sort_by_key(|it| match it.kind {
-        GapKind::SkippedFiles => 1,
-        GapKind::Files => 2,
-        _ => 0,
+    topics.sort_by_key(|it| {
+        (it.weight(), it.kind == GapKind::Files, it.kind == GapKind::SkippedFiles)
     });
 
     let phrases = topics.iter().take(MAX_REASONS).map(UncheckedTopic::with_cause);
@@ -79,6 +77,23 @@ pub(in crate::output) fn unread_inputs(gaps: &NotChecked) -> Option<String> {
         phrases.push(format!("and {} (use -v)", format_count(omitted, "more input")));
     }
     (!phrases.is_empty()).then(|| format!("Could not read: {}.", phrases.join("; ")))
+}
+
+/// Says how to settle the stacks that were not checked, if there are any.
+pub(in crate::output) fn advice_for_stacks(gaps: &NotChecked) -> Vec<String> {
+    let names = |wanted: GapKind| {
+        let names: Vec<_> =
+            gaps.stacks().filter(|(kind, _)| *kind == wanted).map(|(_, it)| &it.name).collect();
+        (!names.is_empty()).then(|| join_at_most(&names, 1, "and"))
+    };
+    let files = names(GapKind::SkippedFiles)
+        .map(|it| format!("In swarm-plan.toml, list {it} under `[[stacks]]` or `exclude`."));
+    let commands = names(GapKind::UnreadParts).map(|it| {
+        format!(
+            "To account for {it}, list your stacks in swarm-plan.toml, and set `discover = false`."
+        )
+    });
+    files.into_iter().chain(commands).collect()
 }
 
 /// Returns a sentence such as "Not checked: your swarm (use --live) and images (--images).", or `None` if it would be

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use swarm_plan_core::plural::{NAMED, format_count, plural};
 
-use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
+use crate::analysis::not_checked::{Gap, GapKind, GapWeight, NotChecked};
 use crate::output::escape_control_chars;
 use crate::output::text::join_at_most;
 use crate::rules::shared::engines;
@@ -33,7 +33,7 @@ pub(super) struct UncheckedTopic<'a> {
 pub(super) fn topics(not_checked: &NotChecked, coverage: Coverage) -> Vec<UncheckedTopic<'_>> {
     let mut groups: BTreeMap<_, Vec<&Gap>> = BTreeMap::new();
     for (kind, gap) in not_checked.each().filter(|(kind, _)| !kind.is_reported()) {
-        let is_harmless_name = kind == GapKind::StackName && gap.is_minor;
+        let is_harmless_name = kind == GapKind::StackName && gap.is_minor();
         if !is_harmless_name || coverage == Coverage::AllTopics {
             groups.entry((kind, own_reason(kind, gap))).or_default().push(gap);
         }
@@ -43,7 +43,7 @@ pub(super) fn topics(not_checked: &NotChecked, coverage: Coverage) -> Vec<Unchec
         .into_iter()
         .map(|((kind, reason), gaps)| UncheckedTopic { kind, gaps, reason, coverage })
         .collect();
-    topics.sort_by_key(|topic| (topic.gaps.iter().all(|gap| gap.is_minor), rank(topic.kind)));
+    topics.sort_by_key(|topic| (topic.gaps.iter().all(|gap| gap.is_minor()), rank(topic.kind)));
     topics
 }
 
@@ -147,6 +147,11 @@ impl UncheckedTopic<'_> {
         }
     }
 
+    /// Returns the weight of its most important input.
+    pub(super) fn weight(&self) -> GapWeight {
+        self.gaps[0].weight
+    }
+
     /// Returns the number of inputs.
     pub(super) fn len(&self) -> usize {
         self.gaps.len()
@@ -160,7 +165,7 @@ impl UncheckedTopic<'_> {
             // Only suggest checking a skipped file if it may matter, unlike one for development, and has no remedy of
             // its own.
             let might_be_deployed = self.kind == GapKind::SkippedFiles
-                && self.gaps.iter().any(|it| !it.is_minor && it.remedy.is_none());
+                && self.gaps.iter().any(|it| !it.is_minor() && it.remedy.is_none());
             let advice = match self.gaps.len() {
                 _ if !might_be_deployed => "",
                 1 => "; to check it, pass it as an argument",
@@ -176,7 +181,7 @@ impl UncheckedTopic<'_> {
         let first = self.gaps[0];
         match (self.kind, &first.cause) {
             // The `cause` describes the assumed nodes if the gap is minor, and otherwise the risky assumption.
-            (GapKind::AssumedNodes, Some(nodes)) if first.is_minor => {
+            (GapKind::AssumedNodes, Some(nodes)) if first.is_minor() => {
                 format!("this check assumed {nodes}; {remedy}")
             }
             (GapKind::AssumedNodes, Some(risk)) => {

@@ -96,9 +96,18 @@ fn verdict_on_all(report: &CheckReport, doubts: &Doubts) -> String {
     [verdict]
         .into_iter()
         .chain(rejections(report))
-        .chain(doubts.count())
+        .chain(doubts.count().or_else(|| unchecked_stacks(report)))
         .collect::<Vec<_>>()
         .join("; ")
+}
+
+/// Returns the part of the verdict that counts the stacks which were not checked.
+fn unchecked_stacks(report: &CheckReport) -> Option<String> {
+    match report.not_checked.as_ref()?.stacks().count() {
+        0 => None,
+        1 => Some("1 more stack was not checked".to_owned()),
+        many => Some(format!("{many} more stacks were not checked")),
+    }
 }
 
 /// Returns the part of the verdict that names the stacks which Docker rejects, or else those which it might reject.
@@ -141,6 +150,7 @@ fn sentences_on_all(report: &CheckReport, gaps: &NotChecked) -> Vec<String> {
             sentences.extend(not_checked::offline_limits(gaps, None));
         }
     }
+    sentences.extend(not_checked::advice_for_stacks(gaps));
     sentences
 }
 

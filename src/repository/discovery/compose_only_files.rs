@@ -10,7 +10,7 @@ use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::heuristics::RepositoryContext;
 use crate::repository::discovery::role::{is_named_for_swarm, is_stack_by_name};
-use crate::repository::discovery::services::service_names;
+use crate::repository::discovery::services::has_most_services_of;
 use crate::repository::discovery::{DeployEvidence, ExcludedStackFile, Reason, path};
 use crate::rules;
 
@@ -67,10 +67,7 @@ fn guessed_file(DiscoveredStack { stack, facts, .. }: &DiscoveredStack) -> Optio
 
 /// Whether the siblings of a file are `stacks`, other than its own version for Swarm.
 fn is_among_stacks(world: &DiscoveryFiles, file: &str, stacks: &[&String]) -> bool {
-    let services = service_names(world, file);
-    let is_twin = |other: &str| {
-        2 * service_names(world, other).intersection(&services).count() > services.len()
-    };
+    let is_twin = |other: &str| has_most_services_of(world, other, file);
 
     let folder = path::folder(file);
     let mut in_folder = stacks.iter().filter(|it| path::folder(it) == folder);

@@ -2,11 +2,13 @@
 
 use swarm_plan_core::stack::unknown::Doubt;
 
-use crate::analysis::not_checked::UnreadFilePart;
+use crate::analysis::not_checked::{GapWeight, UnreadFilePart};
 use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::resolve::is_arbitrary;
 use crate::repository::discovery::script_facts::{DeployCommand, StackFileArgument};
-use crate::repository::discovery::{DeployEvidence, DeployGap, DeployRoute, Origin, path};
+use crate::repository::discovery::{
+    DeployEvidence, DeployGap, DeployRoute, Origin, path, placeholder,
+};
 
 /// The endings of programs of which only the deploy command is read. The strings of a `package.json` or a
 /// `Jenkinsfile` are whole steps instead.
@@ -73,6 +75,52 @@ pub(super) fn record(
             _ => None,
         };
     }
+}
+
+/// Marks the commands among `given_up` that deploy a stack which is not checked. The others probably deploy one of the
+/// `stacks`, in a way that could not be followed.
+pub(super) fn weigh_lost_commands(
+    unresolved: &[&DeployCommand],
+    gaps: &[DeployGap],
+    stacks: &[DiscoveredStack],
+    given_up: &mut [UnreadFilePart],
+) {
+    for part in given_up {
+        let is_here = |path: &str, line| part.path == path && part.line == Some(line);
+        let reads: Vec<_> = gaps
+            .iter()
+            .filter(|it| is_here(&it.script, it.line))
+            .flat_map(|it| &it.reads)
+            .collect();
+        let is_covered = |command: &DeployCommand| {
+            stacks.iter().any(|it| {
+                it.stack.files.iter().any(|file| reads.contains(&file)) || might_deploy(command, it)
+            })
+        };
+
+        let commands: Vec<_> = unresolved.iter().filter(|it| is_here(&it.path, it.line)).collect();
+        if !commands.is_empty() && !commands.iter().any(|it| is_covered(it)) {
+            part.weight = GapWeight::Stack;
+        }
+    }
+}
+
+/// Whether a command whose file was not found might deploy a stack that was `found` in another way.
+fn might_deploy(command: &DeployCommand, found: &DiscoveredStack) -> bool {
+    let DiscoveredStack { stack, facts, .. } = found;
+    let name = command.name.as_deref().and_then(placeholder::settled);
+    if let Some((deployed, own)) = name.as_deref().zip(stack.name.as_deref()) {
+        return deployed == own;
+    }
+
+    let has_own_command = facts.evidence == DeployEvidence::Deployed && !facts.routes.is_empty();
+    let fits_path = |deployed: &str| {
+        let file_name = path::name(deployed);
+        !placeholder::is_known(file_name)
+            || stack.files.iter().any(|it| path::name(it) == file_name)
+    };
+    name.is_none() && passes_any_file(command)
+        || !has_own_command && command.paths().all(|it| fits_path(it))
 }
 
 fn is_program(file: &str) -> bool {

@@ -106,7 +106,7 @@ use std::sync::Arc;
 
 use rustc_hash::FxHashSet;
 
-use crate::analysis::not_checked::UnreadFilePart;
+use crate::analysis::not_checked::{GapWeight, UnreadFilePart};
 use crate::deploy_tools::{SourceCode, Tool};
 use crate::repository::discovery::command_names::CommandNames;
 use crate::repository::discovery::declared::StackDeclarations;
@@ -138,7 +138,7 @@ struct Discovery {
     stacks: Vec<DiscoveredStack>,
     left_out: Vec<ExcludedStackFile>,
     /// The paths of those that a deploy might use.
-    possibly_deployed: BTreeSet<String>,
+    possibly_deployed: BTreeMap<String, GapWeight>,
     /// The paths of those that have Swarm's keys.
     with_swarm_keys: BTreeSet<String>,
     nodes: role::NodesByEnvironment,
@@ -170,7 +170,7 @@ fn discover(
 
     // Steps are commands of unknown effect that may edit a stack file before it is deployed.
     let steps = steps::UnreadSteps::of(&world, &facts);
-    let Resolution { candidates, missing_bases, given_up, unresolved } =
+    let Resolution { candidates, missing_bases, mut given_up, unresolved } =
         resolve_deploys(&world, &facts, &steps, declarations);
 
     // Parts are files that Compose pulls into another stack with `include` or `extends`, and so are no stacks
@@ -201,6 +201,7 @@ fn discover(
     unknown::record(&world, &all_scripts, &facts, &left_out, &mut stacks);
     let gaps = DeployGap::of_all(&world, &facts, &unresolved);
     doubt::record(&unresolved, &gaps, &given_up, &mut stacks);
+    doubt::weigh_lost_commands(&unresolved, &gaps, &stacks, &mut given_up);
 
     // Reports must tell the skipped files that might be deployed from those that don't matter.
     let unreadable = facts.unreadable.iter().cloned();
@@ -370,6 +371,7 @@ fn resolve_deploys<'f>(
 
     is_lost_by_line.retain(|_, is_lost| *is_lost);
     let lost = is_lost_by_line.into_keys().map(|(path, line)| UnreadFilePart {
+        weight: GapWeight::Usual,
         path: path.clone(),
         line: Some(line),
         reason: "this line deploys a stack file that was not found",

@@ -3,14 +3,14 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use std::borrow::Cow;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::nodes::NodeSigns;
 
-use crate::analysis::not_checked::UnreadFilePart;
+use crate::analysis::not_checked::{GapWeight, UnreadFilePart};
 use crate::deploy_tools::shell_file::misread::MisreadFile;
 use crate::repository::discovery::declared::StackDeclarations;
 use crate::repository::discovery::default_name::name_siblings;
@@ -37,7 +37,7 @@ pub struct Project {
     /// The files that resemble stack files but belong to no stack.
     pub left_out: Vec<ExcludedStackFile>,
     /// The paths of those that a deploy might use.
-    pub(super) possibly_deployed: BTreeSet<String>,
+    pub(super) possibly_deployed: BTreeMap<String, GapWeight>,
     /// The paths of those that have Swarm's keys.
     pub(super) with_swarm_keys: BTreeSet<String>,
     pub(crate) declarations: StackDeclarations,

@@ -8,9 +8,10 @@ use swarm_plan_core::yaml::{self, Node};
 use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::{path, script};
 
-/// Returns the keys of the services in a file.
-pub(super) fn service_names(world: &DiscoveryFiles, file: &str) -> BTreeSet<String> {
-    services_where(&world.stack_text(file), |_| true)
+/// Whether `other` has more than half of the services of `file`, so that they are two versions of one application.
+pub(super) fn has_most_services_of(world: &DiscoveryFiles, other: &str, file: &str) -> bool {
+    let [others, own] = [other, file].map(|it| services_where(&world.stack_text(it), |_| true));
+    2 * others.intersection(&own).count() > own.len()
 }
 
 /// Whether a file leaves its images to another file. A single missing image is a mistake, unless another file has that

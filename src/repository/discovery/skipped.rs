@@ -1,13 +1,15 @@
 //! The files that were not read, and whether a deploy might use them. `check`, `diff` and `init` share this list.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
+use crate::analysis::not_checked::GapWeight;
 use crate::repository::discovery::declared::StackDeclarations;
 use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::heuristics::RepositoryContext;
-use crate::repository::discovery::purpose::{PathWordMeaning, means};
-use crate::repository::discovery::role::{is_for_production, needs_swarm};
+use crate::repository::discovery::purpose::{PathWordMeaning, is_retired, means};
+use crate::repository::discovery::role::{is_for_production, is_named_for_swarm, needs_swarm};
+use crate::repository::discovery::services::has_most_services_of;
 use crate::repository::discovery::{
     DeployEvidence, DeployGap, ExcludedStackFile, Project, Reason, path, resembles_stack, words,
 };
@@ -17,12 +19,19 @@ use crate::repository::discovery::{
 pub(crate) struct SkippedFile {
     pub path: String,
     pub reason: Reason,
-    /// Whether a deploy might use it, so that the effect of changing it is unknown.
-    pub may_be_deployed: bool,
+    /// How likely a deploy is to use it.
+    pub weight: GapWeight,
     /// Whether it looks like a stack, whatever its path suggests. This is false if the settings exclude it.
     pub has_swarm_keys: bool,
     /// Whether it might be a stack that the list of `discover = false` lacks.
     pub is_unlisted: bool,
+}
+
+impl SkippedFile {
+    /// Whether a deploy might use it, so that the effect of changing it is unknown.
+    pub(crate) fn may_be_deployed(&self) -> bool {
+        self.weight != GapWeight::Minor
+    }
 }
 
 impl Project {
@@ -34,13 +43,16 @@ impl Project {
         self.left_out.iter().map(move |ExcludedStackFile { path, reason }| {
             let is_excluded = *reason == Reason::Excluded;
             let has_swarm_keys = !is_excluded && self.with_swarm_keys.contains(path);
-            let may_be_deployed = (!is_excluded && self.possibly_deployed.contains(path))
-                || (has_swarm_keys && has_no_stack);
-            let is_unlisted = may_be_deployed && self.declarations.are_complete_at(path);
+            let weight = match self.possibly_deployed.get(path) {
+                Some(weight) if !is_excluded => *weight,
+                _ if has_swarm_keys && has_no_stack => GapWeight::Usual,
+                _ => GapWeight::Minor,
+            };
+            let is_unlisted = weight != GapWeight::Minor && self.declarations.are_complete_at(path);
             SkippedFile {
                 path: path.clone(),
                 reason: reason.clone(),
-                may_be_deployed,
+                weight,
                 has_swarm_keys,
                 is_unlisted,
             }
@@ -63,7 +75,10 @@ impl DiscoveryResults<'_, '_> {
     ///
     /// The reason for skipping a file decides. The first three arms take precedence over the rest, which guess from its
     /// path and content.
-    pub(super) fn possibly_deployed(&self, left_out: &[ExcludedStackFile]) -> BTreeSet<String> {
+    pub(super) fn possibly_deployed(
+        &self,
+        left_out: &[ExcludedStackFile],
+    ) -> BTreeMap<String, GapWeight> {
         // A deploy command whose inputs were not found could use any file.
         let has_unknown_source = self.gaps.iter().any(|it| it.reads.is_empty());
         // If a script, a document or the settings name every stack, a file that none of them names is unlikely to be
@@ -78,7 +93,7 @@ impl DiscoveryResults<'_, '_> {
             .flat_map(|it| path::ancestors(path::folder(&it.path)))
             .collect();
 
-        let may_be_deployed = |ExcludedStackFile { path: file, reason }: &&ExcludedStackFile| {
+        let may_be_deployed = |ExcludedStackFile { path: file, reason }: &ExcludedStackFile| {
             let summary = self.world.stack_files.get(file);
             // The file has something that means nothing to Compose, or is named for a swarm.
             let is_for_swarm = summary.is_some_and(|it| needs_swarm(file, it));
@@ -100,9 +115,13 @@ impl DiscoveryResults<'_, '_> {
                 // An override might be merged into a deploy. The exception is a default name of Compose, such as
                 // `compose.override.yml`, which suggests local use unless the file needs a swarm.
                 Reason::Override => is_for_swarm || !is_read_by_compose(file),
-                // The file has no hint of Swarm. It is ruled out only if it has a default name of Compose, all deploys
-                // are known, and `discover = false` does not apply to it.
-                Reason::NoSign => is_unlisted || !(knows_all_deploys && is_read_by_compose(file)),
+                // The file has no hint of Swarm. It is ruled out if a stack beside it has its services, as after `convert`, or
+                // if it has a default name of Compose and all deploys are known.
+                Reason::NoSign if is_unlisted => true,
+                Reason::NoSign => {
+                    !(knows_all_deploys && is_read_by_compose(file)
+                        || self.has_version_for_swarm(file))
+                }
                 // The file seems to be for Compose. That is believed if all deploys are known, or its path has a word
                 // such as `dev` or `local`.
                 Reason::Development if knows_all_deploys || is_named_local(file) => false,
@@ -120,7 +139,81 @@ impl DiscoveryResults<'_, '_> {
             }
         };
 
-        left_out.iter().filter(may_be_deployed).map(|it| it.path.clone()).collect()
+        let weighed = left_out.iter().filter_map(|file| {
+            let weight = if self.is_probably_stack(file) {
+                GapWeight::Stack
+            } else {
+                may_be_deployed(file).then_some(GapWeight::Usual)?
+            };
+            Some((file.path.clone(), weight))
+        });
+        weighed.collect()
+    }
+
+    /// Whether a skipped file is deployed, or has a `deploy` key and is named or placed like the stacks. A mistake such as
+    /// `mem_limit` can make a stack look like a file for Compose.
+    fn is_probably_stack(
+        &self,
+        ExcludedStackFile { path: file, reason }: &ExcludedStackFile,
+    ) -> bool {
+        match reason {
+            Reason::Excluded | Reason::NoServices | Reason::Sample => return false,
+            Reason::MadeBase(_) => return true,
+            _ => {}
+        }
+
+        let has_deploy_key = match self.world.stack_files.get(file) {
+            Some(summary) if !summary.is_template && !summary.is_unreadable => summary.has_deploy,
+            _ => self.world.stack_text(file).contains(" deploy:"),
+        };
+        has_deploy_key
+            && !self.is_local_or_unused(file)
+            && (is_named_for_swarm(file) || self.is_placed_like_stacks(file))
+    }
+
+    /// Whether something other than the content of a file shows that no swarm runs it.
+    fn is_local_or_unused(&self, file: &str) -> bool {
+        let RepositoryContext { started, instructed, purposes, .. } = self.context;
+        started.contains_key(file)
+            || instructed.contains(file)
+            || is_named_local(file)
+            || file.contains(".override.")
+            || is_retired(file)
+            || purposes.is_illustration(file)
+    }
+
+    /// Whether a file is beside a stack, or in a sibling of a stack's directory, as `apps/wiki/` is of `apps/blog/`.
+    fn is_placed_like_stacks(&self, file: &str) -> bool {
+        let folder = path::folder(file);
+        if self.stack_files().any(|it| path::folder(it) == folder) {
+            // There, `compose.yml` is usually the version for development.
+            return !is_read_by_compose(file);
+        }
+
+        let parent = path::folder(folder);
+        let is_in_sibling = |other: &String| {
+            let other_folder = path::folder(other);
+            // The directories at the top have nothing in common, unless their files are named alike.
+            let is_named_alike = path::name(other)
+                .replace(path::name(other_folder), path::name(folder))
+                == path::name(file)
+                || path::name(other) == path::name(file);
+            !other_folder.is_empty()
+                && path::folder(other_folder) == parent
+                && (!parent.is_empty() || is_named_alike)
+        };
+        !folder.is_empty() && self.stack_files().any(is_in_sibling)
+    }
+
+    /// Whether a file is named for Compose, and a stack beside it has most of its services.
+    fn has_version_for_swarm(&self, file: &str) -> bool {
+        let mut beside = self.stack_files().filter(|it| path::folder(it) == path::folder(file));
+        path::name(file).contains("compose")
+            && beside.any(|it| has_most_services_of(self.world, it, file))
+    }
+
+    fn stack_files(&self) -> impl Iterator<Item = &String> {
+        self.stacks.iter().flat_map(|it| &it.stack.files)
     }
 
     /// Returns the paths of the skipped files that have Swarm's keys, or are named like a stack.

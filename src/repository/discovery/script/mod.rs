@@ -35,7 +35,7 @@ pub(super) use text::read_script;
 
 use swarm_plan_core::yaml::{Entry, Node, Value};
 
-use crate::analysis::not_checked::UnreadFilePart;
+use crate::analysis::not_checked::{GapWeight, UnreadFilePart};
 use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::path;
 use crate::repository::discovery::script_facts::{DeployCommand, ScriptFacts, ScriptSource};
@@ -186,7 +186,12 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
         find_plain_deploys(world, script, facts);
         if script.kind != ScriptFormat::Document && mentions_deploy(&script.text) {
             let reason = "it is too long to follow, so only plain deploy commands are read";
-            facts.given_up.push(UnreadFilePart { path: script.path.clone(), line: None, reason });
+            facts.given_up.push(UnreadFilePart {
+                weight: GapWeight::Usual,
+                path: script.path.clone(),
+                line: None,
+                reason,
+            });
         }
     }
 }
