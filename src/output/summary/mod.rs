@@ -17,7 +17,7 @@ pub(super) use counts::{existing_findings, finding_counts};
 use indexmap::IndexSet;
 use swarm_plan_core::plural::format_count;
 
-use crate::analysis::not_checked::NotChecked;
+use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::verdict::{Effect, Objection, ProblemAssessment, Reason};
 use crate::output::check::ListedFinding;
 use crate::output::doubts::Doubts;
@@ -147,7 +147,10 @@ fn sentences_on_all(report: &CheckReport, gaps: &NotChecked) -> Vec<String> {
         sentences.extend(not_checked::unread_inputs(gaps));
         // A hook would repeat the limits at every commit.
         if matches!(report.scope, CheckScope::All) {
-            sentences.extend(not_checked::offline_limits(gaps, None));
+            // Every report would name the images, which teaches people to skip this sentence.
+            let mut limits = gaps.clone();
+            limits.remove(GapKind::Images);
+            sentences.extend(not_checked::offline_limits(&limits, None));
         }
     }
     sentences.extend(not_checked::advice_for_stacks(gaps));

@@ -31,11 +31,10 @@ use crate::output::table::ColumnTable;
 
 /// The limits of running offline that a report without nodes lists only on request. It predicts too little for them to
 /// matter, and `check` lists them.
-const OFFLINE_LIMITS: [GapKind; 7] = [
+const OFFLINE_LIMITS: [GapKind; 6] = [
     GapKind::ExternalNetworks,
     GapKind::ExternalSecrets,
     GapKind::ExternalConfigs,
-    GapKind::Images,
     GapKind::Variables,
     GapKind::Files,
     GapKind::StackName,
@@ -105,7 +104,13 @@ impl<'a> PlanReport<'a> {
                 .collect(),
             // Not knowing the real nodes limits a plan more than anything else, so it is mentioned first.
             main_limit: assumed.map(wording::unknown_nodes),
-            gaps: self.swarms.contents().map(gaps).collect::<Vec<_>>().iter().collect(),
+            gaps: self
+                .swarms
+                .contents()
+                .map(|it| gaps(it, self.sections))
+                .collect::<Vec<_>>()
+                .iter()
+                .collect(),
             status: self.status,
             verdict: swarms.verdict(verdict::result(&swarms, self.sections)),
         };
@@ -159,8 +164,11 @@ fn findings(planned: &SwarmPlan) -> Vec<FindingBlock> {
     blocks.collect()
 }
 
-fn gaps(planned: &SwarmPlan) -> NotChecked {
+fn gaps(planned: &SwarmPlan, sections: ShownSections) -> NotChecked {
     let mut gaps = planned.not_checked.cloned().unwrap_or_default();
+    if !sections.is_whole() {
+        gaps.remove(GapKind::Images);
+    }
     if planned.hides_nodes() {
         for kind in OFFLINE_LIMITS {
             gaps.remove(kind);
