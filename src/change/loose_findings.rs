@@ -54,6 +54,7 @@ impl RepositoryChange {
         if request.directory.is_some() {
             drafts.extend(self.orphaned_stacks(today));
             drafts.extend(self.unknown_effects(project));
+            drafts.extend(self.lost_requirements(today));
         }
 
         drafts.into_iter().filter_map(|it| it.into_finding(request, project)).collect()
@@ -95,6 +96,24 @@ impl RepositoryChange {
             });
         }
         drafts
+    }
+
+    /// Returns a finding for each entry of `min-available` that the change leaves without a service.
+    fn lost_requirements(&self, today: &StacksToCheck) -> Vec<Draft> {
+        let Some(base) = self.bases.first() else { return Vec::new() };
+        let earlier = LazyCell::new(|| base.stacks.unmatched_requirements());
+
+        let lost = today
+            .unmatched_requirements()
+            .into_iter()
+            .filter(|entry| earlier.iter().all(|it| it.key != entry.key));
+        let drafts = lost.map(|entry| Draft {
+            finding: rules::unmatched_requirement(entry.key, Span::default()),
+            stack: None,
+            file: relativize_path(entry.settings.path.clone()),
+            line: entry.line(),
+        });
+        drafts.collect()
     }
 
     /// Returns a finding for each changed file whose effect on the deploys is unknown.

@@ -199,10 +199,12 @@ impl DeployInputs {
         // Listing a variable under `given` says that its value is not meant to be checked.
         let listed = self.deploy.options.settings.iter().flat_map(|it| &it.settings.given);
         let names = stack.unknown_uses().map(|it| &it.name);
-        gaps.add(
-            GapKind::Variables,
-            names.filter(|name| !listed.clone().any(|it| it.value == **name)),
-        );
+        let (given, others): (Vec<_>, Vec<_>) =
+            names.partition(|name| listed.clone().any(|it| it.value == **name));
+        gaps.add(GapKind::Variables, others);
+        if self.deploy.options.strict {
+            gaps.add(GapKind::UnsetGiven, given);
+        }
     }
 
     /// Returns a path as the user sees it. It may come from a variable, so secrets in it are masked.

@@ -72,6 +72,7 @@ pub use former_ids::{GONE, current, is_gone};
 pub(crate) use list::BUILT_IN;
 pub(crate) use network::traefik_network_unshared::cut_off_from_traefik;
 pub use override_file::is_part;
+pub(crate) use placement::min_available_policy::unmatched_requirement;
 pub(crate) use placement::placing::nodes_matching_constraints;
 pub(crate) use placement::swarm_api_not_on_manager::needs_manager;
 pub(crate) use placement::unknown::disturbs_others;
@@ -81,11 +82,11 @@ pub(crate) use refusals::is_compose_key;
 pub(crate) use refusals::is_compose_only;
 pub(crate) use refusals::is_misspelled_key;
 pub use refusals::is_refusal;
-pub(crate) use rollout::partial_release::offer_all as offer_partial_releases;
 pub(crate) use rollout::change_effect_unknown::{
     is_doubt, is_unchecked_input, of_file as unknown_effect,
 };
 pub(crate) use rollout::orphaned_service::of_stack as orphaned_stack;
+pub(crate) use rollout::partial_release::offer_all as offer_partial_releases;
 pub(crate) use rollout::restarts::SEE_STEPS;
 pub(crate) use secrets::secret_path_as_value::depends_on_source_code;
 pub(crate) use security::insecure_admin_interface::admin_ports;

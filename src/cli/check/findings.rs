@@ -51,6 +51,11 @@ pub(super) fn judge(
         None => (report_of(stacks, change.as_ref(), args, global.quiet), Vec::new()),
     };
 
+    // A change reports only the entries that it leaves without a service.
+    if change.is_none() {
+        stacks.report_unmatched_requirements(&mut report);
+    }
+
     // This is `Some` if only new findings count. It then has what the summary says about the others.
     let novelty = match change {
         Some(change) => new_findings::mark(change, stacks, &mut report, args, levels.compared),

@@ -12,6 +12,7 @@ mod batch;
 mod duplicate_findings;
 mod encrypted_files;
 mod finding;
+mod requirements;
 mod stack;
 
 pub(crate) use accessed_files::StackReads;

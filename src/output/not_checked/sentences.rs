@@ -46,6 +46,7 @@ fn place(kind: GapKind) -> Place {
         | GapKind::Ports
         | GapKind::RequiredPorts
         | GapKind::NodeSizes
+        | GapKind::UnsetGiven
         | GapKind::RefusedStacks
         | GapKind::StackName
         | GapKind::NewerEngine

@@ -79,6 +79,7 @@ fn rank(kind: GapKind) -> u8 {
         | GapKind::Ports
         | GapKind::RequiredPorts
         | GapKind::NodeSizes
+        | GapKind::UnsetGiven
         | GapKind::NewerEngine => 2,
         GapKind::Variables
         | GapKind::Files
@@ -93,7 +94,12 @@ fn rank(kind: GapKind) -> u8 {
 impl UncheckedTopic<'_> {
     /// Says what was not checked. Names at most `most` inputs, unless all names were asked for.
     pub(super) fn subject(&self, most: usize) -> String {
-        let most = if self.coverage == Coverage::AllNames { self.gaps.len() } else { most };
+        // Docker deploys an unset variable as an empty value without any message, so each one is named.
+        let most = if self.coverage == Coverage::AllNames || self.kind == GapKind::UnsetGiven {
+            self.gaps.len()
+        } else {
+            most
+        };
         let names: Vec<_> = self.gaps.iter().map(|it| escape_control_chars(&it.name)).collect();
         self.subject_of(&join_at_most(&names, most, "and"))
     }
@@ -223,7 +229,7 @@ impl UncheckedTopic<'_> {
             GapKind::Files => noun("missing file"),
             GapKind::StackName => noun("inferred stack name"),
             GapKind::SkippedFiles => noun("skipped file"),
-            GapKind::Variables => noun("variable"),
+            GapKind::Variables | GapKind::UnsetGiven => noun("variable"),
             GapKind::EarlierValues => {
                 format!("the deployed {} of {names}", plural(self.gaps.len(), "value"))
             }

@@ -47,7 +47,7 @@
 //! `firewall` accepts all traffic.
 //!
 //! The rule also reports a published port that the firewall doesn't open to clients outside the swarm. An entry with
-//! `from: cluster`, or from a single node, isn't enough for those clients.
+//! `from: cluster`, or from a single node, isn't enough for those clients. This is a warning if the port is open on other nodes.
 //!
 //! ## Source
 //!
@@ -78,7 +78,6 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::Breaks,
     check: Check::Cluster(check),
-    can_be_info: true,
     in_table: Some("a firewall blocks a required port"),
     ..Rule::DEFAULT
 };
@@ -145,7 +144,6 @@ fn report_between_nodes(
 /// A published port that clients cannot reach on some nodes.
 struct ClosedPort<'a> {
     ports: Ports,
-    is_ingress: bool,
     /// The nodes that listen on the port, and whose firewall blocks it.
     nodes: Vec<&'a Named<Node>>,
     /// Whether no other node listens on it.
@@ -204,7 +202,7 @@ fn closed_port<'a>(
     }
 
     let is_everywhere = nodes.len() == listening.len();
-    Some(ClosedPort { ports, is_ingress: port.is_ingress(), nodes, is_everywhere })
+    Some(ClosedPort { ports, nodes, is_everywhere })
 }
 
 fn report_published(
@@ -218,10 +216,18 @@ fn report_published(
     let message = format!("port {ports} is published, but the firewall blocks it on {names}");
 
     // Clients may be configured to use only the nodes on which the port is open.
-    let severity = if closed.is_ingress { Severity::Info } else { Severity::Warning };
-    let finding = context.draft().downgrade_if(!closed.is_everywhere, severity).report(at, message);
+    let finding =
+        context.draft().downgrade_if(!closed.is_everywhere, Severity::Warning).report(at, message);
     finding.service = Some(service.name.value.clone());
-    finding.help("open the port to only the clients that need it\nor do not publish it");
+    let alternative = if closed.is_everywhere {
+        "or do not publish it".to_owned()
+    } else {
+        format!(
+            "if clients use only the other nodes, add `# swarm-plan: ignore[{}] REASON` to this line",
+            RULE.id
+        )
+    };
+    finding.help(format!("open the port to only the clients that need it\n{alternative}"));
 
     if closed.nodes.iter().flat_map(|node| &node.firewall).any(|firewall| firewall.opens(ports)) {
         finding.note("The port is open only to nodes of the swarm.");

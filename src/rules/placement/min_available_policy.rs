@@ -4,7 +4,7 @@
 //!
 //! The `min-available` setting in `swarm-plan.toml` specifies how many of a service's tasks must be running at all
 //! times. swarm-plan checks this after a deployment, during an update, and after each failure that you list in the
-//! `survive` setting.
+//! `survive` setting. An entry that matches no service, as after a rename, requires nothing and gets a warning.
 //!
 //! ## Example
 //!
@@ -49,13 +49,15 @@
 //! SwarmKit, `manager/orchestrator/update/updater.go`.
 
 use swarm_plan_core::plan::{Breach, Cause, Plan};
+use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Service;
 
 use crate::models::message_format::backticked;
 use crate::models::services::{
     host_port, may_be_global, may_have_one_per_node, may_start_first, recognized_image,
 };
-use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, StackOnCluster};
 use crate::rules::framework::rule::{RuleImpact, SimulationView};
 use crate::rules::placement::unknown::has_unknown_count;
@@ -113,6 +115,15 @@ fn report(plan: &Plan, deployment: &StackOnCluster, context: &mut RuleContext) {
         );
         context.report(replicas.unwrap_or(service.name.place), message).help(help(service, breach));
     }
+}
+
+/// Returns the warning for an entry of `min-available` whose `key` matches no service.
+pub(crate) fn unmatched_requirement(key: &str, span: Span) -> Finding {
+    let message =
+        format!("`min-available` names {}, but no stack has that service", backticked(key));
+    let mut finding = Finding::new(Diagnostic::new(RULE.id, Severity::Warning, span, message));
+    finding.help("correct the name, or remove the entry");
+    finding
 }
 
 /// Says when too few tasks run, with a leading space. It is empty if that is always so.
