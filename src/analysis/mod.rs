@@ -15,6 +15,7 @@
 //! command fails.
 
 pub(crate) mod adapt_specs;
+mod assumed_constraints;
 mod certainty;
 pub(crate) mod cluster_rules;
 mod conflicts;

@@ -15,6 +15,7 @@ use swarm_plan_core::scheduler::{self, PlacementSearch, Schedule};
 use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
 
+use crate::analysis::assumed_constraints;
 use crate::analysis::removed_services;
 use crate::analysis::swarm::SwarmMember;
 
@@ -106,19 +107,20 @@ impl Simulation {
     /// services that the deploys remove, and without the finished tasks of jobs that run again. Nothing is scheduled
     /// yet: each result is computed on first use.
     pub(super) fn new(parts: Vec<SimulatedStack>, before: &Cluster) -> Self {
-        let mut facts = SpecFacts::default();
-        let mut removed = BTreeSet::new();
-        let mut jobs = BTreeSet::new();
-        for member in parts.iter().map(|it| &it.member) {
-            facts.extend(&member.facts);
-            removed.extend(member.removed.iter().cloned());
-            jobs.extend(member.jobs.iter().cloned());
-        }
+        let members = || parts.iter().map(|it| &it.member);
+        let removed = members().flat_map(|it| &it.removed).cloned().collect();
+        let jobs = members().flat_map(|it| &it.jobs).cloned().collect();
+        let cluster = removed_services::without(before, &removed, &jobs).into_owned();
+        let networks = joint_networks(&parts);
+        let parts = assumed_constraints::with_values(parts, &cluster, |it| {
+            shortage(it, &networks, &cluster)
+        });
+        let facts = joint_facts(&parts);
 
         let input = Arc::new(Input {
             title: title(parts.iter().map(|it| it.member.name.as_str())),
-            cluster: removed_services::without(before, &removed, &jobs).into_owned(),
-            networks: joint_networks(&parts),
+            cluster,
+            networks,
             policy: joint_policy(&parts, before),
             parts,
             facts,
@@ -338,21 +340,7 @@ impl Input {
     }
 
     fn stacks(&self) -> DeployedStacks<'_> {
-        // If deploys add to one stack, the last one that has a service decides.
-        let mut names = FxHashSet::default();
-        let stacks = self.parts.iter().rev().map(|SimulatedStack { member, is_whole, .. }| {
-            let services = member
-                .specs
-                .services
-                .iter()
-                .filter(|(key, _)| *is_whole || !member.uncertain.contains(*key));
-            let services = services.filter(|&(_, spec)| names.insert(&spec.name));
-            services.map(|(key, spec)| (key.as_str(), spec)).collect()
-        });
-
-        let mut services: Vec<_> = stacks.collect();
-        services.reverse();
-        DeployedStacks { services, sequences: self.parts.iter().map(|it| it.sequence).collect() }
+        deployed_stacks(&self.parts)
     }
 
     /// Returns the full names of the services whose rows are read.
@@ -383,6 +371,48 @@ impl Input {
             watch,
         )
     }
+}
+
+fn deployed_stacks(parts: &[SimulatedStack]) -> DeployedStacks<'_> {
+    // If deploys add to one stack, the last one that has a service decides.
+    let mut names = FxHashSet::default();
+    let stacks = parts.iter().rev().map(|SimulatedStack { member, is_whole, .. }| {
+        let services = member
+            .specs
+            .services
+            .iter()
+            .filter(|(key, _)| *is_whole || !member.uncertain.contains(*key));
+        let services = services.filter(|&(_, spec)| names.insert(&spec.name));
+        services.map(|(key, spec)| (key.as_str(), spec)).collect()
+    });
+
+    let mut services: Vec<_> = stacks.collect();
+    services.reverse();
+    DeployedStacks { services, sequences: parts.iter().map(|it| it.sequence).collect() }
+}
+
+fn joint_facts(parts: &[SimulatedStack]) -> SpecFacts {
+    let mut facts = SpecFacts::default();
+    for part in parts {
+        facts.extend(&part.member.facts);
+    }
+    facts
+}
+
+/// Returns how many tasks stay pending in the best order of the services, and whether another order is worse.
+fn shortage(parts: &[SimulatedStack], networks: &Specs, cluster: &Cluster) -> (usize, bool) {
+    let stacks = deployed_stacks(parts);
+    if plan::too_many_tasks(stacks.specs(), cluster).is_some() {
+        return (0, false);
+    }
+
+    let search = stacks.search(networks, cluster, &joint_facts(parts));
+    let options = stacks.options(networks, cluster);
+    let schedule = stacks.schedule(&search, cluster, &options);
+    (
+        schedule.services.iter().map(scheduler::Scheduled::pending).sum(),
+        search.order_matters(&|_| true).is_some(),
+    )
 }
 
 /// Returns the networks of all stacks. The first stack that declares a network creates it.

@@ -33,6 +33,8 @@ pub(crate) struct SwarmMember {
     /// Whether Docker refuses some of its services.
     pub has_refused_services: bool,
     pub name: String,
+    /// Whether it is simulated on made-up nodes, whose labels prove nothing.
+    pub has_assumed_nodes: bool,
     /// The specs as the manager stores them, without the services that Docker refuses for more
     /// than a missing secret or config.
     pub specs: Specs,
@@ -82,6 +84,7 @@ impl SwarmMember {
         let policy = context.request.levels.policy();
         Self {
             has_refused_services,
+            has_assumed_nodes: false,
             name: context.request.stack_name.to_owned(),
             uncertain: uncertain_services(stack, &specs),
             facts: prepared.facts.clone(),

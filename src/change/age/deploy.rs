@@ -1,13 +1,16 @@
 //! Sets the ages of the findings that `diff` gets from judging the deploy of one stack.
 
 use rustc_hash::FxHashSet;
+use swarm_plan_core::plan::diff::{Diff, Object};
 use swarm_plan_core::source::Sources;
 
+use crate::analysis::outcome::starts_tasks;
 use crate::analysis::{self, DeployAnalysis};
 use crate::change::age::running::SwarmEdits;
 use crate::change::age::{age_in_base, compare_with};
 use crate::change::old_state::{OldStack, OldState};
 use crate::deploy::DeployInputs;
+use crate::rules;
 use crate::rules::framework::age::Age;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{FindingOrigin, TrackedFinding};
@@ -34,7 +37,7 @@ pub(in crate::change) fn set_ages(
         // or existing. If the old side is a revision, `impact` has them. For `diff old.yml new.yml`, they are computed
         // here, and only if there is an inventory.
         let on_listed_nodes;
-        let decided: Vec<_> = if let Some(impact) = &old.impact {
+        let mut decided: Vec<_> = if let Some(impact) = &old.impact {
             impact.findings.iter().map(|it| &it.tracked).collect()
         } else {
             on_listed_nodes = findings_on_listed_nodes(inputs, old_files);
@@ -43,6 +46,7 @@ pub(in crate::change) fn set_ages(
         // The deploy can have findings that `check` lacks, such as those of the simulation. Look for those in the old
         // files. Then carry over the new findings of `check`, which the deploy may lack or not have marked.
         compare_remaining(findings, &decided, old_files, least);
+        decided.retain(|it| !evicts_running_task(it, findings, diff));
         adopt_new_findings(findings, &decided, &report.silenced);
     } else {
         let edits = SwarmEdits::new(diff, sources, inputs);
@@ -54,6 +58,20 @@ pub(in crate::change) fn set_ages(
             finding.settle_age(age);
         }
     }
+}
+
+/// Whether a finding of `check` takes the room of a service whose tasks the deploy leaves alone, so that the
+/// `deploy_findings` lack it. `check` places all tasks anew, but Swarm never evicts a running task.
+fn evicts_running_task(
+    finding: &TrackedFinding,
+    deploy_findings: &[TrackedFinding],
+    diff: &Diff,
+) -> bool {
+    finding.rule == rules::id::UNPLACEABLE_TASK
+        && !deploy_findings.iter().any(|it| it.is_at_place_of(finding))
+        && diff.changes().any(|it| {
+            it.object == Object::Service && it.key == finding.service && !starts_tasks(it)
+        })
 }
 
 /// Returns the findings of `check` with their ages, if there is an inventory. A comparison starts from the tasks of the

@@ -153,8 +153,6 @@ pub(super) struct FailureSimulator<'t, 'a> {
 struct LossFacts {
     running: usize,
     left_behind: Vec<String>,
-    /// Whether a constraint with an unknown value keeps it on its node. The scheduler does not see that constraint.
-    is_pinned: bool,
 }
 
 /// The budget for all failures together: their number times the number of nodes and tasks.
@@ -266,16 +264,9 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
         let specs: Vec<&ServiceSpec> = services.iter().map(|it| it.spec).collect();
         let tasks = running_tasks_by_node(services, settled.nodes.len());
 
-        // The scheduler does not see a constraint such as `node.hostname == ${DB_NODE}`, and would move the
-        // task. `is_pinned` lets `record_moves` correct that.
         let facts = |it: &Service| {
             let left_behind = node_local_storage(it.spec, &conditions.facts.shared_paths);
-            let unknown = conditions.facts.of(it.spec).unknown.as_ref();
-            // An unknown label can match several nodes, but on a service with data it is there to select one.
-            let is_pinned = unknown.is_some_and(|it| {
-                it.names_one_node() || it.requires_label() && !left_behind.is_empty()
-            });
-            LossFacts { running: it.running(), left_behind, is_pinned }
+            LossFacts { running: it.running(), left_behind }
         };
 
         Self {
@@ -338,7 +329,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
     ) {
         let Some(&(index, _)) = tasks.first() else { return };
         let service = &self.services[index];
-        let LossFacts { running: before, left_behind, is_pinned } = &self.facts[index];
+        let LossFacts { running: before, left_behind } = &self.facts[index];
         let mut moved_count = 0;
         let mut lost_count = 0;
 
@@ -347,17 +338,10 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
             let successor = task.slot.and_then(|slot| successors.get(&(index, slot)));
             let is_down = down.contains(&from);
             // `None` means that the task keeps running, as that of a replicated job does on a drained node.
-            let Some(mut outcome) =
-                outcome(&service.spec.mode, failure.has_quorum, is_down, successor)
+            let Some(outcome) = outcome(&service.spec.mode, failure.has_quorum, is_down, successor)
             else {
                 continue;
             };
-            // The scheduler found a node only because it can't see a constraint such as `node.hostname ==
-            // ${DB_NODE}`.
-            if *is_pinned && matches!(outcome, Outcome::To(_)) {
-                // `false` says that the cause is not a lack of room on eligible nodes.
-                outcome = Outcome::Pending("no suitable node".to_owned(), false);
-            }
             // The task is pending because of `max_replicas_per_node`.
             let is_limited = matches!(
                 (&outcome, successor),

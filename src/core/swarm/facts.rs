@@ -31,6 +31,8 @@ pub struct ServiceFacts {
     pub unknown: Option<ServiceUnknowns>,
     /// The service as written, if the spec assumes that unknown values are the same as those that run.
     pub written: Option<Box<(ServiceSpec, ServiceUnknowns)>>,
+    /// The constraints that a simulation has added to the spec, in place of those with unknown values.
+    pub assumed_constraints: Vec<String>,
 }
 
 static NO_FACTS: ServiceFacts = ServiceFacts {
@@ -40,6 +42,7 @@ static NO_FACTS: ServiceFacts = ServiceFacts {
     lacks_image: false,
     unknown: None,
     written: None,
+    assumed_constraints: Vec::new(),
 };
 
 impl ServiceFacts {

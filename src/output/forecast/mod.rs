@@ -88,6 +88,12 @@ impl UpdateForecast {
         one_shot: Option<OneShot>,
         entrances: &InboundRoutes,
     ) -> Self {
+        // Even without an inventory, a global service on one host is known to have one task.
+        let has_one_task =
+            tasks.all.is_none() && spec.mode.is_per_node() && spec.is_pinned_to_one_node();
+        let tasks =
+            if has_one_task { UpdatedTasks { replaced: Some(1), all: Some(1) } } else { tasks };
+
         let config = spec.update_config.as_ref();
         // Swarm replaces one task at a time by default, and all at once with `parallelism: 0`.
         let batch = config.map_or(1, |it| it.parallelism);

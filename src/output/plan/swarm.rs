@@ -138,18 +138,13 @@ impl<'a> SwarmPlan<'a> {
         names
     }
 
-    /// Returns the unknown values of a service if a report shows its constraints instead of its nodes.
-    ///
-    /// The simulation ignores a constraint with an unknown value. So the node that it has chosen means nothing for
-    /// `node.hostname == ${DB_NODE}`, and is wrong for `node.labels.tier == ${TIER}` if it lacks that label.
+    /// Returns the unknown values of a service if a report shows its constraints instead of its nodes, because the node
+    /// that the simulation has assumed for `node.hostname == ${DB_NODE}` can be any.
     pub(super) fn constraints_in_place_of_nodes(
         &self,
         service: &Service,
     ) -> Option<&'a ServiceUnknowns> {
-        let unknown = self.unknown_placement.get(service.name)?;
-        let is_excluded =
-            |node: u32| !unknown.may_allow(&self.plan.cluster.nodes[node as usize].labels);
-        (unknown.names_one_node() || wording::nodes_of(service).any(is_excluded)).then_some(unknown)
+        self.unknown_placement.get(service.name).filter(|it| it.names_one_node())
     }
 
     /// Whether the tasks will run, at least once the missing external objects have been created.

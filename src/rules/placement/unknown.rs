@@ -6,6 +6,7 @@
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::Port;
+use swarm_plan_core::swarm::unknown::pins_to_one_node;
 
 use crate::models::constraints::has_unknown_constraint;
 
@@ -24,11 +25,15 @@ pub(super) fn has_unknown_generic_resource(service: &Service) -> bool {
 
 /// Whether an unknown value decides how many tasks a service has, or which nodes can run them.
 pub(super) fn has_unknown_placement(service: &Service) -> bool {
+    has_unknown_constraint(service) || has_unknown_size(service)
+}
+
+/// Whether an unknown value decides how many tasks a service has, or what each takes from its node.
+fn has_unknown_size(service: &Service) -> bool {
     let is_unknown = |it: &Port| {
         FieldValue::of(&it.mode).is_unknown() || FieldValue::of(&it.published).is_unknown()
     };
     has_unknown_count(service)
-        || has_unknown_constraint(service)
         || has_unknown_generic_resource(service)
         || service.max_replicas_per_node().is_unknown()
         || service.cpu_reservation().is_unknown()
@@ -39,7 +44,11 @@ pub(super) fn has_unknown_placement(service: &Service) -> bool {
 /// Whether an unknown value of a service decides how much room it leaves for other services.
 pub(crate) fn disturbs_others(service: &Service) -> bool {
     let reserves = service.deploy.iter().any(|it| it.resources.reservations.is_some());
-    (reserves || host_ports(service).next().is_some()) && has_unknown_placement(service)
+    // The simulation tries every value of `node.hostname == ${NODE}`.
+    let mut unknown_constraints = service.constraints().iter().filter(|it| it.place.is_unset());
+    let has_unknown_nodes = unknown_constraints.any(|it| !pins_to_one_node(&it.value));
+    (reserves || host_ports(service).next().is_some())
+        && (has_unknown_nodes || has_unknown_size(service))
 }
 
 /// Returns the ports that may be in host mode.

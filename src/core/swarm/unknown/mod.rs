@@ -12,7 +12,6 @@ mod withdraw;
 pub(crate) use pattern::{fill, is_within, may_equal};
 pub use withdraw::withdraw;
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde_json::Value;
@@ -90,30 +89,43 @@ impl ServiceUnknowns {
 
     /// Whether a constraint allows only one node whatever its value is, as `node.hostname == ${DB_NODE}` does.
     pub fn names_one_node(&self) -> bool {
-        self.required_keys().any(|it| matches!(it, "node.hostname" | "node.id"))
+        self.equalities().any(|(key, _)| is_key_of_one_node(key))
     }
 
-    /// Whether a constraint is like `node.labels.tier == ${TIER}`.
-    pub(crate) fn requires_label(&self) -> bool {
-        self.required_keys().any(|it| it.contains(".labels."))
-    }
-
-    /// Whether some values let a node with these labels meet the constraints. For `node.labels.tier == ${TIER}`, it needs
-    /// the label `tier`.
-    #[doc(hidden)]
-    pub fn may_allow(&self, node_labels: &BTreeMap<String, String>) -> bool {
-        let mut labels = self.required_keys().filter_map(|it| it.strip_prefix("node.labels."));
-        labels.all(|label| self.names.occur_in(label) || node_labels.contains_key(label))
-    }
-
-    fn required_keys(&self) -> impl Iterator<Item = &str> {
-        self.constraints().filter_map(|it| it.split_once("==")).map(|(key, _)| key.trim())
+    /// Returns the key and the written value of each constraint that needs a known key to equal an unknown value.
+    pub fn equalities(&self) -> impl Iterator<Item = (&str, &str)> {
+        let sides = self.constraints().filter_map(|it| it.split_once("=="));
+        sides
+            .map(|(key, value)| (key.trim(), value.trim()))
+            .filter(|(key, _)| !self.names.occur_in(key))
     }
 
     /// Returns the names that decide how many tasks there are, or on which nodes they can run.
     pub fn names_of_placement(&self) -> Vec<String> {
         let starts = [MODE, "/TaskTemplate/Placement", "/TaskTemplate/Resources/Reservations"];
         self.names_of(|pointer| starts.iter().any(|it| pointer.starts_with(it)))
+    }
+}
+
+/// Whether the key of a constraint has another value on each node.
+pub fn is_key_of_one_node(key: &str) -> bool {
+    ["node.hostname", "node.id"].iter().any(|it| key.trim().eq_ignore_ascii_case(it))
+}
+
+/// Whether a constraint allows only one node, whatever its value is.
+pub fn pins_to_one_node(constraint: &str) -> bool {
+    constraint.split_once("==").is_some_and(|(key, _)| is_key_of_one_node(key))
+}
+
+impl ServiceSpec {
+    /// Whether a constraint on the hostname or the ID allows only one node.
+    #[doc(hidden)]
+    pub fn is_pinned_to_one_node(&self) -> bool {
+        self.task_template
+            .placement
+            .iter()
+            .flat_map(|it| &it.constraints)
+            .any(|it| pins_to_one_node(it))
     }
 }
 

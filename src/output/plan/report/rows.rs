@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use swarm_plan_core::plan::{Service, Update};
 use swarm_plan_core::rollout::DeadEndKind;
-use swarm_plan_core::swarm::unknown::ServiceUnknowns;
+use swarm_plan_core::swarm::unknown::pins_to_one_node;
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::constraints::with_spaces;
@@ -68,8 +68,7 @@ pub(super) fn rows<'a>(planned: &SwarmPlan<'a>) -> Vec<ServiceRow<'a>> {
         // An unknown value elsewhere makes the simulation a guess, but a rule can still be certain about this service.
         let has_placement_error = findings.iter().any(|it| it.fails_deploy && is_of_placement(it));
         let fault = if has_placement_error { StatusSymbol::Fails } else { planned.fault() };
-        RowBuilder { planned, index, service, replaces_tasks, has_placement_error, fault }
-            .row(findings)
+        RowBuilder { planned, index, service, replaces_tasks, fault }.row(findings)
     });
     rows.collect()
 }
@@ -84,8 +83,6 @@ struct RowBuilder<'p, 'a> {
     service: &'a Service<'a>,
     /// Whether the deploy updates any running service.
     replaces_tasks: bool,
-    /// Whether a rule is certain that some of its tasks get no node.
-    has_placement_error: bool,
     /// The status of a problem that the simulation finds for this service.
     fault: StatusSymbol,
 }
@@ -144,24 +141,12 @@ impl<'a> RowBuilder<'_, 'a> {
     /// Returns two cells for a service in a report that shows the nodes: its running and desired tasks, such as `2/4`,
     /// and the nodes that run them. Tasks that will not run are marked as a problem.
     ///
-    /// The cells come from the simulation, but are corrected for what it cannot see: constraints with unknown values,
-    /// and errors that keep a task from working once it has a node.
+    /// The cells come from the simulation, but are corrected for what it cannot see:
+    /// errors that keep a task from working once it has a node.
     fn placement(&self) -> (TableCell, TableCell) {
         let Self { planned, service, .. } = *self;
         let plan = planned.plan;
         let count = format!("{}/{}", wording::running(service), service.wanted());
-
-        if self.lacks_label_of_unknown_value() {
-            // No node has the label in a constraint such as `node.labels.tier == ${TIER}`, so the simulated placement
-            // is wrong whatever the value is. A global service then gets no tasks, and any other only pending ones.
-            return if service.spec.mode.is_per_node() {
-                ("0/0".into(), TableCell::of_problem(StatusSymbol::Risk, "no node matches"))
-            } else {
-                let wanted = service.wanted();
-                let pending = TableCell::of_problem(self.fault, &format!("{wanted} pending"));
-                (TableCell::with_status(&format!("0/{wanted}"), self.fault), pending)
-            };
-        }
 
         // The simulation ignores a constraint with an unknown value, such as `node.hostname == ${HOST}`. If that makes
         // its choice of nodes meaningless, show the constraints instead.
@@ -186,12 +171,7 @@ impl<'a> RowBuilder<'_, 'a> {
             // A global service has a task on each matching node, and it is not known which nodes match.
             return ("per node".into(), nodes);
         }
-        // Show `?` as the count if a rule contradicts the simulation. Either an error breaks the tasks, or a rule is
-        // certain that some get no node because of an ignored constraint: `node.hostname == ${NODE}` allows one node,
-        // where the simulation may have used several.
-        let ignores_constraint = planned.constraints_in_place_of_nodes(service).is_some();
-        let might_not_work = planned.broken.get(service.name) == Some(&DisprovedPart::Tasks)
-            || ignores_constraint && self.has_placement_error;
+        let might_not_work = planned.broken.get(service.name) == Some(&DisprovedPart::Tasks);
         match service.wanted() {
             // A global service without tasks is probably a mistake in its constraints, but `replicas: 0` is deliberate.
             0 if service.spec.mode.is_per_node() => {
@@ -207,24 +187,9 @@ impl<'a> RowBuilder<'_, 'a> {
         }
     }
 
-    /// Whether no node has the label of a constraint such as `node.labels.tier == ${TIER}`. The simulation doesn't see
-    /// that constraint, and has placed the tasks.
-    fn lacks_label_of_unknown_value(&self) -> bool {
-        let Self { planned, service, .. } = *self;
-        let allows_no_node = |unknown: &ServiceUnknowns| {
-            !planned.plan.cluster.nodes.iter().any(|node| unknown.may_allow(&node.labels))
-        };
-        !planned.hides_nodes()
-            && service.wanted() > 0
-            && planned.unknown_placement.get(service.name).is_some_and(allows_no_node)
-    }
-
     /// Says why tasks will not run, if some will not.
     fn missing_tasks(&self) -> Option<String> {
         let plan = self.planned.plan;
-        if self.lacks_label_of_unknown_value() {
-            return Some("no node has its label".to_owned());
-        }
         if self.service.is_rejected() {
             let cause = if self.service.lacks_image() {
                 "its image does not exist"
@@ -245,6 +210,10 @@ impl<'a> RowBuilder<'_, 'a> {
     fn needs(&self) -> (TableCell, TableCell) {
         let service = self.service;
         let mut needs = node_needs(service.spec);
+        if self.planned.constraints_in_place_of_nodes(service).is_some() {
+            // The simulation has pinned it to a made-up node.
+            needs.retain(|it| !pins_to_one_node(it));
+        }
         if let Some(unknown) = self.planned.unknown_placement.get(service.name) {
             needs.push(format!("depends on {}", join_abbreviated(&unknown.names_of_placement())));
         }
@@ -259,7 +228,7 @@ impl<'a> RowBuilder<'_, 'a> {
         } else if self.missing_tasks().is_some() {
             cell = cell.with_mark(StatusSymbol::Risk, "pending unless enough nodes are suitable");
         }
-        let tasks = if service.spec.mode.is_per_node() {
+        let tasks = if self.has_unknown_count() {
             "per node".to_owned()
         } else {
             service.wanted().to_string()
@@ -350,7 +319,7 @@ impl<'a> RowBuilder<'_, 'a> {
         {
             let cell = TableCell::with_status(&format!("cannot start: {cause}"), fault);
             // Add how it is updated only if some tasks do run. With a label that no node has, the simulated ones don't.
-            let has_tasks = wording::running(service) > 0 && !self.lacks_label_of_unknown_value();
+            let has_tasks = wording::running(service) > 0;
             return Some(if has_tasks {
                 cell.with_detail(&self.configured().method())
             } else {
@@ -371,7 +340,7 @@ impl<'a> RowBuilder<'_, 'a> {
 
         // If tasks are missing even without an update, that is the problem to show, and not the stuck update.
         let update = simulated.filter(|it| it.never_ends() && service.missing() == 0)?;
-        let result = if planned.hides_nodes() && !service.spec.mode.is_per_node() {
+        let result = if planned.hides_nodes() && wording::can_use_spare_node(service) {
             "needs a spare node"
         } else if self.replaces_tasks && !update.is_deploy {
             // This deploy updates other services, but not this one.
@@ -402,7 +371,8 @@ impl<'a> RowBuilder<'_, 'a> {
     fn has_unknown_count(&self) -> bool {
         let Self { planned, service, .. } = *self;
         service.spec.mode.is_per_node()
-            && (planned.hides_nodes() || planned.constraints_in_place_of_nodes(service).is_some())
+            && planned.hides_nodes()
+            && !service.spec.is_pinned_to_one_node()
     }
 }
 

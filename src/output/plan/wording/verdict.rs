@@ -318,7 +318,12 @@ fn clause(planned: &SwarmPlan, cause: Cause, problems: &[Problem]) -> String {
         Cause::Pending | Cause::OthersPending if planned.hides_nodes() => {
             format!("your nodes might not be enough for {}", services())
         }
-        Cause::UpdateStuck | Cause::NextUpdateStuck if planned.hides_nodes() => {
+        Cause::UpdateStuck | Cause::NextUpdateStuck
+            if planned.hides_nodes()
+                && problems
+                    .iter()
+                    .all(|it| can_use_spare_node(&plan.services[plan.updates[it.at].service])) =>
+        {
             format!("the {update} of {} cannot finish without a spare node", services())
         }
         Cause::NoQuorum => {
@@ -348,6 +353,11 @@ fn clause(planned: &SwarmPlan, cause: Cause, problems: &[Problem]) -> String {
         },
         Cause::OthersPending => format!("tasks of {} are pending", services()),
     }
+}
+
+/// Whether a further node could take the extra task of a `start-first` update.
+pub(in crate::output::plan) fn can_use_spare_node(service: &Service) -> bool {
+    !service.spec.mode.is_per_node() && !service.spec.is_pinned_to_one_node()
 }
 
 /// Names the worst result of a failure: a lost quorum, tasks that stay down, or lost data.
