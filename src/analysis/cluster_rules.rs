@@ -8,6 +8,7 @@ use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::plan::AddressUsage;
 use swarm_plan_core::plan::Shortage;
 use swarm_plan_core::plan::diff::{Diff, Object};
+use swarm_plan_core::plan::failure_effect::FailureModel;
 use swarm_plan_core::plan::{Plan, Policy, Survive};
 use swarm_plan_core::rollout::DeadEnd;
 use swarm_plan_core::scheduler::{self, Options, PlacementSearch, Schedule, Scheduled};
@@ -337,6 +338,10 @@ impl<'a> View<'a> {
 }
 
 impl SimulationView for View<'_> {
+    fn failure_model(&self) -> &FailureModel {
+        self.simulation.failure_model(&self.simulation.plan())
+    }
+
     fn certain_schedule(&self) -> Option<&Schedule<'_>> {
         let schedule = self.simulation.schedule();
         let is_same = self.deployment.schedule.is_some_and(|it| std::ptr::addr_eq(it, schedule));
@@ -344,7 +349,10 @@ impl SimulationView for View<'_> {
     }
 
     fn plan(&self) -> Option<Plan<'_>> {
-        self.simulation.excess().is_none().then(|| self.in_swarm.rows(self.simulation.plan()))
+        self.simulation
+            .excess()
+            .is_none()
+            .then(|| self.in_swarm.rows(self.simulation.plan(), self.simulation))
     }
 
     fn remedies(&self, shortage: Shortage) -> Option<Plan<'_>> {

@@ -177,7 +177,7 @@ impl PreparedDeploy<'_> {
         } else {
             simulation.plan_with(None, assumptions, &|_| {})
         };
-        Some(in_swarm.rows(plan))
+        Some(in_swarm.rows(plan, simulation))
     }
 }
 

@@ -7,6 +7,7 @@ use std::sync::{Arc, OnceLock};
 use rustc_hash::FxHashSet;
 use self_cell::self_cell;
 use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::plan::failure_effect::FailureModel;
 use swarm_plan_core::plan::{
     self, Assumptions, DeployedStacks, FrozenValue, Plan, Policy, Progress, Survive, WhatIf,
 };
@@ -80,6 +81,7 @@ pub(crate) struct Simulation {
     /// One for each kind of [`plan::Shortage`].
     remedies: [OnceLock<OwnedPlan>; 3],
     ending: OnceLock<Ending>,
+    failure_model: OnceLock<FailureModel>,
     excess: OnceLock<Option<String>>,
 }
 
@@ -138,6 +140,7 @@ impl Simulation {
             timed: OnceLock::new(),
             remedies: Default::default(),
             ending: OnceLock::new(),
+            failure_model: OnceLock::new(),
             excess: OnceLock::new(),
         }
     }
@@ -220,6 +223,11 @@ impl Simulation {
             })
         };
         self.brief.get_or_init(plan).with_dependent(|_, plan| plan())
+    }
+
+    /// The links between the services of its whole `plan`.
+    pub(super) fn failure_model(&self, plan: &Plan) -> &FailureModel {
+        self.failure_model.get_or_init(|| FailureModel::new(plan, self.facts()))
     }
 
     /// The whole plan, with the usual times.

@@ -1,11 +1,13 @@
 //! Simulates the maintenance of all nodes, for `plan --maintenance`.
 
+use swarm_plan_core::plan::{DisplacedTask, Service};
 use swarm_plan_core::swarm::facts::SpecFacts;
 
 use crate::cli::error::Error;
 use crate::cli::swarm_args::LiveArgs;
 use crate::output::{ManagerFacts, PlanFormat, SwarmMaintenance, SwarmPlan};
 use crate::remote::engine::Session;
+use crate::rules::advice::SuggestedAction;
 
 /// Plans `plan --maintenance`: the order in which to take each node of the swarm out of service, and what each step
 /// does to the services. `planned` is the swarm after the deploy.
@@ -40,10 +42,14 @@ pub(super) fn simulate<'a>(
     // The plan identifies a node by its index.
     let leader = leader.and_then(|id| plan.cluster.node(&id)).map(|it| it as u32);
 
-    let maintenance = plan.maintenance(facts, leader).ok_or_else(|| {
+    let maintenance = plan.maintenance(facts, leader, &can_spread).ok_or_else(|| {
         Error::usage(
             "the swarm is too large for `--maintenance`; use `--drain NODE` for single nodes",
         )
     })?;
     Ok(SwarmMaintenance::new(planned, &maintenance, ManagerFacts { leader, has_autolock }))
+}
+
+fn can_spread(service: &Service, moves: &[DisplacedTask]) -> bool {
+    SuggestedAction::Spread(service, moves).if_harmless(()).is_some()
 }

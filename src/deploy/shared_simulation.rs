@@ -82,6 +82,7 @@ pub(super) fn member_of(
     are_assumed: bool,
 ) -> SwarmMember {
     let mut member = SwarmMember::of(prepared, sources);
+    member.add_called_hosts(prepared, sources);
     member.has_assumed_nodes = are_assumed;
     if are_assumed {
         keep_on_managers(&prepared.stack, &mut member.specs);

@@ -13,6 +13,7 @@ use std::sync::{Arc, OnceLock};
 
 use rustc_hash::FxHashSet;
 use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::plan::failure_effect::FailureModel;
 use swarm_plan_core::plan::{self, Assumptions, Plan, Progress, WhatIf};
 use swarm_plan_core::scheduler::Scheduled;
 use swarm_plan_core::source::Sources;
@@ -25,6 +26,7 @@ use crate::analysis::removed_services::ServiceRemoval;
 use crate::analysis::simulation::{SimulatedStack, Simulation};
 use crate::analysis::unparsed::UnparsedLines;
 use crate::analysis::{PreparedDeploy, removed_services};
+use crate::models::calls::Balancing;
 use crate::rules;
 
 /// The services and requirements that a deploy adds to its swarm.
@@ -82,7 +84,7 @@ impl SwarmMember {
             .retain(|key, _| !left_out.contains(key.as_str()) && !unparsed.affects_service(key));
 
         let policy = context.request.levels.policy();
-        Self {
+        let mut member = Self {
             has_refused_services,
             has_assumed_nodes: false,
             name: context.request.stack_name.to_owned(),
@@ -94,12 +96,34 @@ impl SwarmMember {
             survive: policy.survive.iter().map(|it| it.value.clone()).collect(),
             min_available: policy.min_available.clone(),
             specs,
+        };
+        if !member.survive.is_empty() {
+            member.add_called_hosts(prepared, sources);
+        }
+        member
+    }
+
+    /// Records the hosts that each service needs. Finding them takes time, and only the effect of a failure depends on them.
+    pub(crate) fn add_called_hosts(&mut self, prepared: &PreparedDeploy, sources: &Sources) {
+        let calls = prepared.calls(sources);
+        for (key, spec) in &self.specs.services {
+            let needed = calls
+                .of(key)
+                .iter()
+                .filter(|it| it.is_connection() && it.balancing != Balancing::Scrape);
+            self.facts.entry(spec).called_hosts = Some(needed.map(|it| it.host.clone()).collect());
         }
     }
 
     fn is_like(&self, other: &Self) -> bool {
         (&self.specs.services, &self.uncertain, &self.removed)
             == (&other.specs.services, &other.uncertain, &other.removed)
+            && (self.survive.is_empty()
+                || self
+                    .specs
+                    .services
+                    .values()
+                    .all(|it| self.facts.of(it).called_hosts == other.facts.of(it).called_hosts))
     }
 
     /// The full names of its services.
@@ -215,27 +239,41 @@ impl SwarmModel {
         self.certain.get_or_init(certain).as_ref().unwrap_or_else(|| self.whole())
     }
 
-    /// Returns the rows of the plan for the `shown` stacks, and whether its failures are certain. They are
-    /// not if they need a stack with weak evidence.
+    /// Returns the plan for the `shown` stacks. If the user `has_selected` them, the failures leave out the services that
+    /// they do not need.
     pub(crate) fn plan<'a>(
         &'a self,
         shown: &[usize],
+        has_selected: bool,
         what_if: &'a WhatIf,
         assumptions: Assumptions,
         watch: &dyn Fn(Progress),
-    ) -> (Plan<'a>, bool) {
+    ) -> ShownPlan<'a> {
         let names = shown.iter().flat_map(|at| self.entries[*at].member.names()).collect();
         let rows = |simulation: &'a Simulation| {
             let mut plan = simulation.plan_with(Some(what_if), assumptions, watch);
+            let mut failures = FailureModel::new(&plan, simulation.facts());
+            if has_selected || shown.len() < self.entries.len() {
+                failures.select(&mut plan, &names);
+            }
             plan.keep(&names);
-            plan
+            ShownPlan { plan, failures, is_certain: true }
         };
 
-        let plan = rows(self.whole());
+        let whole = rows(self.whole());
         let has_weak = self.entries.iter().any(|it| it.is_weak);
-        let is_certain = !has_weak || plan.succeeds() || !rows(self.certain()).succeeds();
-        (plan, is_certain)
+        let is_certain =
+            !has_weak || whole.plan.succeeds() || !rows(self.certain()).plan.succeeds();
+        ShownPlan { is_certain, ..whole }
     }
+}
+
+/// The part of a swarm's plan that a report shows.
+pub(crate) struct ShownPlan<'a> {
+    pub plan: Plan<'a>,
+    pub failures: FailureModel,
+    /// Whether its problems remain without the stacks that have weak evidence.
+    pub is_certain: bool,
 }
 
 /// A handle through which one stack reads the simulations of its swarm.
@@ -414,10 +452,14 @@ impl StackInSwarm {
         !services.is_empty() && self.swarm.certain().schedule().services.iter().any(lacks_room)
     }
 
-    /// Returns the rows of this stack in a plan of its swarm.
-    pub(super) fn rows<'a>(&'a self, mut plan: Plan<'a>) -> Plan<'a> {
+    /// Returns the rows of this stack in a plan of the `simulation` of its swarm.
+    pub(super) fn rows<'a>(&'a self, mut plan: Plan<'a>, simulation: &Simulation) -> Plan<'a> {
+        let names = self.member().names().collect();
         plan.stack = &self.member().name;
-        plan.keep(&self.member().names().collect());
+        if !plan.failures.is_empty() {
+            simulation.failure_model(&plan).clone().select(&mut plan, &names);
+        }
+        plan.keep(&names);
         plan
     }
 }

@@ -57,6 +57,11 @@ impl Arguments {
         !self.down.is_empty() || !self.drain.is_empty()
     }
 
+    /// Whether the command is about some stacks, and not about the whole swarm.
+    pub(super) fn selects_stacks(&self) -> bool {
+        !self.words.is_empty() || !self.stack.files.is_empty() || self.stack.name.is_some()
+    }
+
     /// Returns the optional sections of the report.
     pub(super) fn sections(&self, global: &GlobalArgs) -> Vec<PlanSection> {
         let all = if global.verbose { &[Section::All][..] } else { &[] };

@@ -87,8 +87,7 @@ fn from_what_runs(
     projects: &mut OpenProjects,
     global: &GlobalArgs,
 ) -> Result<Vec<StackDeploy>, Error> {
-    let is_whole =
-        args.words.is_empty() && args.stack.files.is_empty() && args.stack.name.is_none();
+    let is_whole = !args.selects_stacks();
     let of_files = |name: &str| chosen.iter().find(|it| it.stack_name() == name);
     let is_wanted = |name: &str| is_whole || of_files(name).is_some();
 

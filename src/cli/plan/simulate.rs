@@ -2,11 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use swarm_plan_core::plan::failure_effect::FailureModel;
 use swarm_plan_core::plan::{self, Plan};
 use swarm_plan_core::swarm::unknown::ServiceUnknowns;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::outcome::{self, DeployStatus, PlanBasis};
+use crate::analysis::swarm::ShownPlan;
 use crate::analysis::verdict::{Entry, Policy, ProblemAssessment, Verdict};
 use crate::cli::args::GlobalArgs;
 use crate::cli::error::{Error, path_for_display};
@@ -20,6 +22,7 @@ use crate::repository::phase::Phase;
 pub(super) struct SimulatedSwarm<'p> {
     prepared: &'p PreparedSwarm,
     plan: Plan<'p>,
+    failures: FailureModel,
     /// The problems of the stacks in the plan.
     pub entries: Vec<Entry>,
     status: DeployStatus,
@@ -55,7 +58,8 @@ impl<'p> SimulatedSwarm<'p> {
         if planned.accepted.is_empty() {
             return Ok(None);
         }
-        let (plan, is_simulation_certain) = simulate(prepared, args, global)?;
+        let ShownPlan { plan, failures, is_certain: is_simulation_certain } =
+            simulate(prepared, args, global)?;
 
         // The status starts from the problems of the plan, such as a pending task, and two flags then bound it. Without
         // `is_certain`, a failure in the simulation is lowered to a risk. With `has_unknown`, a plan that works is
@@ -78,10 +82,10 @@ impl<'p> SimulatedSwarm<'p> {
         let basis = PlanBasis {
             lacks_node_sizes: not_checked.iter().any(|(kind, _)| kind == GapKind::NodeSizes),
             stacks: planned.accepted.iter().map(|it| it.status).max().unwrap_or_default(),
-            // The first three reasons leave open how many tasks run, or where.
+            // The first four reasons leave open how many tasks run, or where.
             has_unknown: !unknown_placement.is_empty()
                 || source.half_read().is_some()
-                || recovery_varies
+|| recovery_varies || !failures.possible_losses(&plan).is_empty()
                 // This one is a known fact, but needs the same status. A global service that matches no node has no
                 // pending task, so the plan alone would seem to work.
                 || plan.without_node().next().is_some(),
@@ -96,6 +100,7 @@ impl<'p> SimulatedSwarm<'p> {
         Ok(Some(Self {
             prepared,
             plan,
+            failures,
             entries,
             status: verdict.status(),
             is_certain,
@@ -129,6 +134,7 @@ impl<'p> SimulatedSwarm<'p> {
 
         SwarmPlan {
             plan: &self.plan,
+            failures: &self.failures,
             selection,
             // The list is only filled if the plan covers several stacks.
             stacks: if self.stacks.len() == 1 { &[] } else { &self.stacks },
@@ -157,7 +163,7 @@ fn simulate<'p>(
     prepared: &'p PreparedSwarm,
     args: &Arguments,
     global: &GlobalArgs,
-) -> Result<(Plan<'p>, bool), Error> {
+) -> Result<ShownPlan<'p>, Error> {
     let PreparedSwarm { planned, what_if, title, .. } = prepared;
     if let Some(message) = planned.swarm.whole().excess() {
         return Err(Error::usage(message));
@@ -168,10 +174,15 @@ fn simulate<'p>(
     let show = |it: plan::Progress| bar.show(label(it.stage), it.done, it.of);
 
     let accepted: Vec<usize> = planned.accepted.iter().map(|it| it.index).collect();
-    let (mut plan, is_certain) =
-        planned.swarm.plan(&accepted, what_if, assumptions(&args.assume)?, &show);
-    plan.stack = title;
-    Ok((plan, is_certain))
+    let mut shown = planned.swarm.plan(
+        &accepted,
+        args.selects_stacks(),
+        what_if,
+        assumptions(&args.assume)?,
+        &show,
+    );
+    shown.plan.stack = title;
+    Ok(shown)
 }
 
 /// Returns the result of a simulation, for a verdict.

@@ -108,14 +108,15 @@ const DETECTION_DELAY: u64 = 15_000;
 const DEFAULT_RESTART_DELAY: u64 = 5_000;
 
 impl Failure {
-    /// Whether the quorum holds and every lost task, except global ones, runs again with its data.
+    /// Whether the quorum holds and every lost task, except global ones, runs again with its data. A global
+    /// service must keep a task on another node.
     pub fn is_survived(&self) -> bool {
         let stays = |it: &DisplacedTask| match it.outcome {
             Outcome::To(_) => it.left_behind.is_empty(),
             Outcome::Gone => true,
             _ => false,
         };
-        self.has_quorum && self.moves.iter().all(stays)
+        self.has_quorum && self.moves.iter().all(stays) && self.hits.iter().all(|it| it.after > 0)
     }
 }
 
@@ -330,6 +331,10 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
         let Some(&(index, _)) = tasks.first() else { return };
         let service = &self.services[index];
         let LossFacts { running: before, left_behind } = &self.facts[index];
+        // A global job that has run on all its nodes is not down without them.
+        if matches!(service.spec.mode, Mode::GlobalJob(_)) && tasks.len() == *before {
+            return;
+        }
         let mut moved_count = 0;
         let mut lost_count = 0;
 

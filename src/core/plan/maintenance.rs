@@ -42,6 +42,8 @@ pub struct Maintenance {
 #[derive(Clone, Debug)]
 pub struct MaintenanceStep {
     pub node: u32,
+    /// The services that must be spread before the drain, because earlier steps have moved all their tasks here.
+    pub spread_first: Vec<usize>,
     /// The effect of draining it on all services but one-shots and scheduled scripts, which run to completion.
     pub drain: Failure,
     /// The number of running tasks after the node is active again, for each of the drain's hits.
@@ -57,8 +59,15 @@ impl Plan<'_> {
     /// Each step starts from the result of the one before. `leader` is the index of the leading manager, if that is
     /// known. It comes last, so that the managers elect a new leader only once. Returns `None` if the swarm is too
     /// large.
+    ///
+    /// `can_spread` says whether a forced update does no harm to a service, given the tasks that the drain would move.
     #[doc(hidden)]
-    pub fn maintenance(&self, facts: &SpecFacts, leader: Option<u32>) -> Option<Maintenance> {
+    pub fn maintenance(
+        &self,
+        facts: &SpecFacts,
+        leader: Option<u32>,
+        can_spread: &dyn Fn(&Service, &[DisplacedTask]) -> bool,
+    ) -> Option<Maintenance> {
         // Each node is one step, and each step visits all nodes and tasks.
         let size = budget::size(self.cluster, &self.services);
         if size.saturating_mul(self.cluster.nodes.len()) > MAX_WORK {
@@ -86,9 +95,21 @@ impl Plan<'_> {
         let mut without_data = BTreeSet::new();
         for node in nodes {
             let mut drain = swarm.simulate_drain(node, &self.quorum, conditions);
+            let piled_up = drain.hits.iter().filter(|it| {
+                it.at_once == 0 && it.after > 1 && placement(&self.services[it.service]).len() > 1
+            });
+            let spread_first: Vec<_> = piled_up
+                .map(|it| it.service)
+                .filter(|it| can_spread(&self.services[*it], drain.moves_of(*it)))
+                .collect();
+            if !spread_first.is_empty() {
+                swarm.spread(&spread_first);
+                drain = swarm.simulate_drain(node, &self.quorum, conditions);
+            }
+
             limited.extend(swarm.count_restarts(&mut drain));
             forget_abandoned_data(&mut drain, &mut without_data);
-            steps.push(swarm.apply_step(node, drain));
+            steps.push(MaintenanceStep { spread_first, ..swarm.apply_step(node, drain) });
         }
 
         // Swarm does not move tasks back, so a replicated service can end up crowded on fewer nodes. `crowding` grows
@@ -157,6 +178,16 @@ struct Swarm<'a> {
 type Slot = (usize, Option<u64>);
 
 impl Swarm<'_> {
+    /// Places all tasks of these services anew, as `docker service update --force` does.
+    fn spread(&mut self, services: &[usize]) {
+        for service in services {
+            self.services[*service].tasks.clear();
+        }
+        // The new version starts with all its restart attempts.
+        self.restarts.retain(|(service, _), _| !services.contains(service));
+        self.drain_and_restore(&[]);
+    }
+
     /// Returns the effect of draining a node on the services that keep running.
     fn simulate_drain(&self, node: u32, quorum: &Quorum, conditions: TaskConditions) -> Failure {
         let Self { services, settled, options, .. } = self;
@@ -180,7 +211,7 @@ impl Swarm<'_> {
         }
 
         let restored = drain.hits.iter().map(|it| self.services[it.service].running()).collect();
-        MaintenanceStep { node, drain, restored, awaited_by }
+        MaintenanceStep { node, spread_first: Vec::new(), drain, restored, awaited_by }
     }
 
     /// Returns the swarm after a drained node is made active, and the services that wait for that, each with its

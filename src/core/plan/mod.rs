@@ -29,6 +29,8 @@ pub mod effect;
 mod existing;
 mod explain_placement;
 mod failure;
+#[doc(hidden)]
+pub mod failure_effect;
 mod fix;
 mod frozen;
 mod job;
@@ -38,6 +40,7 @@ mod lookup;
 pub mod maintenance;
 #[doc(hidden)]
 pub mod moved;
+mod needs;
 mod one_shot;
 mod order;
 mod order_dependent_recovery;

@@ -3,7 +3,7 @@
 use rustc_hash::FxHashSet;
 
 use crate::cluster::Cluster;
-use crate::plan::{Breach, DisplacedTask, Failure, INGRESS, Plan, Service, is_pending};
+use crate::plan::{Breach, INGRESS, Plan, Service, is_pending};
 use crate::scheduler::{self, Demand, DeployPosition, NetworkDrivers, Options};
 use crate::swarm::spec::{ServiceSpec, Specs};
 
@@ -52,8 +52,7 @@ impl Plan<'_> {
     /// Narrows the plan to the deployed services that have these full names, such as `shop_web`.
     ///
     /// Stacks that share a swarm are planned together, but a report may be about only one of them. The other
-    /// deployed services are hidden, but still take their room. If a failure leaves no room for a hidden service,
-    /// that still concerns the shown ones, provided that they reserve resources too.
+    /// deployed services are hidden, but still take their room. `FailureModel::select` narrows the failures.
     #[doc(hidden)]
     pub fn keep(&mut self, names: &FxHashSet<&str>) {
         // Only the services of the deploy have a key in a stack file.
@@ -68,21 +67,13 @@ impl Plan<'_> {
             clear_results(service);
         }
 
-        let shown_services_reserve =
-            self.services.iter().any(|it| it.key.is_some() && reserves(it.spec));
-        for failure in self.failures.iter_mut().chain(&mut self.what_if) {
-            drop_hidden_moves(failure, &hidden, shown_services_reserve);
-        }
-
         self.pending.retain(|it| !hidden[it.service]);
         self.updates.retain(|it| !hidden[it.service]);
         self.jobs.retain(|it| !hidden[it.service]);
         self.capacities.retain(|it| !hidden[it.service]);
 
-        // A failure that only affected hidden services can count as survived now, and is then no breach.
-        let failures = &self.failures;
         self.breaches.retain(|it| match it {
-            Breach::Failure { failure, .. } => !failures[*failure].is_survived(),
+            Breach::Failure { .. } => true,
             Breach::Available { service, .. } | Breach::Update { service, .. } => !hidden[*service],
         });
 
@@ -118,21 +109,6 @@ fn clear_results(service: &mut Service) {
     service.down = None;
     service.why = None;
     service.rejected = None;
-}
-
-/// Removes the `hidden` services from a failure. If a shown service `competes` for resources, those
-/// that lack room stay.
-fn drop_hidden_moves(failure: &mut Failure, hidden: &[bool], competes: bool) {
-    let lacks_room = |task: &DisplacedTask| {
-        let message = task.outcome.message();
-        message.is_some_and(|it| it.to_string().contains("insufficient resources"))
-    };
-    let crowded: FxHashSet<usize> =
-        failure.moves.iter().filter(|it| competes && lacks_room(it)).map(|it| it.service).collect();
-
-    let is_shown = |service: usize| !hidden[service] || crowded.contains(&service);
-    failure.moves.retain(|it| is_shown(it.service));
-    failure.hits.retain(|it| is_shown(it.service));
 }
 
 /// Whether the tasks of a service reserve CPUs, memory or other resources.

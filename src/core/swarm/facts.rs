@@ -33,6 +33,8 @@ pub struct ServiceFacts {
     pub written: Option<Box<(ServiceSpec, ServiceUnknowns)>>,
     /// The constraints that a simulation has added to the spec, in place of those with unknown values.
     pub assumed_constraints: Vec<String>,
+    /// The hosts without which it does not work, if its files were read. These include the hosts in its configs.
+    pub called_hosts: Option<Vec<String>>,
 }
 
 static NO_FACTS: ServiceFacts = ServiceFacts {
@@ -42,6 +44,7 @@ static NO_FACTS: ServiceFacts = ServiceFacts {
     lacks_image: false,
     unknown: None,
     written: None,
+    called_hosts: None,
     assumed_constraints: Vec::new(),
 };
 

@@ -285,7 +285,7 @@ pub fn has_health_check(spec: &ServiceSpec) -> bool {
 }
 
 /// Whether the labels of a service give it a route in Traefik or in `caddy-docker-proxy`.
-fn has_route<'a>(labels: impl Iterator<Item = (&'a str, &'a str)>) -> bool {
+pub(crate) fn has_route<'a>(labels: impl Iterator<Item = (&'a str, &'a str)>) -> bool {
     let mut is_routed = false;
     for (name, value) in labels {
         let name = name.to_ascii_lowercase();
@@ -312,7 +312,7 @@ pub fn calls(caller: &ServiceSpec, server: &ServiceSpec) -> bool {
 const HOST_KEYS: [&str; 5] = ["addr=", "address=", "host=", "hostname=", "server="];
 
 /// Whether a setting has `host` in a URL, before a port, or as the value of a name such as `DB_HOST`.
-fn has_host(setting: &str, host: &str) -> bool {
+pub(crate) fn has_host(setting: &str, host: &str) -> bool {
     let is_name = |it: char| it.is_alphanumeric() || "-_.".contains(it);
     setting.match_indices(host).any(|(at, _)| {
         let before = &setting[..at];

@@ -57,13 +57,9 @@ fn write_swarm(swarm: &SwarmSummary, is_whole: bool, out: &mut dyn Write) -> io:
 fn what_if(planned: &SwarmPlan, failure: &Failure, out: &mut dyn Write) -> io::Result<()> {
     let plan = planned.plan;
     writeln!(out, "\nIf {}:\n", escape_markdown(&wording::lost(plan, &failure.lost)))?;
-    let dependents = planned.connections.dependents();
-    for hit in &failure.hits {
-        let name = plan.services[hit.service].name;
-        let text = wording::hit(plan, failure, hit);
-        writeln!(out, "- {}: {}", escape_markdown(name), rich(&text))?;
-        let address = wording::dead_address(plan, failure.moves_of(hit.service));
-        for text in address.into_iter().chain(wording::affected(plan, hit, &dependents)) {
+    for service in wording::FailureText::new(planned, failure).services() {
+        writeln!(out, "- {}: {}", escape_markdown(service.name), rich(&service.text))?;
+        for text in service.sentences {
             writeln!(out, "  - {}", escape_markdown(&text))?;
         }
     }

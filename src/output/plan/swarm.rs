@@ -5,6 +5,7 @@ use std::sync::LazyLock;
 
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::Service;
+use swarm_plan_core::plan::failure_effect::FailureModel;
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::swarm::unknown::ServiceUnknowns;
 
@@ -16,11 +17,13 @@ use crate::output::plan::wording;
 use crate::output::reported_finding::DisprovedPart;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::{Connections, ReportedFinding};
+use crate::rules::advice::dependents::{Caller, Dependents, PublicRoute};
 
 /// The simulation of one swarm, with what the files of its stacks add to it.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct SwarmPlan<'a> {
     pub plan: &'a Plan<'a>,
+    pub failures: &'a FailureModel,
     /// The swarm that suggested commands reach.
     pub selection: &'a SwarmSelection,
     /// The names of the stacks in the order of their deploys; empty for one stack.
@@ -78,8 +81,10 @@ impl<'a> SwarmPlan<'a> {
         static NO_CONNECTIONS: LazyLock<Connections> = LazyLock::new(Connections::default);
         static NOTHING_UNKNOWN: BTreeMap<String, ServiceUnknowns> = BTreeMap::new();
         static NOTHING_BROKEN: BTreeMap<String, DisprovedPart> = BTreeMap::new();
+        static NO_LINKS: LazyLock<FailureModel> = LazyLock::new(FailureModel::default);
         Self {
             plan,
+            failures: &NO_LINKS,
             selection,
             stacks: &[],
             labels: &[],
@@ -115,6 +120,34 @@ impl<'a> SwarmPlan<'a> {
     /// Returns the status of the whole swarm, including the stacks that Docker rejects.
     pub(super) fn status_with_rejected(&self) -> DeployStatus {
         self.status.with_rejections(!self.rejected.is_empty())
+    }
+
+    /// Returns who notices that a service is down, including the services whose files were not read.
+    pub(super) fn dependents(&self) -> Dependents<'a> {
+        let services = &self.plan.services;
+        let mut dependents = self.connections.dependents();
+        for (index, service) in services.iter().enumerate() {
+            for caller in self.failures.callers_of(index) {
+                dependents
+                    .callers
+                    .entry(service.name)
+                    .or_default()
+                    .push(Caller { name: services[caller].name, is_scrape: false });
+            }
+        }
+
+        for route in self.connections.routes.iter().filter(|it| it.proxy.is_none()) {
+            if let Some([only]) =
+                self.plan.place_of(&route.service).map(|it| self.failures.proxies_of(it))
+            {
+                dependents
+                    .routes
+                    .entry(services[*only].name)
+                    .or_default()
+                    .push(PublicRoute { text: route.address(), service: &route.service });
+            }
+        }
+        dependents
     }
 
     /// Returns the label of the only deploy, or else the title of the plan.

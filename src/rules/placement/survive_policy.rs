@@ -6,6 +6,8 @@
 //! `any-zone` or the name of a node. swarm-plan simulates each failure, and reports tasks that would stay pending,
 //! not be replaced, or start without their data.
 //!
+//! A stack also needs its reverse proxy and the services that it calls, even if they belong to other stacks.
+//!
 //! ## Example
 //!
 //! The settings require the stack to survive the failure of any one node. Its three replicas reserve one CPU each, but
@@ -52,6 +54,7 @@
 //!
 //! SwarmKit, `manager/orchestrator/replicated` and `manager/scheduler`.
 
+use swarm_plan_core::plan::failure_effect::FailureModel;
 use swarm_plan_core::plan::{Breach, Cause, Failure, Lost, Outcome, Plan};
 use swarm_plan_core::plan::{DisplacedTask, reserves};
 use swarm_plan_core::source::Named;
@@ -59,8 +62,8 @@ use swarm_plan_core::stack::Service;
 
 use crate::models::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::RuleImpact;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, StackOnCluster};
-use crate::rules::framework::rule::{RuleImpact, SimulationView};
 use crate::rules::placement::unknown::has_unknown_count;
 use rustc_hash::FxHashSet;
 
@@ -78,9 +81,10 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     if !deployment.policy.survive.is_empty()
-        && let Some(plan) = context.simulation.and_then(SimulationView::plan)
+        && let Some(simulation) = context.simulation
+        && let Some(plan) = simulation.plan()
     {
-        report(&plan, deployment, context);
+        report(&plan, simulation.failure_model(), deployment, context);
     }
 }
 
@@ -88,23 +92,38 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
 ///
 /// `plan` has the simulation of each such failure, whose `moves` say what becomes of each task on the lost nodes. A
 /// task is harmed if it stays pending, isn't replaced, or starts without its data.
-fn report(plan: &Plan, deployment: &StackOnCluster, context: &mut RuleContext) {
+fn report(
+    plan: &Plan,
+    model: &FailureModel,
+    deployment: &StackOnCluster,
+    context: &mut RuleContext,
+) {
     // Report each service once, for the first failure that affects it.
     let mut reported: FxHashSet<usize> = FxHashSet::default();
     for breach in &plan.breaches {
         let Breach::Failure { policy, failure } = breach else { continue };
         let Some(failure) = plan.failures.get(*failure) else { continue };
         for moved in &failure.moves {
-            let Some(why) = describe_harm(moved) else { continue };
-            // A task of another stack can be reported at a service of this one that reserves the room it needs.
-            let Some(service) = responsible_service(moved, plan, deployment) else { continue };
+            let Some(why) = describe_harm(moved, failure) else { continue };
+            // A task of another stack can be reported at a service of this one that needs it, or that takes its room.
+            if reported.contains(&moved.service) {
+                continue;
+            }
+            let dependent = dependent_service(moved, plan, model, deployment);
+            let Some(service) = dependent.or_else(|| responsible_service(moved, plan, deployment))
+            else {
+                continue;
+            };
             if has_unknown_count(service) || !reported.insert(moved.service) {
                 continue;
             }
 
             let planned = &plan.services[moved.service];
+            let need = dependent
+                .map(|it| format!(", which {} needs,", backticked(&it.name.value)))
+                .unwrap_or_default();
             let message = format!(
-                "if {} fails, a task of {} {why}",
+                "if {} fails, a task of {}{need} {why}",
                 describe_lost_nodes(plan, failure),
                 backticked(planned.short_name())
             );
@@ -123,15 +142,34 @@ fn report(plan: &Plan, deployment: &StackOnCluster, context: &mut RuleContext) {
 }
 
 /// Says what happens to a task of a failed node, or returns `None` if that does no harm.
-fn describe_harm(moved: &DisplacedTask) -> Option<&'static str> {
+fn describe_harm(moved: &DisplacedTask, failure: &Failure) -> Option<&'static str> {
     Some(match &moved.outcome {
         Outcome::To(_) if moved.left_behind.is_empty() => return None,
         Outcome::To(_) => "will start without its data",
         Outcome::Pending(..) => "stays pending",
         Outcome::NoQuorum => "will not be replaced, because the managers have no quorum",
         Outcome::NotMoved | Outcome::NotRestarted => "will not be replaced",
+        Outcome::Gone if failure.hit_of(moved.service)?.after == 0 => {
+            "will stop, and no other node has one"
+        }
         Outcome::Gone => return None,
     })
+}
+
+/// Returns a service of this stack that needs the service of a task in another stack.
+fn dependent_service<'a>(
+    moved: &DisplacedTask,
+    plan: &Plan,
+    model: &FailureModel,
+    deployment: &StackOnCluster<'a>,
+) -> Option<&'a Named<Service>> {
+    if plan.services[moved.service].key.is_some() {
+        return None;
+    }
+    let mut own = plan.services.iter().enumerate().filter_map(|(index, it)| Some((index, it.key?)));
+    let (_, key) =
+        own.find(|(index, _)| model.with_needs(&[*index].into()).contains(&moved.service))?;
+    deployment.stack.service(key)
 }
 
 /// Returns the service of this stack at which to report a task.

@@ -16,7 +16,7 @@ function resultOf({ stack, isLarge, ownAndNeeded, short }, failure) {
   const groups = [...grouped(services, outcome)].sort(([one], [other]) => WORST_FIRST.indexOf(one) - WORST_FIRST.indexOf(other));
   const clauses = groups.map(([text, them]) => `${text}: ${few(them.map(([name]) => short(name)), 4)}`);
   return {
-    survived: failure.survived || (stack !== null && failure.quorum && ownAndNeeded(failure.moves).every(recovers)),
+    survived: failure.survived || (stack !== null && failure.quorum && ownAndNeeded(failure.moves).every(recovers) && ownAndNeeded(failure.services).every((it) => it.after > 0)),
     text: [...(failure.quorum ? [] : ["no quorum"]), ...clauses].join("; ") || "no task is affected",
   };
 }
@@ -49,6 +49,7 @@ function failureCard(view, failure, restore) {
       make("h3", { class: verdict }, `${survived ? "✓" : FAULT} ${failure.kind === "asked" ? "If" : "Without"} ${failure.lost}`, view.stack && prose(`, for ${view.stack} and what it needs`)),
       make("button", { class: "small", type: "button", onclick: restore }, "bring it back (Esc)")),
     make("p", null, withCode(text)),
+    view.stack === null ? make("p", { class: "effect" }, `Effect: ${view.answer.effects[failure.lost].text}`) : null,
     list && view.isLarge ? make("details", null, make("summary", null, plural(services.length, "service")), list) : list,
     make("p", { class: "legend" }, "Swarm notices the failure after about 15s. It does not move tasks back when the node returns."));
 }

@@ -173,6 +173,8 @@ fn answer(swarm: &SwarmSummary, map: Option<&ServiceMap>) -> Value {
         "assumed_nodes": wording::assumed_nodes(planned),
         "result": { "verdict": verdict_word(planned.status.into()), "text": swarm_result(planned) },
         "findings": findings(planned),
+        "effects": failure_effects(planned),
+        "needs": needs(planned),
         "map": map,
         "heads": heads,
         "rows": rows_json(&rows),
@@ -227,4 +229,32 @@ fn finding_json(finding: &FindingBlock) -> Value {
 
 pub(in crate::output) fn escaped(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+}
+
+/// Returns the summary of each failure by its name, and whether it might hit a service that the plan has elsewhere.
+fn failure_effects(planned: &SwarmPlan) -> Value {
+    let plan = planned.plan;
+    let dependents = planned.dependents();
+    let effects = plan.failures.iter().chain(&plan.what_if).map(|failure| {
+        let text = wording::FailureText::new(planned, failure);
+        let at_risk = text.effect.possible.iter().filter(|(_, it)| it.is_at_risk());
+        let possible: Value =
+            at_risk.map(|(it, _)| json!({ "service": plan.services[*it].name })).collect();
+        (
+            wording::lost_short(plan, &failure.lost),
+            json!({ "text": text.summary(&dependents), "possible": possible }),
+        )
+    });
+    effects.collect()
+}
+
+/// Returns the services that each service needs, by their names. The page uses them to show one stack.
+fn needs(planned: &SwarmPlan) -> Value {
+    let services = &planned.plan.services;
+    let needs = services.iter().enumerate().map(|(index, service)| {
+        let needed =
+            planned.failures.with_needs(&[index].into()).into_iter().filter(|it| *it != index);
+        (service.name, needed.map(|it| services[it].name).collect::<Value>())
+    });
+    needs.collect()
 }

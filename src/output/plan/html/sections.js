@@ -20,8 +20,11 @@ function headline(view, lost, heading) {
   const { plan, answer } = view;
   let summary = answer.result;
   if (lost && lost !== plan.what_if) {
-    const own = resultOf(view, lost).survived ? "good" : answer.fault;
-    const text = !lost.quorum && !plan.assumed_nodes ? "the managers will lose their quorum" : own === "good" ? "all tasks will recover" : "not all tasks will recover";
+    const { survived } = resultOf(view, lost);
+    const possible = answer.effects[lost.lost].possible.map((it) => it.service);
+    const own = !survived ? answer.fault : possible.length ? "doubtful" : "good";
+    const text = !lost.quorum && !plan.assumed_nodes ? "the managers will lose their quorum"
+      : !survived ? "not all tasks will recover" : possible.length ? `${few(possible, 3)} might not recover` : "all tasks will recover";
     // A problem of the deploy itself remains in every scenario.
     const remains = !plan.what_if && summary.verdict !== "good";
     summary = {

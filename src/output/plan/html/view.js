@@ -20,7 +20,7 @@ function viewOf(plan, answer, stack) {
   const includes = (name) => stack === null || service(name).stack === stack;
   const services = [...all.values()].filter((it) => includes(it.name));
   const isLarge = services.filter((it) => it.key !== null).length > MANY_SERVICES;
-  const needed = answer.map ? neededBy(answer.map, includes) : new Set();
+  const needed = new Set(services.flatMap((it) => answer.needs[it.name] ?? []));
   const onlyStack = plan.stacks ? stack : plan.stack;
   const isOneAssumedNode = Boolean(plan.assumed_nodes) && plan.nodes.length === 1;
   const FAULT = SIGNS[answer.fault];

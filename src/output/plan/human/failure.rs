@@ -10,13 +10,13 @@ use swarm_plan_core::plan::{DisplacedTask, Failure, Lost, Outcome, Plan};
 use swarm_plan_core::plural::format_count;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use crate::output::plan::SwarmPlan;
 use crate::output::plan::page::TerminalPage;
 use crate::output::plan::wording::{self, FailureRow};
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::{ColumnTable, TableCell};
 use crate::output::text::{join_abbreviated, join_abbreviated_with_or};
 use crate::rules::advice::SuggestedAction;
-use crate::rules::advice::dependents::Dependents;
 
 /// The maximum number of failures and of services that are listed.
 const MOST: usize = 40;
@@ -24,48 +24,40 @@ const MOST: usize = 40;
 /// The maximum number of services that get their own command to spread their tasks.
 const MAX_COMMANDS: usize = 3;
 
-/// Writes what happens to each service if the nodes of `--down` or `--drain` are lost. Writes nothing without those
-/// options, or if no service is affected.
-///
-/// Each affected service (a `hit`) gets a line about its tasks, and further ones for the addresses that stop answering,
-/// the `dependents` that notice, and the nodes of its new tasks.
+/// Writes what happens to each service if the nodes of `--down` or `--drain` are lost, unless none can be affected.
 pub(super) fn write_asked(
-    plan: &Plan,
-    swarm: &SwarmSelection,
-    dependents: &Dependents,
+    planned: &SwarmPlan,
+    failure: &Failure,
     page: &mut TerminalPage,
 ) -> io::Result<()> {
     const MAX_NAME_WIDTH: usize = 30;
 
-    let is_affected = |it: &&Failure| !it.hits.is_empty();
-    let Some(failure) = plan.what_if.as_ref().filter(is_affected) else { return Ok(()) };
+    let plan = planned.plan;
+    let services = wording::FailureText::new(planned, failure).services();
+    let omitted = services.len().saturating_sub(MOST);
+    if services.is_empty() {
+        return Ok(());
+    }
 
     page.blank()?;
-    let lost = wording::lost(plan, &failure.lost);
-    page.title(&format!("If {lost}:"))?;
-
+    page.title(&format!("If {}:", wording::lost(plan, &failure.lost)))?;
     let mut rows = Vec::new();
-    for hit in failure.hits.iter().take(MOST) {
-        rows.push((plan.services[hit.service].name.to_owned(), wording::hit(plan, failure, hit)));
-        let details = [
-            wording::dead_address(plan, failure.moves_of(hit.service)),
-            wording::affected(plan, hit, dependents),
-            wording::new_nodes(plan, failure.moves_of(hit.service)),
-        ];
-        rows.extend(details.into_iter().flatten().map(|it| (String::new(), it)));
+    for service in services.into_iter().take(MOST) {
+        rows.push((service.name.to_owned(), service.text));
+        rows.extend(service.sentences.into_iter().map(|it| (String::new(), it)));
     }
     page.items(2, &rows, MAX_NAME_WIDTH)?;
-
-    if failure.hits.len() > MOST {
-        page.line(2, &format!("and {}", format_count(failure.hits.len() - MOST, "more service")))?;
+    if omitted > 0 {
+        page.line(2, &format!("and {}", format_count(omitted, "more service")))?;
     }
+
     if plan.first_moved_port().is_some() {
         page.line(0, wording::KEEP_ADDRESS)?;
     }
     if let Some(text) = wording::chance(plan) {
         page.line(0, &text)?;
     }
-    write_rebalance_advice(plan, swarm, &[failure], page)
+    write_rebalance_advice(plan, planned.selection, &[failure], page)
 }
 
 /// Suggests a command that spreads the replaced tasks again after the node returns.

@@ -46,12 +46,7 @@ fn write_tables(swarm: &SwarmSummary, is_whole: bool, page: &mut TerminalPage) -
     }
 
     if let Some(lost) = &planned.plan.what_if {
-        failure::write_asked(
-            planned.plan,
-            planned.selection,
-            &planned.connections.dependents(),
-            page,
-        )?;
+        failure::write_asked(planned, lost, page)?;
         page.blank()?;
         return if is_whole { page.table(&table_after(&swarm.services, lost)) } else { Ok(()) };
     }

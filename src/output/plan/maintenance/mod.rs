@@ -135,10 +135,11 @@ impl<'a> SwarmMaintenance<'a> {
         managers: ManagerFacts,
     ) -> Self {
         let SwarmPlan { plan, selection: swarm, .. } = *planned;
-        let dependents = planned.connections.dependents();
-        let steps = maintenance.steps.iter().map(|it| {
-            ShownMaintenanceStep::new(plan, swarm, it, &maintenance.before, managers, &dependents)
-        });
+        let dependents = planned.dependents();
+        let steps = maintenance
+            .steps
+            .iter()
+            .map(|it| ShownMaintenanceStep::new(planned, it, managers, &dependents));
         let steps: Vec<ShownMaintenanceStep> = steps.collect();
 
         // The user may be halfway through a maintenance, with a node still drained. The tasks that wait for it are no

@@ -7,12 +7,13 @@ use serde::Serialize;
 use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::cluster::Availability;
 use swarm_plan_core::cluster::running::VersionState;
-use swarm_plan_core::plan::maintenance::{self, TasksPerNode};
+use swarm_plan_core::plan::maintenance::{self};
 use swarm_plan_core::plan::{DisplacedTask, Hit, Outcome, Plan};
 use swarm_plan_core::plural::format_count;
 
 use crate::analysis::outcome::DeployStatus;
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use crate::output::plan::SwarmPlan;
 use crate::output::plan::maintenance::ManagerFacts;
 use crate::output::plan::wording;
 use crate::output::text::{join_abbreviated, join_with_and};
@@ -87,20 +88,19 @@ impl<'a> ShownMaintenanceStep<'a> {
     ///
     /// `start` has the placement of each service before the first step, and `dependents` says who calls each service.
     pub(super) fn new(
-        plan: &'a Plan,
-        swarm: &SwarmSelection,
+        planned: &SwarmPlan<'a>,
         step: &maintenance::MaintenanceStep,
-        start: &[TasksPerNode],
         managers: ManagerFacts,
         dependents: &Dependents,
     ) -> Self {
         // Pair each service on the node with its number of tasks once the node is active again.
+        let SwarmPlan { plan, selection: swarm, .. } = *planned;
+        let failure = wording::FailureText::new(planned, &step.drain);
         let hits = step.drain.hits.iter().zip(&step.restored);
         let effect = |(hit, restored): (&Hit, &usize)| {
             let moves = step.drain.moves_of(hit.service);
             let drain = Drain { plan, hit, moves, restored: *restored, dependents };
-            let was_spread = start[hit.service].len() > 1;
-            Effect::new(plan, drain, swarm, was_spread)
+            Effect::new(plan, drain, swarm, failure.closed_ports(hit.service))
         };
         let services: Vec<Effect> = hits.map(effect).collect();
 
@@ -260,6 +260,14 @@ fn actions(
 
     let is_drained = availability == Availability::Drain;
     let mut actions = Vec::new();
+    // The command returns once the update has ended.
+    for service in &step.spread_first {
+        let name = plan.services[*service].name;
+        actions.push(MaintenanceAction::Wait(format!(
+            "All tasks of {name} are on this node by now, so spread them first:"
+        )));
+        actions.push(MaintenanceAction::Run(SuggestedCommand::restart_service(swarm, name).into()));
+    }
 
     // Drain the node, and wait until its tasks have moved.
     if !is_drained {
@@ -296,7 +304,12 @@ fn actions(
 
 impl<'a> Effect<'a> {
     /// Describes what a drain does to one service. `was_spread` is whether it ran on several nodes before the first step.
-    fn new(plan: &'a Plan, drain: Drain, swarm: &SwarmSelection, was_spread: bool) -> Self {
+    fn new(
+        plan: &'a Plan,
+        drain: Drain,
+        swarm: &SwarmSelection,
+        closed_ports: Option<String>,
+    ) -> Self {
         let Drain { hit, moves, restored, .. } = drain;
         let service = &plan.services[hit.service];
         // The costs of the drain, such as data that stays on the node, or a port that moves to another address.
@@ -336,14 +349,7 @@ impl<'a> Effect<'a> {
         }
         sentences.dedup();
 
-        // Earlier steps have moved all its tasks to this node. Spreading them again first would keep it up.
-        let is_down_needlessly = was_spread && hit.at_once == 0 && hit.after > 1;
-        if is_down_needlessly {
-            sentences.extend(
-                advice::SuggestedAction::Spread(service, moves)
-                    .if_harmless(format!("To avoid this, run `{restart}` first.")),
-            );
-        }
+        sentences.extend(closed_ports.filter(|_| effect.moved_ports.is_empty()));
         effect.text = sentences.join(" ");
         effect
     }

@@ -126,7 +126,8 @@ pub(super) fn about_swarm(planned: &SwarmPlan) -> Vec<String> {
     // The quorum is only worth discussing if the managers are real, and have a quorum now.
     if planned.assumed_nodes.is_none() && plan.quorum.is_kept() {
         if let Some(failure) = &plan.what_if {
-            sentences.extend(wording::quorum_after(&plan.quorum, failure));
+            let leaves_node = failure.nodes.len() < plan.cluster.nodes.len();
+            sentences.extend(wording::quorum_after(&plan.quorum, failure).filter(|_| leaves_node));
         } else {
             // Name each zone or host that has so many managers that its failure breaks the quorum.
             let weak_spots =
@@ -192,7 +193,7 @@ impl SwarmSummary<'_> {
         }
 
         // A service without clients can be a worker or a scheduler, which must not run twice.
-        let dependents = planned.connections.dependents();
+        let dependents = planned.dependents();
         let can_start_first = |ServiceRow { service, .. }: &&ServiceRow| {
             stops_all_tasks(service.spec)
                 && can_overlap(service.spec)

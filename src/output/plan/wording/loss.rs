@@ -32,13 +32,6 @@ pub(in crate::output::plan) fn is_harmless(task: &DisplacedTask) -> bool {
     }
 }
 
-/// Returns whether the task is replaced on a node that lacks one of its named volumes. Bind mounts
-/// do not count, because the nodes can mount a network file system at that path.
-pub(in crate::output::plan) fn starts_with_empty_volume(task: &DisplacedTask) -> bool {
-    matches!(task.outcome, Outcome::To(_))
-        && task.left_behind.iter().any(|it| !it.starts_with(['/', '$']))
-}
-
 /// Explains why a task does not fully recover, such as `its data is on w1, and no other node
 /// matches …`. Returns `None` if it recovers, or if the quorum is lost.
 pub(in crate::output::plan) fn reason(plan: &Plan, task: &DisplacedTask) -> Option<String> {
@@ -49,7 +42,7 @@ pub(in crate::output::plan) fn reason(plan: &Plan, task: &DisplacedTask) -> Opti
     match &task.outcome {
         Outcome::To(_) if volumes.is_empty() => None,
         // Only the directories of bind mounts stay behind, and those can be on a network file system.
-        Outcome::To(_) if !starts_with_empty_volume(task) => Some(format!(
+        Outcome::To(_) if !task.starts_with_empty_volume() => Some(format!(
             "the data in {} is only on {home}, unless the nodes share it",
             join_with_and(&volumes)
         )),

@@ -64,7 +64,7 @@ fn cell(plan: &Plan, failure: &Failure, service: usize, fault: StatusSymbol) -> 
         return FailureCell { text: plan.services[service].running().to_string(), status: None };
     };
 
-    let is_bad = !failure.moves_of(service).iter().all(is_harmless);
+    let is_bad = hit.after == 0 || !failure.moves_of(service).iter().all(is_harmless);
     let status = match (is_bad, loses_data(failure, service)) {
         (_, true) => format!(" {} without data", fault.sign()),
         (true, false) => format!(" {}", fault.sign()),

@@ -4,6 +4,7 @@
 //! `verdict`, which has the headline.
 
 mod address;
+mod effect;
 mod failure;
 mod holder;
 mod lack;
@@ -19,10 +20,11 @@ mod verdict;
 mod why;
 
 pub(super) use address::{KEEP_ADDRESS, dead_address};
+pub(super) use effect::FailureText;
 pub(super) use failure::{affected, after_deploy, breach, chance, hit, limit, lost, lost_short};
 pub(super) use holder::holders;
 pub(super) use lack::{lack, lacks, needs};
-pub(super) use loss::{is_harmless, is_worth_listing, reason, starts_with_empty_volume, summary};
+pub(super) use loss::{is_harmless, is_worth_listing, reason, summary};
 pub(super) use matrix::{FailureCell, FailureRow, matrix};
 pub(in crate::output) use nowhere::nowhere;
 pub(super) use order::order;

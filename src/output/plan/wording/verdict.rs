@@ -11,7 +11,6 @@ use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::ReportedFinding;
 use crate::output::plan::SwarmPlan;
 use crate::output::plan::wording::address::dead_address_clause;
-use crate::output::plan::wording::loss::starts_with_empty_volume;
 use crate::output::plan::wording::nowhere::nowhere;
 use crate::output::plan::wording::{lost, lost_nodes};
 use crate::output::status_symbols::StatusSymbol;
@@ -145,6 +144,7 @@ fn headline(planned: &SwarmPlan, causes: &[(Cause, String)]) -> String {
             }
             // The caller names the nodes that are down, which explains the risk.
             _ if plan.cluster.down_nodes().next().is_some() => what_works,
+            _ if !planned.failures.possible_losses(plan).is_empty() => what_works,
             _ => format!("{what_works}, but `{}` shows a risk", diff_command(selection)),
         };
     };
@@ -186,7 +186,7 @@ pub(in crate::output::plan) fn might_stop_tasks(finding: &ReportedFinding) -> bo
 pub(in crate::output::plan) fn success(swarms: &[&SwarmPlan]) -> String {
     let plans = || swarms.iter().map(|it| it.plan);
     let answers: Vec<_> =
-        plans().filter_map(|it| Some(recovery(it, it.what_if.as_ref()?))).collect();
+        swarms.iter().filter_map(|it| Some(recovery(it, it.plan.what_if.as_ref()?))).collect();
     if !answers.is_empty() {
         return answers.join("; ");
     }
@@ -215,15 +215,34 @@ fn updatable(swarms: &[&SwarmPlan]) -> String {
     }
 }
 
-/// Describes a failure that the services survive.
-fn recovery(plan: &Plan, failure: &Failure) -> String {
+/// Describes a failure that the services survive, at least where the plan has put them.
+fn recovery(planned: &SwarmPlan, failure: &Failure) -> String {
+    let plan = planned.plan;
     let event = lost(plan, &failure.lost);
-    if failure.hits.is_empty() {
-        format!("no task will be affected if {event}")
-    } else if failure.hits.iter().any(|it| it.after < it.before) {
-        format!("all tasks will recover if {event}, except those of global services")
+    let at_risk: Vec<_> = planned
+        .failures
+        .possible_losses(plan)
+        .into_iter()
+        .map(|it| plan.services[it].name)
+        .collect();
+    let effect = planned.failures.effect(plan, failure);
+    let scope = if effect.stops_unrelated {
+        format!(" of {}", join_abbreviated(planned.labels))
     } else {
-        format!("all tasks will recover if {event}")
+        String::new()
+    };
+
+    if !at_risk.is_empty() {
+        format!(
+            "{} might not recover if {event}, because the placement is assumed",
+            join_abbreviated(&at_risk)
+        )
+    } else if failure.hits.is_empty() && effect.possible.is_empty() {
+        format!("no task{scope} will be affected if {event}")
+    } else if failure.hits.iter().any(|it| it.after < it.before) {
+        format!("all tasks{scope} will recover if {event}, except those of global services")
+    } else {
+        format!("all tasks{scope} will recover if {event}")
     }
 }
 
@@ -363,15 +382,17 @@ pub(in crate::output::plan) fn can_use_spare_node(service: &Service) -> bool {
 /// Names the worst result of a failure: a lost quorum, tasks that stay down, or lost data.
 fn not_survived(plan: &Plan, failure: &Failure) -> String {
     let event = lost(plan, &failure.lost);
+    if failure.nodes.len() == plan.cluster.nodes.len() {
+        return format!("every service will be down if {event}");
+    }
     if !failure.has_quorum {
         return format!("the managers will lose their quorum if {event}");
     }
 
     let is_replaced = |task: &DisplacedTask| matches!(task.outcome, Outcome::To(_) | Outcome::Gone);
-    let emptied = failure
-        .hits
-        .iter()
-        .filter(|it| failure.moves_of(it.service).iter().any(starts_with_empty_volume));
+    let emptied = failure.hits.iter().filter(|it| {
+        failure.moves_of(it.service).iter().any(DisplacedTask::starts_with_empty_volume)
+    });
     let names: Vec<&str> = emptied.map(|it| plan.services[it.service].name).collect();
     if names.is_empty() || !failure.moves.iter().all(is_replaced) {
         return format!("not all tasks will recover if {event}");

@@ -6,6 +6,7 @@ use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::Policy;
 use swarm_plan_core::plan::Shortage;
 use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::plan::failure_effect::FailureModel;
 use swarm_plan_core::rollout::DeadEnd;
 use swarm_plan_core::scheduler::PlacementSearch;
 use swarm_plan_core::scheduler::{NetworkDrivers, Schedule, Scheduled};
@@ -65,6 +66,9 @@ pub(crate) trait SimulationView: std::fmt::Debug + Sync {
     /// The placement without the services whose unknown values decide how much room they take. `None` if
     /// the stack has no such service.
     fn certain_schedule(&self) -> Option<&Schedule<'_>>;
+
+    /// Returns the links between the services of [`Self::plan`], which must exist.
+    fn failure_model(&self) -> &FailureModel;
 
     /// A copy of the plan without those services. Only the services of the stack have keys.
     fn plan(&self) -> Option<Plan<'_>>;

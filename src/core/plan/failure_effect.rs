@@ -1,0 +1,296 @@
+//! What the loss of nodes means for the services of a swarm and their clients.
+//!
+//! A [`Failure`] has the fate of each task. [`FailureModel`] adds who needs which service, and which placements are only
+//! a guess. The table of nodes, `--down`, `--drain`, `--maintenance`, `survive` and the page all read it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use rustc_hash::FxHashSet;
+
+use crate::cluster::running::shortfall::{constraints, matches};
+use crate::plan::needs::{self, Links};
+use crate::plan::{Breach, DisplacedTask, Failure, Hit, Lost, Outcome, Plan, Service, reserves};
+use crate::swarm::facts::SpecFacts;
+use crate::swarm::local_data::node_local_storage;
+
+/// What a failure does to one service, from the worst to the mildest.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Outage {
+    WithoutData,
+    /// It leaves a directory behind, which might be on shared storage.
+    WithoutHostPath,
+    NotRestarted,
+    UntilNodeReturns,
+    /// No task runs until Swarm has replaced them.
+    UntilReplaced,
+    /// Some tasks keep running, but the lost ones find no node.
+    FewerTasks,
+}
+
+impl Outage {
+    /// Returns what a failure does to the service of a `hit`, unless its clients hardly notice.
+    fn of(plan: &Plan, failure: &Failure, hit: &Hit) -> Option<Self> {
+        let mode = &plan.services[hit.service].spec.mode;
+        let moves = failure.moves_of(hit.service);
+        Some(match hit.after {
+            _ if mode.is_job() => return None,
+            _ if moves.iter().any(DisplacedTask::starts_with_empty_volume) => Self::WithoutData,
+            _ if moves.iter().any(DisplacedTask::leaves_data) => Self::WithoutHostPath,
+            0 if moves.iter().any(|it| it.outcome == Outcome::NotRestarted) => Self::NotRestarted,
+            0 => Self::UntilNodeReturns,
+            _ if hit.at_once == 0 => Self::UntilReplaced,
+            // A global service is expected to lose its task with the node.
+            after if after < hit.before && failure.has_quorum && !mode.is_per_node() => {
+                Self::FewerTasks
+            }
+            _ => return None,
+        })
+    }
+}
+
+impl DisplacedTask {
+    fn leaves_data(&self) -> bool {
+        matches!(self.outcome, Outcome::To(_)) && !self.left_behind.is_empty()
+    }
+
+    /// Whether it is replaced on a node that lacks one of its named volumes. Bind mounts do not count, because the nodes
+    /// can mount a network file system at that path.
+    #[doc(hidden)]
+    pub fn starts_with_empty_volume(&self) -> bool {
+        self.leaves_data() && self.left_behind.iter().any(|it| !it.starts_with(['/', '$']))
+    }
+}
+
+/// A service whose tasks are all on one node, which the plan has chosen among several.
+#[derive(Clone, Debug)]
+pub struct GuessedPlacement {
+    /// The sorted nodes on which it can be.
+    nodes: Vec<u32>,
+    pub has_data: bool,
+    /// Whether a constraint with an unknown value keeps it on that node.
+    pub is_pinned: bool,
+}
+
+impl GuessedPlacement {
+    /// Returns `None` if the service has tasks on several nodes, or can only be where the plan has it.
+    fn of(service: &Service, plan: &Plan, facts: &SpecFacts) -> Option<Self> {
+        let candidates = &service.why.as_ref()?.candidates;
+        let assumed = &facts.of(service.spec).assumed_constraints;
+        let is_pinned = !assumed.is_empty() && candidates.len() == 1;
+        let is_single = service.wanted() == 1 && !service.spec.mode.is_per_node();
+        if !(is_single || is_pinned)
+            || service.running() == 0
+            || service.one_shot(&plan.services).is_some()
+        {
+            return None;
+        }
+
+        let mut nodes = if assumed.is_empty() {
+            candidates.clone()
+        } else {
+            nodes_for_any_value(service, assumed, plan)
+        };
+        if let Some(reserved) =
+            service.spec.task_template.resources.as_ref().and_then(|it| it.reservations.as_ref())
+        {
+            nodes.retain(|node| {
+                let load = &plan.loads[*node as usize];
+                load.cpus.total.is_none_or(|it| it >= reserved.nano_cpus)
+                    && load.memory.total.is_none_or(|it| it >= reserved.memory_bytes)
+            });
+        }
+        nodes.sort_unstable();
+        let has_data = !node_local_storage(service.spec, &facts.shared_paths).is_empty();
+        (nodes.len() > 1).then_some(Self { nodes, has_data, is_pinned })
+    }
+
+    /// Whether the service would not recover from the loss of its real node.
+    pub fn is_at_risk(&self) -> bool {
+        self.has_data || self.is_pinned
+    }
+}
+
+/// Returns the nodes that a service can run on if its `assumed` constraints get other values.
+fn nodes_for_any_value(service: &Service, assumed: &[String], plan: &Plan) -> Vec<u32> {
+    let known: Vec<_> =
+        constraints(service.spec).iter().filter(|it| !assumed.contains(it)).cloned().collect();
+    let labels =
+        || assumed.iter().filter_map(|it| it.strip_prefix("node.labels.")?.split(' ').next());
+    let nodes = (0..).zip(&plan.cluster.nodes);
+    let eligible = nodes.filter(|(_, node)| {
+        node.is_ready() && matches(node, &known) && labels().all(|it| node.labels.contains_key(it))
+    });
+    eligible.map(|(index, _)| index).collect()
+}
+
+/// The effect of one failure. Services are indexes into those of the plan.
+#[derive(Clone, Debug, Default)]
+pub struct FailureEffect<'m> {
+    pub outages: BTreeMap<usize, Outage>,
+    /// The proxies that stop, if some service has no other.
+    pub stopped_proxies: BTreeSet<usize>,
+    /// Whether every route goes through those proxies.
+    pub stops_all_routes: bool,
+    /// The ports in host mode that stop answering on the lost nodes, by service.
+    pub closed_ports: BTreeMap<usize, BTreeSet<u32>>,
+    /// The services that the plan has elsewhere, but that might be on the lost nodes.
+    pub possible: BTreeMap<usize, &'m GuessedPlacement>,
+    /// Whether a service stops that the selected stacks do not need.
+    pub stops_unrelated: bool,
+}
+
+/// What all failures of one swarm have in common.
+#[derive(Clone, Debug, Default)]
+pub struct FailureModel {
+    /// One for each service of the plan.
+    links: Vec<Links>,
+    guessed: BTreeMap<usize, GuessedPlacement>,
+    /// The services that are not selected, and that no selected one needs.
+    unrelated: BTreeSet<usize>,
+    /// The failures that stop one of those.
+    stopping_unrelated: BTreeSet<Lost>,
+}
+
+impl FailureModel {
+    /// Takes the plan of a whole swarm, before it is narrowed to some stacks.
+    pub fn new(plan: &Plan, facts: &SpecFacts) -> Self {
+        let listed: FxHashSet<_> =
+            plan.cluster.tasks.iter().flatten().map(|it| it.service.value.as_str()).collect();
+        let unlisted = plan.services.iter().enumerate().filter(|(_, it)| !listed.contains(it.name));
+        let guessed = unlisted
+            .filter_map(|(index, it)| Some((index, GuessedPlacement::of(it, plan, facts)?)));
+        Self {
+            links: needs::links(&plan.services, facts),
+            guessed: guessed.collect(),
+            ..Self::default()
+        }
+    }
+
+    /// Narrows the failures of a plan to the services with these full `names`, and the outages of those that they need.
+    pub fn select(&mut self, plan: &mut Plan, names: &FxHashSet<&str>) {
+        let selected: BTreeSet<_> =
+            (0..plan.services.len()).filter(|it| names.contains(plan.services[*it].name)).collect();
+        let concerned = self.with_needs(&selected);
+        self.unrelated = (0..plan.services.len()).filter(|it| !concerned.contains(it)).collect();
+        self.guessed.retain(|it, _| concerned.contains(it));
+
+        let mut failures = std::mem::take(&mut plan.failures);
+        let mut what_if = plan.what_if.take();
+        let competes = selected.iter().any(|it| reserves(plan.services[*it].spec));
+        for failure in failures.iter_mut().chain(&mut what_if) {
+            let mut shown = FxHashSet::default();
+            for hit in &failure.hits {
+                let stops =
+                    Outage::of(plan, failure, hit).is_some_and(|it| it != Outage::FewerTasks);
+                // The selected services may have taken the room that another one lacks.
+                let is_crowded_out =
+                    competes && failure.moves_of(hit.service).iter().any(lacks_room);
+                if selected.contains(&hit.service)
+                    || is_crowded_out
+                    || concerned.contains(&hit.service)
+                        && (stops || has_only_closed_ports(plan, failure, hit))
+                {
+                    shown.insert(hit.service);
+                } else if stops || !host_ports(&plan.services[hit.service]).is_empty() {
+                    self.stopping_unrelated.insert(failure.lost.clone());
+                }
+            }
+            failure.moves.retain(|it| shown.contains(&it.service));
+            failure.hits.retain(|it| shown.contains(&it.service));
+        }
+
+        plan.breaches.retain(
+            |it| !matches!(it, Breach::Failure { failure, .. } if failures[*failure].is_survived()),
+        );
+        plan.failures = failures;
+        plan.what_if = what_if;
+    }
+
+    /// Returns these services with their proxies, and with all that they call, also through others. A proxy keeps its
+    /// routes without what it calls itself, such as the Docker API.
+    pub fn with_needs(&self, services: &BTreeSet<usize>) -> BTreeSet<usize> {
+        let mut needed = services.clone();
+        let mut open = Vec::from_iter(services.iter().copied());
+        while let Some(service) = open.pop() {
+            let callees = self.links.get(service).into_iter().flat_map(|it| &it.callees);
+            open.extend(callees.filter(|it| needed.insert(**it)));
+        }
+        needed.extend(services.iter().flat_map(|it| self.proxies_of(*it)));
+        needed
+    }
+
+    /// Returns the services that call a service themselves.
+    pub fn callers_of(&self, service: usize) -> impl Iterator<Item = usize> {
+        self.links.get(service).into_iter().flat_map(|it| &it.callers).copied()
+    }
+
+    /// Returns the proxies that can forward the routes of a service.
+    pub fn proxies_of(&self, service: usize) -> &[usize] {
+        self.links.get(service).map_or(&[], |it| &it.proxies)
+    }
+
+    /// Returns the facts about a service whose node is only the plan's choice.
+    pub fn guessed(&self, service: usize) -> Option<&GuessedPlacement> {
+        self.guessed.get(&service)
+    }
+
+    /// Returns the effect of one of the plan's failures, or of a step of its maintenance.
+    pub fn effect(&self, plan: &Plan, failure: &Failure) -> FailureEffect<'_> {
+        let mut effect = FailureEffect {
+            stops_unrelated: self.stopping_unrelated.contains(&failure.lost),
+            ..FailureEffect::default()
+        };
+        for hit in &failure.hits {
+            effect.outages.extend(Outage::of(plan, failure, hit).map(|it| (hit.service, it)));
+            let ports = host_ports(&plan.services[hit.service]);
+            effect.closed_ports.extend((!ports.is_empty()).then_some((hit.service, ports)));
+        }
+
+        let is_down = |service: &usize| failure.hit_of(*service).is_some_and(|it| it.at_once == 0);
+        let routed = self
+            .links
+            .iter()
+            .enumerate()
+            .filter(|(index, it)| !it.proxies.is_empty() && !self.unrelated.contains(index));
+        let (cut_off, reachable): (Vec<_>, Vec<_>) =
+            routed.map(|(_, it)| &it.proxies).partition(|it| it.iter().all(is_down));
+        effect.stops_all_routes = !cut_off.is_empty() && reachable.is_empty();
+        effect.stopped_proxies = cut_off.into_iter().flatten().copied().collect();
+
+        for (service, guessed) in &self.guessed {
+            if failure.hit_of(*service).is_none()
+                && failure.nodes.iter().any(|it| guessed.nodes.binary_search(it).is_ok())
+            {
+                effect.possible.insert(*service, guessed);
+            }
+        }
+        effect
+    }
+
+    /// Returns the services that would not recover from `--down` or `--drain` if they were on those nodes, as they can be.
+    pub fn possible_losses(&self, plan: &Plan) -> Vec<usize> {
+        let possible = plan.what_if.iter().flat_map(|it| self.effect(plan, it).possible);
+        possible.filter(|(_, it)| it.is_at_risk()).map(|(service, _)| service).collect()
+    }
+}
+
+fn lacks_room(task: &DisplacedTask) -> bool {
+    task.outcome.message().is_some_and(|it| it.to_string().contains("insufficient resources"))
+}
+
+/// Whether a service loses a port in host mode, and leaves no task pending.
+fn has_only_closed_ports(plan: &Plan, failure: &Failure, hit: &Hit) -> bool {
+    !host_ports(&plan.services[hit.service]).is_empty()
+        && !failure
+            .moves_of(hit.service)
+            .iter()
+            .any(|it| matches!(it.outcome, Outcome::Pending(..)))
+}
+
+fn host_ports(service: &Service) -> BTreeSet<u32> {
+    let ports = service.spec.endpoint_spec.iter().flat_map(|it| &it.ports);
+    ports
+        .filter(|it| !it.is_ingress() && it.published_port > 0)
+        .map(|it| it.published_port)
+        .collect()
+}
