@@ -6,8 +6,8 @@
 use std::sync::{Arc, Mutex};
 
 use swarm_plan_core::cluster::Cluster;
-use swarm_plan_core::source::Sources;
-use swarm_plan_core::stack::{Object, Problem, StackProblemDetails};
+use swarm_plan_core::source::{Sources, Spanned};
+use swarm_plan_core::stack::{Object, Problem, Stack, StackProblemDetails};
 
 use crate::analysis::RulesToRun;
 use crate::analysis::outcome::{self, DeployStatus, StatusFinding};
@@ -97,7 +97,7 @@ impl SwarmDeploys {
             }
 
             let inputs = deploy.read_for(&cluster, &self.workspace)?;
-            let (mut sources, stack) = self.workspace.parse_cache.load(&inputs);
+            let (mut sources, stack) = self.load(&inputs);
             // `prepare` takes the stack out of the mutex instead of parsing it again.
             let stack = Mutex::new(Some(stack));
             let context =
@@ -144,7 +144,7 @@ impl SwarmDeploys {
         known_cluster: Option<&Cluster>,
         on_judged: impl FnOnce(JudgedStack),
     ) {
-        let (mut sources, stack) = self.workspace.parse_cache.load(inputs);
+        let (mut sources, stack) = self.load(inputs);
         // `prepare` takes the stack out of the mutex instead of parsing it again.
         let stack = Mutex::new(Some(stack));
         let in_swarm = StackInSwarm::new(swarm, index);
@@ -179,6 +179,19 @@ impl SwarmDeploys {
             index,
             status: worst_status,
         });
+    }
+
+    /// Loads a chosen stack, with the numbers of replicas that `--scale` sets.
+    fn load(&self, inputs: &DeployInputs) -> (Sources, Stack) {
+        let (sources, mut stack) = self.workspace.parse_cache.load(inputs);
+        for service in &mut stack.services {
+            if let Some(count) = inputs.deploy.options.replicas.get(&service.name.value) {
+                // The file has another number, so findings point at the service.
+                service.value.deploy.get_or_insert_default().replicas =
+                    Some(Spanned::new(*count, service.name.place));
+            }
+        }
+        (sources, stack)
     }
 
     /// Returns the context of a chosen deploy. `cluster` is `None` if the nodes are only assumed.

@@ -1,5 +1,6 @@
 //! How the user wants a deploy to be checked in this run.
 
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -13,6 +14,8 @@ use crate::repository::discovery::{ProjectSettings, SettingsFile};
 /// The settings and the command-line options that apply to one stack.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct RunOptions {
+    /// The numbers of replicas that `plan --scale` sets, by the keys of the services.
+    pub replicas: BTreeMap<String, u64>,
     /// The settings that apply.
     pub settings: Option<Arc<SettingsFile>>,
     /// The rules that run, and their severities.

@@ -40,6 +40,9 @@ pub(in crate::cli) struct Arguments {
     /// CPUs and 8 GiB each
     #[arg(long, value_name = "SPEC")]
     pub add: Vec<String>,
+    /// Simulate another number of replicas, such as `web=12`
+    #[arg(long, value_name = "SERVICE=N", value_delimiter = ',')]
+    pub scale: Vec<String>,
     /// Durations to assume when estimating updates, such as `pull=45s,start=20s,stop=5s`
     #[arg(long, value_name = "TIMES", value_delimiter = ',')]
     pub assume: Vec<String>,

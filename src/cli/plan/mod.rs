@@ -7,6 +7,7 @@ mod arguments;
 mod named_nodes;
 mod prepare;
 mod print;
+mod scale;
 mod simulate;
 
 pub(super) use arguments::{Arguments, assumptions};
@@ -22,7 +23,7 @@ use crate::cli::plan::simulate::SimulatedSwarm;
 use crate::cli::project::OpenProjects;
 use crate::cli::terminal::Terminal;
 use crate::cli::{choose, running_stacks, swarm};
-use crate::deploy::StackDeploy;
+use crate::deploy::{StackDeploy, Workspace};
 use crate::repository::phase::Phase;
 
 /// Groups the stacks by swarm, and prints one report on all swarms. Fails if an input cannot be read.
@@ -32,7 +33,8 @@ pub(super) fn run(
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let mut projects = OpenProjects::new(global)?;
-    let deploys = choose_stacks(args, global, &mut projects)?;
+    let mut deploys = choose_stacks(args, global, &mut projects)?;
+    scale::apply(&args.scale, &mut deploys, &Workspace::of(projects.texts.clone()))?;
 
     let swarms = swarm::group(deploys, &args.stack, &args.live, &mut projects);
     let mut prepared = Vec::new();
