@@ -106,7 +106,13 @@ fn updates(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
             writeln!(out, "  - {} {}", StatusSymbol::Risk.emoji(), rich(&text))?;
         }
     }
-    if planned.hides_nodes() { Ok(()) } else { mermaid::updates(plan, out) }
+    if planned.hides_nodes() {
+        return Ok(());
+    }
+    if let Some(total) = wording::total_duration(planned).filter(|_| planned.broken.is_empty()) {
+        writeln!(out, "\n{total}")?;
+    }
+    mermaid::updates(plan, out)
 }
 
 /// Writes a table with its headings in lower case.

@@ -2,7 +2,7 @@
 
 use std::io;
 
-use swarm_plan_core::plan::Plan;
+use swarm_plan_core::plan::{Plan, Service, reserves};
 
 use crate::output::plan::page::TerminalPage;
 use crate::output::plan::wording;
@@ -66,12 +66,15 @@ pub(in crate::output::plan) fn capacities(plan: &Plan) -> ColumnTable {
         let more = capacity.more.map_or_else(|| "no limit".to_owned(), |it| it.to_string());
         let limits: Vec<String> = capacity.limits.iter().map(wording::limit).collect();
         let limits = if limits.is_empty() { "-".to_owned() } else { limits.join(", ") };
-        let name = plan.services[capacity.service].name;
-        table.rows.push(vec![
-            TableCell::from(name),
-            TableCell::from(more),
-            TableCell::from(limits),
-        ]);
+        let Service { name, spec, .. } = plan.services[capacity.service];
+        // Swarm would place any number of such tasks, however much they use.
+        let limits = TableCell::from(limits);
+        let limits = if reserves(spec) {
+            limits
+        } else {
+            limits.with_detail("no CPU or memory is reserved")
+        };
+        table.rows.push(vec![TableCell::from(name), TableCell::from(more), limits]);
     }
     table
 }

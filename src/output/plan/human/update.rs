@@ -40,6 +40,10 @@ pub(super) fn write(planned: &SwarmPlan, page: &mut TerminalPage) -> io::Result<
         .iter()
         .map(|it| format!("{}: {}", plan.services[it.service].name, wording::job(it)));
     write_list("Jobs:", jobs, page)?;
+    if let Some(total) = wording::total_duration(planned).filter(|_| broken.is_empty()) {
+        page.blank()?;
+        page.line(0, &total)?;
+    }
 
     // List the obstacles that an update might run into. An example is a grace period so long that old and new tasks
     // overlap. Those that block it for certain are reported elsewhere.

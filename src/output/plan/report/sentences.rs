@@ -2,10 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use swarm_plan_core::amount::format_memory;
 use swarm_plan_core::plural::format_count;
 
 use crate::analysis::outcome::DeployStatus;
 use crate::analysis::requests::{RequestPath, can_overlap, stops_all_tasks};
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::doubts::sentence;
 use crate::output::forecast::Downtime;
 use crate::output::plan::report::{ServiceRow, ServiceTable, SwarmSummary};
@@ -36,8 +38,7 @@ pub(super) fn about_services(planned: &SwarmPlan, services: &ServiceTable) -> Ve
     }
     if services.has_order {
         sentences.push(
-            "Swarm updates all services at once. If several change, deploy them by ORDER."
-                .to_owned(),
+            format!("Swarm updates all services at once. If several change, deploy them by ORDER with the commands of `{}`.", SuggestedCommand::swarm_plan(planned.selection, "diff").text("--show steps").with_same_stack()),
         );
     }
     sentences.extend(order_of_stacks(planned, services));
@@ -154,9 +155,37 @@ pub(super) fn about_swarm(planned: &SwarmPlan) -> Vec<String> {
                 format_count(foreign_tasks, "task")
             ));
         }
+        sentences.extend(excessive_limits(planned));
         sentences.extend(wording::left_out(plan).map(|it| it + "."));
     }
     sentences
+}
+
+/// Names the node whose tasks may use the most memory for its size, if that is clearly more than it has.
+fn excessive_limits(planned: &SwarmPlan) -> Option<String> {
+    /// Tasks rarely reach their limits together, so a smaller percentage is normal.
+    const CLEAR_EXCESS: i64 = 150;
+
+    let plan = planned.plan;
+    if plan.what_if.is_some() || planned.assumed_nodes.is_some() {
+        return None;
+    }
+    let shares = (0..).zip(&plan.loads).filter_map(|(node, load)| {
+        let total = load.memory.total?;
+        let percent = load.memory.limit.saturating_mul(100).checked_div(total)?;
+        (percent >= CLEAR_EXCESS).then_some((percent, node, load.memory.limit, total))
+    });
+    let (_, node, limits, total) = shares.clone().max()?;
+    let others = match shares.count() - 1 {
+        0 => String::new(),
+        more => format!(" (also {})", format_count(more, "other node")),
+    };
+    Some(format!(
+        "The memory limits on {} add up to {}, but it has {}{others}.",
+        plan.node(node),
+        format_memory(limits),
+        format_memory(total)
+    ))
 }
 
 impl SwarmSummary<'_> {

@@ -1,7 +1,8 @@
 //! The wording of the order of updates across services.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
+use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::plan::Service;
 use swarm_plan_core::value::namespace::Namespace;
 
@@ -80,4 +81,30 @@ pub(in crate::output) fn order_sentence(
         }
     };
     Some(format!("Swarm updates services in parallel, even if one depends on another. {advice}."))
+}
+
+/// Says how long it takes to update the services, in one deploy and in a deploy in steps. Returns `None` if an update never
+/// ends, or if there is none.
+pub(in crate::output::plan) fn total_duration(planned: &SwarmPlan) -> Option<String> {
+    let plan = planned.plan;
+    let updated = updated_services(planned);
+    let updates = plan.updates.iter().map(|it| (it.service, it.course.done_at));
+    let named = updates
+        .chain(plan.jobs.iter().map(|it| (it.service, it.done_at)))
+        .map(|(it, end)| (plan.services[it].name, end));
+    let lengths: BTreeMap<_, _> = named
+        .filter(|(name, _)| updated.contains(name))
+        .map(|(name, end)| Some((name, end?)))
+        .collect::<Option<_>>()?;
+
+    let at_once =
+        format!("In total, one deploy takes about {}", format_duration(*lengths.values().max()?));
+    let steps = planned.connections.dependencies.steps(&updated);
+    if steps.len() < 2 {
+        return Some(format!("{at_once}."));
+    }
+    let longest_of_each =
+        steps.iter().filter_map(|step| step.iter().filter_map(|it| lengths.get(it).copied()).max());
+    let in_steps = format_duration(longest_of_each.fold(0, u64::saturating_add));
+    Some(format!("{at_once}, and a deploy in {} steps about {in_steps}.", steps.len()))
 }
