@@ -1,6 +1,7 @@
 //! What the reports of `plan` and `ports` have in common: a section for each swarm, and then one list of findings, one
 //! closing paragraph and one verdict.
 
+use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use serde_json::Value;
@@ -17,6 +18,7 @@ use crate::output::not_checked;
 use crate::output::plan::TerminalPage;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::text::join_abbreviated;
+use crate::output::text::join_with_and;
 
 /// A stack that Docker rejects, and that a report therefore leaves out.
 #[derive(Clone, Debug)]
@@ -43,6 +45,38 @@ pub(crate) struct SwarmSection<T> {
 pub(crate) struct Swarms<T>(pub Vec<SwarmSection<T>>);
 
 impl<T> Swarms<T> {
+    /// Keeps only the first of the swarms that have the same `key`, under the names of all. Calls `on_merged` with it and
+    /// those names.
+    pub(super) fn merge_alike(
+        &mut self,
+        key: impl Fn(&T) -> Option<String>,
+        on_merged: impl Fn(&mut T, &str),
+    ) {
+        if !self.are_several() {
+            return;
+        }
+
+        let mut groups: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+        for (index, section) in self.0.iter().enumerate() {
+            if let Some(key) = section.content.as_ref().and_then(&key) {
+                groups.entry(key).or_default().push(index);
+            }
+        }
+        for group in groups.into_values().filter(|it| it.len() > 1) {
+            let names =
+                join_with_and(&group.iter().map(|it| &self.0[*it].name).collect::<Vec<_>>());
+            for copy in &group[1..] {
+                self.0[*copy].content = None;
+            }
+            let first = &mut self.0[group[0]];
+            if let Some(content) = &mut first.content {
+                on_merged(content, &names);
+            }
+            first.name = names;
+            first.file = None;
+        }
+    }
+
     /// Creates the list for one swarm whose stacks Docker accepts.
     pub(crate) fn one(content: T) -> Self {
         let section = SwarmSection {

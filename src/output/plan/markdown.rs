@@ -23,7 +23,11 @@ pub(super) fn write(
 
 /// Writes the plan of one swarm as Markdown: the tables of services and nodes, and then the collapsed sections, such as
 /// the updates. If the report `is_whole`, a long table of services is not shortened.
-fn write_swarm(swarm: &SwarmSummary, is_whole: bool, out: &mut dyn Write) -> io::Result<()> {
+pub(super) fn write_swarm(
+    swarm: &SwarmSummary,
+    is_whole: bool,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     let planned = &swarm.planned;
     let plan = planned.plan;
     // With `--down` or `--drain`, the effect of that failure comes first, and the services are collapsed.

@@ -24,11 +24,20 @@ pub(super) fn write(
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
     summary.swarms.write_text(&summary.conclusion, width, out, |swarm, page| {
-        write_tables(swarm, sections.is_whole(), page)?;
-        optional_sections(&swarm.planned, sections, page)?;
-        page.blank()?;
-        swarm.remarks.iter().try_for_each(|it| page.line(0, it))
+        write_swarm(swarm, sections, page)
     })
+}
+
+/// Writes all that the report says about one swarm alone.
+pub(super) fn write_swarm(
+    swarm: &SwarmSummary,
+    sections: ShownSections,
+    page: &mut TerminalPage,
+) -> io::Result<()> {
+    write_tables(swarm, sections.is_whole(), page)?;
+    optional_sections(&swarm.planned, sections, page)?;
+    page.blank()?;
+    swarm.remarks.iter().try_for_each(|it| page.line(0, it))
 }
 
 /// Writes the table of services and the table of nodes for one swarm. With `--down` or `--drain`, it writes the effect

@@ -18,11 +18,12 @@ pub(super) use verdict::swarm_result;
 use std::io;
 
 use indexmap::IndexSet;
-use termcolor::WriteColor;
+use termcolor::{NoColor, WriteColor};
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::outcome::DeployStatus;
 use crate::output::finding::FindingBlock;
+use crate::output::plan::page::TerminalPage;
 use crate::output::plan::{
     PlanFormat, ShownSections, SwarmPlan, html, human, json, markdown, wording,
 };
@@ -74,18 +75,19 @@ pub(super) struct SwarmSummary<'a> {
 impl<'a> PlanReport<'a> {
     pub(crate) fn write(&self, format: PlanFormat, out: &mut dyn WriteColor) -> io::Result<()> {
         match format {
-            PlanFormat::Human => human::write(&self.summary(), self.sections, self.width, out),
+            PlanFormat::Human => {
+                human::write(&self.summary(format), self.sections, self.width, out)
+            }
             PlanFormat::Json => self.swarms.write_json(out, json::write),
-            PlanFormat::Markdown => markdown::write(&self.summary(), self.sections, out),
-            PlanFormat::Html => html::write(&self.summary(), self.origin.as_deref(), out),
+            PlanFormat::Markdown => markdown::write(&self.summary(format), self.sections, out),
+            PlanFormat::Html => html::write(&self.summary(format), self.origin.as_deref(), out),
         }
     }
 
     /// Builds what the terminal, Markdown and HTML formats print: the tables of each swarm, and one conclusion for all
     /// of them, with the findings, the advice, what was not checked, and the verdict.
-    fn summary(&self) -> PlanSummary<'a> {
+    fn summary(&self, format: PlanFormat) -> PlanSummary<'a> {
         let mut swarms = self.swarms.map(SwarmSummary::new);
-        relate_to_earlier_swarms(&mut swarms);
         // Several swarms can have the same advice, which is printed once.
         let advice: IndexSet<_> = swarms.contents().filter_map(SwarmSummary::advice).collect();
         let assumed = self.swarms.contents().find_map(|it| it.assumed_nodes);
@@ -114,7 +116,41 @@ impl<'a> PlanReport<'a> {
             status: self.status,
             verdict: swarms.verdict(verdict::result(&swarms, self.sections)),
         };
+
+        swarms.merge_alike(
+            |it| self.without_stack_names(it, format),
+            |swarm, names| {
+                swarm.remarks.insert(
+                    0,
+                    format!("The plan is the same for {names}, which are planned separately."),
+                );
+            },
+        );
+        relate_to_earlier_swarms(&mut swarms);
         PlanSummary { swarms, conclusion }
+    }
+
+    /// Returns the words that a format prints for one swarm, without the prefixes of its stacks. The page shows one swarm
+    /// at a time, so it has no repetition to remove.
+    fn without_stack_names(&self, swarm: &SwarmSummary, format: PlanFormat) -> Option<String> {
+        let mut out = NoColor::new(Vec::new());
+        let written = match format {
+            PlanFormat::Human => human::write_swarm(
+                swarm,
+                self.sections,
+                &mut TerminalPage { out: &mut out, width: self.width },
+            ),
+            PlanFormat::Markdown => {
+                markdown::write_swarm(swarm, self.sections.is_whole(), &mut out)
+            }
+            PlanFormat::Json | PlanFormat::Html => return None,
+        };
+        written.ok()?;
+
+        let text = String::from_utf8_lossy(out.get_ref()).replace('\\', "");
+        let stacks = swarm.planned.stacks.iter().chain([&swarm.planned.plan.stack]);
+        let text = stacks.fold(text, |text, stack| text.replace(&format!("{stack}_"), ""));
+        Some(text.split_whitespace().collect::<Vec<_>>().join(" "))
     }
 }
 
