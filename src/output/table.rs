@@ -253,7 +253,14 @@ impl ColumnTable {
         whole_items.push(whole_words[last].max(COMFORTABLE_PROSE));
         // Shrink in three passes, each with a minimum for every column. The first keeps the items of lists whole, and
         // the second the words. The third only leaves room for an indentation and one character.
-        for minimums in [whole_items, whole_words, vec![GAP + 1; widths.len()]] {
+        // As a last resort, words are broken, but the names in the first column only after all others.
+        let longest_words: Vec<_> = (0..=last).map(|it| self.longest_piece(it, " ")).collect();
+        let mut whole_names: Vec<_> =
+            longest_words.iter().map(|it| NARROWEST_PROSE.min(*it)).collect();
+        whole_names[0] = longest_words[0];
+        for minimums in
+            [whole_items, whole_words, longest_words, whole_names, vec![GAP + 1; widths.len()]]
+        {
             while widths.iter().sum::<usize>() > room {
                 let reducible = (0..=last).filter(|it| widths[*it] > minimums[*it]);
                 let Some(widest) =

@@ -156,6 +156,7 @@ pub(crate) mod id {
         placement::max_replicas_start_first::RULE.id,
         placement::update_start_first_blocked::RULE.id,
     ];
+    pub(crate) const UNPLACEABLE_TASK: &str = placement::unplaceable_task::RULE.id;
     pub(crate) const UNSET_VARIABLE: &str = variables::unset_variable::RULE.id;
     pub(crate) const UNUSED_IGNORE: &str = suppressions::unused_ignore::RULE.id;
     pub(crate) const LOCAL_VOLUME_ON_SEVERAL_NODES: &str =

@@ -7,7 +7,7 @@ use crate::cluster::{Cluster, NodeStatus};
 use crate::plan::OneShot;
 use crate::plan::assumptions::TaskConditions;
 use crate::plan::service::{Service, is_running};
-use crate::plan::{Plan, Policy, Quorum};
+use crate::plan::{Plan, Policy, Quorum, load};
 use crate::scheduler::{Next, NodeLossSimulator, Options};
 use crate::sentence::Sentence;
 use crate::swarm::local_data::node_local_storage;
@@ -121,6 +121,28 @@ impl Failure {
 }
 
 impl Plan<'_> {
+    /// Returns the plan with the tasks and the loads that the nodes have once Swarm has recovered from a failure.
+    #[doc(hidden)]
+    pub fn after(&self, failure: &Failure) -> Self {
+        let lost: BTreeSet<_> = failure.nodes.iter().collect();
+        let mut after = self.clone();
+        for (index, service) in after.services.iter_mut().enumerate() {
+            let outcomes: BTreeMap<_, _> = failure
+                .moves_of(index)
+                .iter()
+                .map(|it| ((it.slot, Some(it.from)), &it.outcome))
+                .collect();
+            service.tasks.retain_mut(|task| {
+                if let Some(Outcome::To(node)) = outcomes.get(&(task.slot, task.node)) {
+                    task.node = Some(*node);
+                }
+                task.node.is_none_or(|it| !lost.contains(&it))
+            });
+        }
+        after.loads = load::loads(self.cluster, &after.services, &Options::default());
+        after
+    }
+
     /// Returns the ports in host mode that leave the address of a node with this task. Tasks do not move back, so
     /// nothing answers there when the node returns.
     #[doc(hidden)]

@@ -172,7 +172,7 @@ impl UpdateForecast {
             UpdateEffect::Seamless => "no downtime",
             UpdateEffect::Rolling if !self.starts_first => return self.tasks_that_stay(),
             UpdateEffect::Rolling if self.has_health_check.is_none() => {
-                "no downtime if the image has a health check"
+                "no downtime if health-checked"
             }
             UpdateEffect::Rolling => "no downtime if it starts instantly",
             UpdateEffect::Loses(Downtime::Unready) => "requests fail: no health check",
@@ -195,6 +195,7 @@ impl UpdateForecast {
             return "stays up on the other nodes".to_owned();
         };
         match all.saturating_sub(if self.is_one_batch() { replaced } else { self.batch }) {
+            _ if all == 0 => "no running task to update".to_owned(),
             1 => format!("1 of {all} stays up"),
             left => format!("{left} of {all} stay up"),
         }

@@ -1,10 +1,12 @@
 //! Puts the remedies that the simulation has tried into words, and chooses those that a finding offers.
 
 use swarm_plan_core::amount::{format_cpus, format_cpus_with_unit, format_memory, memory_written};
+use swarm_plan_core::cluster::Node;
 use swarm_plan_core::plan::{Fix, Plan, Remedy, Service};
 use swarm_plan_core::plural::format_count;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use crate::models::constraints::constraints;
 use crate::rules::advice::{
     NodeChange, SuggestedAction, Workload, label_command, misspelled_label,
 };
@@ -78,9 +80,34 @@ impl RemedyWriter<'_> {
                 &SuggestedCommand::docker(self.swarm, "node update --availability active"),
             )),
             Fix::Label { nodes, labels } if self.is_safe(fix) => {
-                Some(self.for_each_node(nodes, &label_command(self.swarm, labels)))
+                Some(self.label_commands(nodes, labels))
             }
             _ => None,
+        }
+    }
+
+    /// Returns the commands that give `labels` to the `nodes` that were tried. If others would do as well, it leaves the
+    /// choice to the user, because only they know which machine has the SSD or the GPU that a label stands for.
+    fn label_commands(self, nodes: &[u32], labels: &[(String, String)]) -> String {
+        let update = label_command(self.swarm, labels);
+        let constraints = constraints(self.service.spec);
+        let can_work = |node: &Node| {
+            let mut labeled = node.clone();
+            labeled.labels.extend(labels.iter().cloned());
+            labeled.labels != node.labels
+                && node.is_ready()
+                && constraints.iter().all(|it| it.matches(&labeled.facts()))
+        };
+
+        match nodes.len() {
+            tried if self.plan.cluster.nodes.iter().filter(|it| can_work(it)).count() <= tried => {
+                self.for_each_node(nodes, &update)
+            }
+            1 => format!("{update} NODE"),
+            several => (1..=several)
+                .map(|it| format!("{update} NODE{it}"))
+                .collect::<Vec<_>>()
+                .join(" && "),
         }
     }
 
@@ -186,7 +213,7 @@ impl RemedyWriter<'_> {
             let text = self
                 .labeling(nodes, labels)
                 .sentence_with_caveats("correct the constraint, or else change the label");
-            format!("{text}: {}", self.for_each_node(nodes, &update))
+            format!("{text}: {}", self.label_commands(nodes, labels))
         }
     }
 

@@ -123,7 +123,8 @@ impl ChartService {
                 .filter(|it| matches!(it, Downtime::StaleRoutes { .. }))
                 .map(|it| format!("Effect on clients: {it}.")),
             wording::delay(spec),
-            wording::health(spec, update, plan.assumptions),
+            wording::health(spec, update, plan.assumptions)
+                .filter(|_| entrances.of(spec).has_health_check == Some(true)),
         ];
         Self {
             title: plan.services[update.service].name.to_owned(),

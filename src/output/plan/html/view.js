@@ -1,14 +1,6 @@
 /** The colors of services and networks. Red and orange are reserved for problems. */
 const HUES = [212, 140, 275, 180, 85, 315, 55, 245, 110];
 
-/** Returns the names of the services that the included ones and their routes need, directly or through others. */
-function neededBy({ boxes, arrows }, includes) {
-  const out = grouped(arrows.filter((it) => it.is_needed), (it) => it.from);
-  const reached = new Set([...boxes.keys()].filter((box) => includes(boxes[box].name)));
-  for (const box of reached) for (const it of out.get(box) || []) reached.add(it.to);
-  return new Set([...reached].map((box) => boxes[box].name));
-}
-
 /** Returns what the sections need to show the plan of a swarm for one `stack`, or for all stacks if that is `null`. */
 function viewOf(plan, answer, stack) {
   /** With more services than this, long lists start closed. */

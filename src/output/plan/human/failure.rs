@@ -93,7 +93,7 @@ fn write_rebalance_advice(
 }
 
 /// Writes the section of `--show failures`: a table of how many tasks of each service survive each simulated failure,
-/// followed by a legend, the reasons and advice. A table that is too wide is split into several.
+/// followed by a legend, the reasons and advice.
 ///
 /// `fault` is the symbol for a bad result. It is only a risk if the simulation rests on a guess.
 pub(super) fn write(
@@ -109,7 +109,14 @@ pub(super) fn write(
 
     let matrix = wording::matrix(plan, &listed_failures, fault);
     let rows = rows(plan, &listed_failures, &matrix.lines);
-    write_split_tables(plan, &rows, &matrix.services[..matrix.services.len().min(MOST)], page)?;
+    let services = &matrix.services[..matrix.services.len().min(MOST)];
+    let wide = wide_table(plan, &rows, services);
+    page.blank()?;
+    page.table(&if wide.width() <= page.width {
+        wide
+    } else {
+        narrow_table(plan, &rows, services)
+    })?;
 
     let omitted_services = matrix.services.len().saturating_sub(MOST);
     if omitted_services > 0 {
@@ -151,32 +158,26 @@ fn write_reasons(plan: &Plan, failures: &[&Failure], page: &mut TerminalPage) ->
     Ok(())
 }
 
-/// Writes at least one table, each with as many of the `services` as fit. The last also has the column for the managers.
-fn write_split_tables(
-    plan: &Plan,
-    rows: &[(String, &FailureRow)],
-    mut services: &[usize],
-    page: &mut TerminalPage,
-) -> io::Result<()> {
-    let has_managers = !plan.quorum.managers.is_empty();
-    let mut written_columns = 0;
-    loop {
-        let table = |count: usize| {
-            let is_last = count == services.len();
-            table_part(plan, rows, written_columns, &services[..count], is_last && has_managers)
-        };
-        let fits = |count: &usize| table(*count).width() <= page.width;
-        // Take one service even if it is too wide, so that the loop ends.
-        let count = (1..=services.len()).rev().find(fits).unwrap_or(services.len().min(1));
-        page.blank()?;
-        page.table(&table(count))?;
-
-        services = &services[count..];
-        written_columns += count;
-        if services.is_empty() {
-            return Ok(());
-        }
+/// Returns the table of failures for a narrow page. In place of a column for each service, it names the affected ones.
+fn narrow_table(plan: &Plan, rows: &[(String, &FailureRow)], services: &[usize]) -> ColumnTable {
+    let mut table =
+        ColumnTable::new(&["IF THIS FAILS", "MANAGERS", "TASKS OF THE AFFECTED SERVICES"], &[]);
+    for (name, line) in rows.iter().take(MOST) {
+        let mut affected: Vec<_> =
+            services.iter().zip(&line.cells).filter(|(_, it)| it.is_affected).collect();
+        affected.sort_by_key(|(_, it)| it.status.is_none());
+        let items: Vec<_> = affected
+            .iter()
+            .map(|(it, cell)| format!("{} {}", plan.services[**it].name, cell.text))
+            .collect();
+        let tasks = if items.is_empty() { "none".to_owned() } else { items.join("; ") };
+        table.rows.push(vec![
+            name.as_str().into(),
+            line.managers.text.as_str().into(),
+            tasks.into(),
+        ]);
     }
+    table
 }
 
 /// Returns a hint if a label looks like a zone, but no node has the `zone` key.
@@ -209,8 +210,7 @@ pub(in crate::output::plan) fn failures(plan: &Plan, fault: StatusSymbol) -> Opt
     let matrix = wording::matrix(plan, &listed_failures, fault);
     let rows = rows(plan, &listed_failures, &matrix.lines);
     let services = &matrix.services[..matrix.services.len().min(MOST)];
-    let has_managers = !plan.quorum.managers.is_empty();
-    (!rows.is_empty()).then(|| table_part(plan, &rows, 0, services, has_managers))
+    (!rows.is_empty()).then(|| wide_table(plan, &rows, services))
 }
 
 /// Explains the arrows in the table, using one of its cells as the example.
@@ -257,17 +257,9 @@ fn rows<'l>(
     rows.into_iter().map(named).collect()
 }
 
-/// Returns one part of the table of failures, with a column for each of these `services`, which are indexes into the
-/// plan. Each of the `rows` has the name of a failure, and the cells of all parts.
-///
-/// The cells of this part start at `first_column`. With `has_managers`, a last column counts the remaining managers.
-fn table_part(
-    plan: &Plan,
-    rows: &[(String, &FailureRow)],
-    first_column: usize,
-    services: &[usize],
-    has_managers: bool,
-) -> ColumnTable {
+/// Returns the table of failures with a column for each of these `services`, which are indexes into the plan.
+fn wide_table(plan: &Plan, rows: &[(String, &FailureRow)], services: &[usize]) -> ColumnTable {
+    let has_managers = !plan.quorum.managers.is_empty();
     let mut heads = vec!["IF THIS FAILS"];
     heads.extend(services.iter().map(|it| plan.services[*it].name));
     heads.extend(has_managers.then_some("MANAGERS"));
@@ -281,7 +273,7 @@ fn table_part(
             )
         };
         let mut row = vec![TableCell::from(name.as_str())];
-        row.extend(line.cells[first_column..first_column + services.len()].iter().map(cell));
+        row.extend(line.cells[..services.len()].iter().map(cell));
         row.extend(has_managers.then(|| cell(&line.managers)));
         table.rows.push(row);
     }

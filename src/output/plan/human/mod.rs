@@ -82,7 +82,10 @@ fn optional_sections(
             _ if planned.hides_nodes() && ShownSections(&[section]).are_about_nodes() => {}
             PlanSection::Updates => update::write(planned, page)?,
             PlanSection::Failures => failure::write(plan, selection, planned.fault(), page)?,
-            PlanSection::Nodes => node::write(plan, page)?,
+            PlanSection::Nodes => match &plan.what_if {
+                Some(failure) => node::write_after(plan, failure, page)?,
+                None => node::write(plan, page)?,
+            },
             PlanSection::Addresses => limits::write_addresses(plan, planned.fault(), page)?,
             PlanSection::Capacity => limits::write_capacities(plan, page)?,
         }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::io;
 
 use swarm_plan_core::amount::{format_cpus, memory_next_to};
-use swarm_plan_core::plan::{Load, Plan, Share};
+use swarm_plan_core::plan::{Failure, Load, Plan, Share};
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::value::constraint::Role;
 
@@ -23,17 +23,34 @@ pub(super) fn write(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
         return Ok(());
     }
 
+    write_table(plan, page)?;
+    write_limits(plan, page)?;
+    write_busy_managers(plan, page)?;
+    write_reasons(plan, page)?;
+    write_messages(plan, page)
+}
+
+/// Writes the tasks that each node has after the `failure` of `--down` or `--drain`.
+pub(super) fn write_after(
+    plan: &Plan,
+    failure: &Failure,
+    page: &mut TerminalPage,
+) -> io::Result<()> {
+    let after = plan.after(failure);
+    page.blank()?;
+    page.title(&format!("The nodes after {}:", wording::lost(plan, &failure.lost)))?;
+    write_table(&after, page)?;
+    write_limits(&after, page)
+}
+
+fn write_table(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
     let (table, more) = nodes(plan);
     page.blank()?;
     page.table(&table)?;
     if more > 0 {
         page.line(0, &format!("and {} (use --format json)", format_count(more, "more node")))?;
     }
-
-    write_limits(plan, page)?;
-    write_busy_managers(plan, page)?;
-    write_reasons(plan, page)?;
-    write_messages(plan, page)
+    Ok(())
 }
 
 /// Returns the table that names the tasks on each node, and the number of nodes that it leaves out.

@@ -86,7 +86,7 @@ pub(super) struct Effect<'a> {
 impl<'a> ShownMaintenanceStep<'a> {
     /// Describes the drain and the reboot of one node: the effect on each service and on the quorum, and what to do.
     ///
-    /// `start` has the placement of each service before the first step, and `dependents` says who calls each service.
+    /// `dependents` says who calls each service.
     pub(super) fn new(
         planned: &SwarmPlan<'a>,
         step: &maintenance::MaintenanceStep,
@@ -303,7 +303,7 @@ fn actions(
 }
 
 impl<'a> Effect<'a> {
-    /// Describes what a drain does to one service. `was_spread` is whether it ran on several nodes before the first step.
+    /// Describes what a drain does to one service.
     fn new(
         plan: &'a Plan,
         drain: Drain,

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use swarm_plan_core::plan::{Service, Update};
+use swarm_plan_core::plural::format_count;
 use swarm_plan_core::rollout::DeadEndKind;
 use swarm_plan_core::swarm::unknown::pins_to_one_node;
 use swarm_plan_core::value::namespace::Namespace;
@@ -317,14 +318,16 @@ impl<'a> RowBuilder<'_, 'a> {
         if !planned.hides_nodes()
             && let Some(cause) = self.missing_tasks()
         {
-            let cell = TableCell::with_status(&format!("cannot start: {cause}"), fault);
-            // Add how it is updated only if some tasks do run. With a label that no node has, the simulated ones don't.
-            let has_tasks = wording::running(service) > 0;
-            return Some(if has_tasks {
-                cell.with_detail(&self.configured().method())
+            if wording::running(service) == 0 {
+                return Some(TableCell::with_status(&format!("cannot start: {cause}"), fault));
+            }
+            let tasks = if service.is_rejected() {
+                "new tasks".to_owned()
             } else {
-                cell
-            });
+                format_count(service.missing(), "task")
+            };
+            let cell = TableCell::with_status(&format!("{tasks} cannot start: {cause}"), fault);
+            return Some(cell.with_detail(&self.configured().method()));
         }
         // A job without `done_at` never completes in the simulation.
         if let Some(job) = planned

@@ -30,6 +30,8 @@ pub(in crate::output::plan) struct FailureRow {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::output::plan) struct FailureCell {
     pub(in crate::output::plan) text: String,
+    /// Whether the failure changes the count, at least for a while.
+    pub(in crate::output::plan) is_affected: bool,
     pub(in crate::output::plan) status: Option<StatusSymbol>,
 }
 
@@ -52,6 +54,7 @@ pub(in crate::output::plan) fn matrix(
             cells: services.iter().map(|at| cell(plan, failure, *at, fault)).collect(),
             managers: FailureCell {
                 text: managers,
+                is_affected: failure.managers < all,
                 status: (!failure.has_quorum).then_some(fault),
             },
         }
@@ -61,7 +64,11 @@ pub(in crate::output::plan) fn matrix(
 
 fn cell(plan: &Plan, failure: &Failure, service: usize, fault: StatusSymbol) -> FailureCell {
     let Some(hit) = failure.hit_of(service) else {
-        return FailureCell { text: plan.services[service].running().to_string(), status: None };
+        return FailureCell {
+            text: plan.services[service].running().to_string(),
+            is_affected: false,
+            status: None,
+        };
     };
 
     let is_bad = hit.after == 0 || !failure.moves_of(service).iter().all(is_harmless);
@@ -75,5 +82,5 @@ fn cell(plan: &Plan, failure: &Failure, service: usize, fault: StatusSymbol) -> 
     } else {
         format!("{} → {}{status}", hit.at_once, hit.after)
     };
-    FailureCell { text, status: is_bad.then_some(fault) }
+    FailureCell { text, is_affected: true, status: is_bad.then_some(fault) }
 }

@@ -6,7 +6,7 @@ use swarm_plan_core::plan::{
 };
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::rollout::{DeadEnd, DeadEndKind, PATIENCE, SlotOrNode, UpdateState};
-use swarm_plan_core::swarm::spec::ServiceSpec;
+use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 use swarm_plan_core::value::image;
 
 use crate::analysis::requests::InboundRoutes;
@@ -214,12 +214,14 @@ pub(in crate::output::plan) fn unhealthy_result(
 /// surviving tasks. Returns `None` if the crash has no result to report, as when the update is stuck even without it.
 pub(in crate::output::plan) fn crash_result(spec: &ServiceSpec, update: &Update) -> Option<String> {
     let crash = &update.crash;
-    let all = update.course.initial_running;
+    // The deploy can scale the service down, and a stuck update has an extra task.
+    let replicas = if let Mode::Replicated(it) = &spec.mode { it.replicas } else { None };
+    let all = update.course.initial_running.min(replicas.unwrap_or(u64::MAX));
     // Without a `delay`, Swarm goes on to the next batch before the first has crashed, so what is left depends on timing.
     // A global service also loses old tasks whenever their nodes change.
     let is_race =
         spec.mode.is_per_node() || spec.update_config.as_ref().is_none_or(|it| it.delay == 0);
-    let old_tasks = match crash.old_running {
+    let old_tasks = match crash.old_running.min(all) {
         // No old task is left. Timing cannot change that if one batch has all tasks, or if the update runs to its end.
         0 if !is_race || update.at_once >= all || crash.state == UpdateState::Completed => {
             "and the service will be down".to_owned()
@@ -238,7 +240,7 @@ pub(in crate::output::plan) fn crash_result(spec: &ServiceSpec, update: &Update)
         }
         UpdateState::RollbackCompleted | UpdateState::RollbackStarted => format!(
             "Swarm will roll back, with at least {} of {all} tasks running",
-            crash.min_running
+            crash.min_running.min(all)
         ),
         UpdateState::RollbackPaused => "the rollback will also fail, and will pause".to_owned(),
         UpdateState::Updating if !update.never_ends() => "the update will never finish".to_owned(),
