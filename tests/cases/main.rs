@@ -160,8 +160,8 @@ fn sample(cases: &[PathBuf]) -> BTreeMap<&str, &PathBuf> {
 fn runs_all(arguments: &Arguments) -> bool {
     match env::var("SWARM_PLAN_SWEEP").unwrap_or_default().as_str() {
         "" => arguments.filter.is_some(),
-        "all" => true,
-        other => panic!("SWARM_PLAN_SWEEP is `{other}`; set it to `all`, or unset it"),
+        "all" | "cases" => true,
+        other => panic!("SWARM_PLAN_SWEEP is `{other}`; use `all` or `cases`, or unset it"),
     }
 }
 

@@ -14,9 +14,9 @@ impl Sweep {
     /// Creates a sweep whose sample has one of every `step` inputs.
     pub fn one_in(step: usize) -> Self {
         match env::var("SWARM_PLAN_SWEEP").unwrap_or_default().as_str() {
-            "" => Self { step },
+            "" | "cases" => Self { step },
             "all" => Self { step: 1 },
-            other => panic!("SWARM_PLAN_SWEEP is `{other}`; set it to `all`, or unset it"),
+            other => panic!("SWARM_PLAN_SWEEP is `{other}`; use `all` or `cases`, or unset it"),
         }
     }
 
