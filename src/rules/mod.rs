@@ -80,8 +80,8 @@ pub(crate) use references::deploy_input_missing::of_command as missing_stack_fil
 pub(crate) use refusals::causes::{is_typo, may_need_compose, needs_compose};
 pub(crate) use refusals::is_compose_key;
 pub(crate) use refusals::is_compose_only;
-pub(crate) use refusals::is_misspelled_key;
 pub use refusals::is_refusal;
+pub(crate) use refusals::misspelled_keys;
 pub(crate) use rollout::change_effect_unknown::{
     is_doubt, is_unchecked_input, of_file as unknown_effect,
 };

@@ -91,6 +91,7 @@ fn suspect_rows(file: &SuspectFile, findings: &[JudgedFinding], stack: &Stack) -
         return file.alignment.first_misfit.into_iter().collect();
     }
 
+    let misspelled_keys = rules::misspelled_keys(stack);
     let symptoms =
         findings.iter().filter(|it| it.span.source == file.source && symptom_rank(it).is_some());
     let rows = symptoms.filter_map(|finding| {
@@ -111,7 +112,7 @@ fn suspect_rows(file: &SuspectFile, findings: &[JudgedFinding], stack: &Stack) -
             false
         } else {
             // A typo explains the unknown key better than its indentation does.
-            !rules::is_misspelled_key(finding.span, stack)
+            !misspelled_keys.contains(&finding.span)
         };
         // A shift can only help if the structure has a fault here, such as an unknown key or a value of the wrong form.
         // That can be on this line or the next.

@@ -61,7 +61,8 @@ impl<'a> SuspectFile<'a> {
 
     /// Returns the index of the row that has this line.
     pub(super) fn row_at(&self, line: usize) -> Option<usize> {
-        self.rows.iter().position(|it| (it.line..=it.last_line).contains(&line))
+        let index = self.rows.partition_point(|it| it.last_line < line);
+        (self.rows.get(index)?.line <= line).then_some(index)
     }
 
     /// Searches for the correction of wrong indentation near the row with the index `row_index`. Returns `None` if no

@@ -33,6 +33,7 @@ mod unknown_key;
 pub(crate) use specification::is_compose_key;
 pub(crate) use table::*;
 
+use rustc_hash::FxHashSet;
 use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Stack;
@@ -66,14 +67,15 @@ pub(crate) fn is_compose_only(problem: &Problem) -> bool {
         if specification::advice(&violation.path, key).is_some())
 }
 
-/// Whether the key at `span` is unknown, but resembles a key of its mapping or is one of Compose. It is then where the
-/// user meant it to be.
-pub(crate) fn is_misspelled_key(span: Span, stack: &Stack) -> bool {
-    stack.problems.iter().filter(|it| it.span == span).any(|problem| {
+/// Returns the keys that are unknown, but resemble a key of their mapping or are keys of Compose. They are then where
+/// the user meant them to be.
+pub(crate) fn misspelled_keys(stack: &Stack) -> FxHashSet<Span> {
+    let misspelled = stack.problems.iter().filter(|problem| {
         let StackProblemDetails::Shape(violation) = &problem.fact else { return false };
         let ViolationKind::UnknownKey { key, record, .. } = &violation.kind else { return false };
         is_compose_only(problem) || meant_key::similar(key, record).is_some()
-    })
+    });
+    misspelled.map(|it| it.span).collect()
 }
 
 /// Returns the Markdown file that documents the refusals of a group.
