@@ -563,13 +563,13 @@ fn long_lists_of_names_finish_with_bounded_memory() {
 
 #[test]
 fn findings_above_the_limit_are_counted_but_not_listed() {
-    let keys: String = (0..3_000).map(|at| format!("    key{at}: 1\n")).collect();
+    let keys: String = (0..MOST + 20).map(|at| format!("    key{at}: 1\n")).collect();
     let findings = Case::of(&format!("{GOOD}{keys}")).check().analysis.diagnostics;
     assert_eq!(findings.len(), MOST + 1);
     let is_listed = |at: usize| findings[at].message.contains(&format!("`key{at}`"));
     assert!((0..MOST).all(is_listed), "{:?}", findings[MOST - 1]);
     let last = &findings[MOST];
-    assert_eq!(last.message, "2000 more findings of this rule are not listed, the first is here");
+    assert_eq!(last.message, "20 more findings of this rule are not listed, the first is here");
     assert_eq!(findings.iter().filter(|it| it.severity == Severity::Error).count(), MOST + 1);
 }
 
@@ -578,7 +578,7 @@ fn unlisted_findings_still_affect_suppressions_and_the_exit_code() {
     let variables = |reason: &str| -> String {
         let comment = "# swarm-plan: ignore[secret-in-environment]";
         let line = |at| format!("      A{at}_PASSWORD: 7h3-n1ght {comment} {reason}\n");
-        (0..1_500).map(line).collect()
+        (0..MOST + 20).map(line).collect()
     };
     let silent = format!("{GOOD}    environment:\n{}", variables("all of them"));
     let findings = Case::of(&silent).check();

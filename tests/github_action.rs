@@ -5,7 +5,7 @@ use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{TcpListener, TcpStream};
 use std::path::Path;
 use std::process::{Command, Stdio};
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, LazyLock, Mutex};
 use std::thread;
 
 use serde_json::{Value, json};
@@ -15,6 +15,13 @@ use tempfile::TempDir;
 
 use crate::support::Sweep;
 use crate::support::root;
+
+/// `PATH`, with the real interpreter first. The wrapper of a version manager takes longer than the scripts of a job.
+static PATH_WITH_PYTHON: LazyLock<String> = LazyLock::new(|| {
+    let ask = ["-c", "import os, sys; print(os.path.dirname(sys.executable), end='')"];
+    let directory = Command::new("python3").args(ask).output().unwrap().stdout;
+    format!("{}:{}", String::from_utf8(directory).unwrap(), std::env::var("PATH").unwrap())
+});
 
 /// The state of the mock API: the comments of one pull request, and the method of each request.
 #[derive(Default)]
@@ -148,8 +155,7 @@ impl Job {
         variables: &[(&str, &str)],
     ) -> (i32, String) {
         let program = Path::new(env!("CARGO_BIN_EXE_swarm-plan"));
-        let path =
-            format!("{}:{}", program.parent().unwrap().display(), std::env::var("PATH").unwrap());
+        let path = format!("{}:{}", program.parent().unwrap().display(), *PATH_WITH_PYTHON);
         let mut command = Command::new(shell);
         command.args(["-ec", &format!("exec 2>&1\n{script}")]).current_dir(self.path(folder));
         command.env_clear().env("PATH", path).envs(VARIABLES).env("TMPDIR", self.path(".git"));

@@ -80,6 +80,8 @@ fn run(case: &Path, program: &Path) -> Result<(), Failed> {
     fs::create_dir(&work)?;
     let is_python = script.extension().is_some_and(|it| it == "py");
     let output = Command::new(if is_python { PYTHON.as_str() } else { "bash" })
+        // The cases need only the standard library, and setting up other packages can take longer than a case.
+        .args(is_python.then_some("-S"))
         .args([&script, program])
         .args((script.parent() == Some(&support())).then_some(case))
         .current_dir(work)
@@ -91,7 +93,8 @@ fn run(case: &Path, program: &Path) -> Result<(), Failed> {
         .env("LIB", support())
         .env("PYTHON", &*PYTHON)
         .env("PYTHONPATH", support())
-        .env("PYTHONDONTWRITEBYTECODE", "1")
+        // The shared modules are compiled only once, and outside the sources.
+        .env("PYTHONPYCACHEPREFIX", Path::new(env!("CARGO_TARGET_TMPDIR")).join("python"))
         .env("SWARM_PLAN", program)
         .env("DOCKER_HOST", format!("unix://{}/none.sock", home.path().display()))
         .output()?;
