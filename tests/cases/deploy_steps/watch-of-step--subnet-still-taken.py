@@ -8,4 +8,4 @@ for _ in range(4):
     engine.add_task("shop_web", "rejected", "shutdown", error=ERROR)
 task = engine.add_task("shop_web", "ready", "ready")
 engine.after(2, lambda: engine.set_state(task, "running"))
-run("watch shop --timeout 60s").exits(0)
+run("watch shop --timeout 60s").exits(0).says("all services are running")

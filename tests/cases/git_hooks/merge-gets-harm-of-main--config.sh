@@ -10,3 +10,4 @@ git checkout -q topic
 echo 'print(1)' > app.py; commit
 git merge -q --no-commit main
 try_commit; exits 0; lacks 'fail'
+says 'no new problems'

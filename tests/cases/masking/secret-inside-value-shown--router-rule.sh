@@ -15,6 +15,6 @@ for edit in 's/k8jd72hsqp0old/n3xc55bbfg1new/; s/w5Rt91zzUv4old/y6Mm20ccTe8new/'
     sed -i "$edit" stack.yml deploy.sh
     for words in 'diff main --format '{human,markdown,json,html} 'check --new -v'; do
         # shellcheck disable=SC2086
-        run $words; exits 0; lacks 'k8jd72|n3xc55|w5Rt91|y6Mm20'
+        run $words; exits 0; says shop; lacks 'k8jd72|n3xc55|w5Rt91|y6Mm20'
     done
 done

@@ -12,6 +12,6 @@ secrets:
   api_key: {external: true}
   db_password: {name: db_password_2, external: true}
 END
-    run check --diff; lacks '\*\*\*'
+    run check --diff; says api_key; lacks '\*\*\*'
     git apply -p0 <<< "$stdout"
 done

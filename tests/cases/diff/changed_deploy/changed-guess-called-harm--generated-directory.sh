@@ -23,3 +23,4 @@ done
 END
 git add -A
 hook; exits 0; silent
+run check --format json; checked stacks/wiki.yml

@@ -19,4 +19,4 @@ put("deploy.sh", "docker stack deploy --resolve-image never -c stack.yml shop\n"
 put("stack.yml", STACK % ('db', 'login_v1'))
 commit()
 put("stack.yml", STACK % ('db', 'login_v2'))
-run("diff --live shop").exits(0).lacks("✓")
+run("diff --live shop").exits(0).lacks("✓").says("first-start-variable-changed")

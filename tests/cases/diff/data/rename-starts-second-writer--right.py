@@ -19,4 +19,4 @@ put("deploy.sh", "docker stack deploy --resolve-image never --prune -c stack.yml
 put("stack.yml", STACK % ('db', 'login_v1'))
 commit()
 put("stack.yml", STACK % ('store', 'login_v1'))
-run("diff --live shop").exits(0).lacks("keeps? running")
+run("diff --live shop").exits(0).lacks("keeps? running").says("db will be removed")

@@ -26,4 +26,4 @@ engine.service("shop_db")["Spec"]["TaskTemplate"]["ContainerSpec"]["Mounts"][0][
 past_task(engine, "shop_db", "running", 60, 55)
 put("stack.yml", STACK)
 commit()
-run("diff --live --fail-on warning shop --images=false").exits(0).lacks("starts? (without its data|with an empty)|copy the data before")
+run("diff --live --fail-on warning shop --images=false").exits(0).lacks("starts? (without its data|with an empty)|copy the data before").says("return to its data")

@@ -31,4 +31,4 @@ engine.add_task("shop_app", "ready", "ready")
 app["UpdateStatus"] = {"State": "paused", "StartedAt": timestamp(5), "Message": "update paused"}
 
 put("stack.yml", RELEASE + CACHE)
-run("diff --live --fail-on warning shop --images=false").exits(0)
+run("diff --live --fail-on warning shop --images=false").exits(0).says("cache will be created")

@@ -27,4 +27,4 @@ engine.set_state(engine.tasks[0], "shutdown", "shutdown")
 for _ in range(4):
     engine.add_task("shop_api", "rejected", "shutdown", error=f"No such image: {pinned}")
 engine.add_task("shop_api", "preparing", "ready")
-run("diff --live --fail-on warning shop").exits(0)
+run("diff --live --fail-on warning shop").exits(0).says("api will restart")

@@ -20,3 +20,4 @@ END
 commit
 sed -i 's/traefik:v3.7/${IMAGE}/' stack.yml
 run diff HEAD; exits 0; lacks route-removed
+says 'proxy might restart'

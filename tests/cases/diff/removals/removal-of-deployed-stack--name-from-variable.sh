@@ -7,3 +7,4 @@ git rm -q old.yml
 printf 'services:\n  site:\n    image: example/site:2.0\n    ports: ["80:80"]\n' | put apps/new.yml
 echo 'docker stack deploy -c apps/new.yml "$STACK"' > deploy.sh; git add -A
 run diff HEAD; lacks 'stack rm'
+says 'check which name'

@@ -8,3 +8,4 @@ git sparse-checkout set other
 sed -i s/1.4/1.5/ stack.yml
 run diff HEAD; exits 0; lacks wiki_web
 try_commit -a; exits 0; lacks 'cannot read'
+says 'no new problems'

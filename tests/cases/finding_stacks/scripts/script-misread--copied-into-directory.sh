@@ -15,3 +15,4 @@ END
 commit
 run check
 exits 0; lacks env-file-missing
+says 'no (problems|errors or warnings)'

@@ -6,3 +6,4 @@ put one.yml <<< 'nodes: {m1: {role: manager, cpus: 2}}'
 put tests/trial.yml < shop.yml
 commit
 run plan -c tests/trial.yml -s trial -n one.yml --format json; exits 0; lacks shop_web
+holds 'report["summary"]["tasks"] == 1'

@@ -15,3 +15,4 @@ services:
 END
 echo 'docker stack deploy -c stack.yml shop' | put deploy.sh
 run check --format json; holds 'not errors + warnings'
+checked stack.yml

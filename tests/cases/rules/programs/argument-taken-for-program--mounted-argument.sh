@@ -15,3 +15,4 @@ configs:
   feed: {external: true}
 END
 run check; exits 0; lacks 'execute'
+says 'no (problems|errors or warnings)'

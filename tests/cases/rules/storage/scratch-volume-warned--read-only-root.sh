@@ -10,3 +10,4 @@ commit
 run check; lacks anonymous-volume
 sed -i s/scratch/temporary/g stack.yml
 run diff HEAD; lacks data-left-behind
+says 'web will restart'

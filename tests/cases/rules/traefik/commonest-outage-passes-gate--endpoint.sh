@@ -7,3 +7,4 @@ endpoint tcp://manager.example.org:2377; only_error docker-api-unreachable
 endpoint /var/run/docker.sock; only_error traefik-without-docker
 endpoint unix:///tmp/docker.sock; only_error traefik-without-docker
 endpoint unix:///run/docker.sock; run check; exits 0
+says 'no (problems|errors or warnings)'

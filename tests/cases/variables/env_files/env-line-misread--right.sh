@@ -16,3 +16,4 @@ G=$A-x && export G
 END
 commit
 run check --format json; holds 'not errors and not warnings'
+checked stack.yml

@@ -6,5 +6,5 @@ printf 'set -a\n. ./live.env\ndocker stack deploy -c stack.yml shop\n' | put dep
 for start in '. /etc/shop/settings;' 'eval "$(print-settings)";' 'with-settings'; do
     echo "$start docker stack deploy -c stack.yml shop" > update.sh
     commit
-    run check; lacks 'variable-not-passed'
+    run check; says 'no (problems|errors or warnings)'; lacks 'variable-not-passed'
 done

@@ -17,3 +17,4 @@ END
 commit
 run check --format json
 holds 'not any("${SHOP_" in it["message"] for it in findings)'
+checked stack.yml

@@ -7,4 +7,4 @@ put("deploy.sh", "docker stack deploy --resolve-image never -c stack.yml shop\n"
 engine = Engine()
 engine.deploy(STACK, running=False)
 engine.add_task("shop_migrate", "complete", "shutdown")
-run("watch shop --timeout 20s").exits(0)
+run("watch shop --timeout 20s").exits(0).says("1/1 tasks completed")

@@ -21,4 +21,4 @@ past_task(engine, "shop_till", "shutdown", 102, 100)["Status"]["ContainerStatus"
 service = engine.service("shop_till")
 service["Spec"] = service.pop("PreviousSpec")
 put("stack.yml", STACK.replace("1.0", "1.2"))
-run("diff --live shop --images=false --fail-on warning").exits(0)
+run("diff --live shop --images=false --fail-on warning").exits(0).says("till will restart")
