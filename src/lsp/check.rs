@@ -213,7 +213,12 @@ impl CheckSnapshot {
         let text = self.sources.get(source);
         let own = self.report.findings.iter().filter(|it| it.span.source == source);
         let here = own.filter(|it| [line, line + 1].contains(&text.line_of(it.span.start())));
-        here.map(|it| it.rule).collect()
+        // An ignore comment has findings of its own until it is finished.
+        let is_in_comment = |end: usize| {
+            let line = text.text.get(..end).and_then(|it| it.rsplit('\n').next());
+            line.is_some_and(|it| it.contains("swarm-plan:"))
+        };
+        here.filter(|it| !is_in_comment(it.span.end())).map(|it| it.rule).collect()
     }
 
     /// Returns the source that was read from `path`, if the check used that file.

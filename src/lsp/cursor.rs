@@ -277,7 +277,7 @@ pub(super) fn parents(
 }
 
 /// Whether a line is empty, has only a comment, or is indented beyond `column`.
-fn is_blank_or_deeper(line: &str, column: usize) -> bool {
+pub(super) fn is_blank_or_deeper(line: &str, column: usize) -> bool {
     let content = line.trim_start_matches(' ');
     let indent = line.len() - content.len();
     content.trim_end().is_empty() || content.starts_with('#') || indent > column

@@ -13,6 +13,7 @@
 //! features use `target` on a parsed tree, or `cursor` on text that may not parse yet.
 
 mod actions;
+mod anchors;
 mod capabilities;
 mod check;
 mod client;

@@ -73,6 +73,11 @@ pub(super) fn accepts(schema: &Value, kind: &str) -> bool {
     }
 }
 
+/// Returns whether the schema is that of a table that maps rule ids to levels.
+pub(super) fn has_rules_as_keys(schema: &Value) -> bool {
+    schema.pointer("/propertyNames/anyOf/0/$ref").is_some_and(|it| it == "#/$defs/rule")
+}
+
 /// Returns the strings in the schema's `enum`, if it has one.
 pub(super) fn enum_values(schema: &Value) -> Vec<&str> {
     let words = schema.get("enum").and_then(Value::as_array);

@@ -26,7 +26,8 @@ pub(super) struct TreeCache(BTreeMap<PathBuf, ParsedStackFile>);
 const LONG_FILE_BYTES: usize = 32 << 10;
 
 impl TreeCache {
-    fn get(&mut self, path: &Path, files: &EditorFiles) -> Option<ParsedStackFile> {
+    /// Returns the parsed current contents of a file, or `None` if it cannot be read.
+    pub(super) fn get(&mut self, path: &Path, files: &EditorFiles) -> Option<ParsedStackFile> {
         let text = files.text(path)?;
         if let Some(cached) = self.0.get(path)
             && (Arc::ptr_eq(&cached.text, &text) || cached.text == text)

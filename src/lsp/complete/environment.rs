@@ -1,6 +1,7 @@
 //! Completes the values of environment variables with secret paths and reachable services.
 
 use rustc_hash::FxHashSet;
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 use swarm_plan_core::image;
 use swarm_plan_core::yaml::{Node, Value};
@@ -8,8 +9,8 @@ use swarm_plan_core::yaml::{Node, Value};
 use gen_lsp_types::CompletionItemKind;
 
 use crate::lsp::complete::CompletionInputs;
+use crate::lsp::complete::elsewhere::CompletedFile;
 use crate::lsp::complete::item::CompletionCandidate;
-use crate::lsp::complete::names::elsewhere;
 use crate::lsp::cursor::ExpectedElement;
 use crate::lsp::trees;
 use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment};
@@ -65,13 +66,15 @@ fn secret_paths(context: &CompletionInputs, variable: &str) -> Vec<CompletionCan
         found.push((source.to_owned(), item));
     }
 
+    let file = LazyCell::new(|| CompletedFile::of(context));
     let declared_secrets = trees::declared(context.trees, "secrets").into_iter();
     for name in declared_secrets.filter(|it| !mounted.contains(it)) {
         // The extra edit that lists the secret under the service's `secrets`, if that is possible.
-        let also = elsewhere(context, |top| {
+        let add_to_service = |top: &YamlCursor| {
             let service = top.child("services")?.child(context.place.path.get(1)?)?;
             list_secret(&service, &name)
-        });
+        };
+        let also = file.as_ref().and_then(|it| it.edits(add_to_service));
         let item = CompletionCandidate::word(&format!("/run/secrets/{name}"));
         let description =
             if also.is_some() { "secret; also adds it to the service" } else { "secret" };

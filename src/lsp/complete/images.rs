@@ -10,12 +10,10 @@ use gen_lsp_types::CompletionItemKind;
 
 use crate::lsp::complete::CompletionInputs;
 use crate::lsp::complete::item::CompletionCandidate;
+use crate::lsp::complete::other_stacks::MAX_STACK_FILES;
 use crate::lsp::files::EditorFiles;
 use crate::lsp::server::Server;
 use crate::repository::disk::clock;
-
-/// The maximum number of stack files that are searched for images.
-const MAX_STACK_FILES: usize = 300;
 
 /// Offers values for `image`: first those of the repository, then well-known ones.
 pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {

@@ -8,9 +8,11 @@ use serde_json::{Value, json};
 use swarm_plan_core::stack::keys;
 
 use crate::lsp::client::EditorClient;
+use crate::lsp::complete::punctuation::Insertion;
 use crate::lsp::cursor::{CursorContext, ExpectedElement};
 use crate::lsp::files::OpenDocument;
 use crate::lsp::hover;
+use crate::lsp::project::DocumentRole;
 use crate::lsp::server::Server;
 use crate::rules;
 use crate::rules::framework::diagnostic::Edit;
@@ -83,18 +85,21 @@ pub(super) struct CompletionWriter<'a> {
     pub client: &'a EditorClient,
     pub document: &'a OpenDocument,
     pub place: &'a CursorContext,
+    pub role: DocumentRole,
 }
 
 impl CompletionWriter<'_> {
-    /// Converts an item to its LSP form. `rank` is its position in the list that the user sees.
-    pub(super) fn write(&self, rank: usize, item: CompletionCandidate) -> CompletionItem {
+    /// Converts an item to its LSP form. `rank` is its position in the list that the user sees. Returns `None`
+    /// if the item does not fit the text around the cursor.
+    pub(super) fn write(&self, rank: usize, item: CompletionCandidate) -> Option<CompletionItem> {
         let text = &self.document.text;
         // `place.typed` is the part of the word before the cursor, and `place.end` is the end of the whole word. A key
         // is normally inserted with what follows its name, such as the colon. If the word already has a `:` or `=`
         // after it, as when the user corrects `imag: nginx`, only the name is replaced.
         let is_key = item.kind == CompletionItemKind::Property;
         let rest = text.get(self.place.end..).unwrap_or_default();
-        let replaces_key_name = is_key && rest.trim_start_matches(' ').starts_with([':', '=']);
+        let replaces_key_name =
+            is_key && rest.trim_start_matches([' ', '"', '\'']).starts_with([':', '=']);
 
         // A snippet has placeholders such as `${1:name}`. A client without snippets gets plain text.
         let keeps_snippet = item.is_snippet && self.client.snippets;
@@ -109,13 +114,15 @@ impl CompletionWriter<'_> {
         // Remove what this client cannot insert, such as further lines.
         let new_text = self.adapt(new_text, keeps_snippet);
 
-        // A key or a list item replaces the whole word under the cursor. A value keeps the text after the cursor.
-        let end = if replaces_key_name || self.place.slot != ExpectedElement::Value {
+        // A key, a list item or a choice replaces the whole word under the cursor. Any other value keeps the text
+        // after the cursor.
+        let is_choice =
+            matches!(item.kind, CompletionItemKind::EnumMember | CompletionItemKind::Unit);
+        let end = if replaces_key_name || is_choice || self.place.slot != ExpectedElement::Value {
             self.place.end
         } else {
             text.len().min(self.place.typed.end)
         };
-        let range = self.document.lines.range(text, self.place.typed.start..end);
         // Mark the text as a snippet only if it still has a `$`. Without one, it has no placeholder.
         let is_snippet = keeps_snippet && !replaces_key_name && new_text.contains('$');
         let is_multiline = new_text.contains('\n');
@@ -125,6 +132,12 @@ impl CompletionWriter<'_> {
         let is_variable = item.kind == CompletionItemKind::Variable;
         let filter = if is_variable { new_text.clone() } else { item.label.clone() };
 
+        let mut insertion = Insertion { text: new_text, end, kind: item.kind, is_snippet };
+        if self.role != DocumentRole::Settings && !replaces_key_name {
+            insertion = insertion.fit_into_yaml(text, self.place)?;
+        }
+        let range = self.document.lines.range(text, self.place.typed.start..insertion.end);
+
         // Edits elsewhere in the file, such as the declaration of a new network.
         let also = item.also.into_iter();
         let also = also.map(|edit| {
@@ -132,7 +145,7 @@ impl CompletionWriter<'_> {
         });
         let also: Vec<TextEdit> = also.collect();
 
-        CompletionItem {
+        Some(CompletionItem {
             label: item.label,
             kind: Some(item.kind),
             // Editors strike through a deprecated item, which suits a key that Swarm ignores.
@@ -143,11 +156,11 @@ impl CompletionWriter<'_> {
             sort_text: Some(format!("{rank:04}")),
             insert_text_format: is_snippet.then_some(InsertTextFormat::Snippet),
             insert_text_mode: is_multiline.then_some(InsertTextMode::AdjustIndentation),
-            text_edit: Some(CompletionItemTextEdit::TextEdit(TextEdit::new(range, new_text))),
+            text_edit: Some(CompletionItemTextEdit::TextEdit(TextEdit::new(range, insertion.text))),
             additional_text_edits: (!also.is_empty()).then_some(also),
             data: (!item.data.is_null()).then_some(item.data),
             ..CompletionItem::default()
-        }
+        })
     }
 
     /// Removes what the client cannot insert.
@@ -165,7 +178,7 @@ impl CompletionWriter<'_> {
 }
 
 /// Converts a snippet to plain text. Each placeholder becomes its default or its first choice.
-fn plain(snippet: &str) -> String {
+pub(super) fn plain(snippet: &str) -> String {
     let mut text = String::new();
     let mut rest = snippet;
     while let Some(at) = rest.find('$') {

@@ -6,7 +6,7 @@ use swarm_plan_core::yaml::Node;
 
 use crate::lsp::complete::CompletionInputs;
 use crate::lsp::complete::item::CompletionCandidate;
-use crate::lsp::cursor::ExpectedElement;
+use crate::lsp::cursor::{ExpectedElement, is_blank_or_deeper};
 use crate::lsp::trees;
 
 /// Offers the keys that are valid here and not yet present, or list items if a list is expected.
@@ -17,6 +17,8 @@ pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     let shapes = context.shapes();
     let mut found = Vec::new();
     let present = present(context);
+    // A key such as `environment` takes a list or a mapping, but YAML does not allow a mixture.
+    let is_in_list = sibling_line(context).map(|it| it.starts_with('-'));
 
     for shape in &shapes {
         match shape {
@@ -34,12 +36,17 @@ pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
             // been typed yet. So offer items that bring their own dash, except inside brackets (`flow`), where items
             // have none.
             Shape::List { .. }
-                if context.place.slot == ExpectedElement::Key && !context.place.flow =>
+                if context.place.slot == ExpectedElement::Key
+                    && !context.place.flow
+                    && !context.place.quoted
+                    && is_in_list != Some(false) =>
             {
                 found.extend(new_list_items(context));
             }
             // Each source recognizes its own places, such as a service's `networks`, `environment` or `labels`.
-            Shape::Map(_) if context.place.slot == ExpectedElement::Key => {
+            Shape::Map(_)
+                if context.place.slot == ExpectedElement::Key && is_in_list != Some(true) =>
+            {
                 found.extend(super::names::keys(context));
                 found.extend(super::variables::keys(context));
                 found.extend(super::traefik::keys(context));
@@ -61,9 +68,21 @@ pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     found
 }
 
+/// Returns the nearest entry above or below the cursor in the same block, without its indentation.
+fn sibling_line<'a>(context: &'a CompletionInputs) -> Option<&'a str> {
+    if context.place.flow {
+        return None;
+    }
+    let column = context.place.column;
+    let (before, after) = context.document.text.split_at(context.place.typed.end);
+    let above = before.rsplit('\n').skip(1).find(|it| !is_blank_or_deeper(it, column));
+    let below = after.split('\n').skip(1).find(|it| !is_blank_or_deeper(it, column));
+    above.into_iter().chain(below).find_map(|it| it.strip_prefix(&" ".repeat(column)))
+}
+
 /// Returns the keys of the mapping, except the one that is being typed.
 fn present(context: &CompletionInputs) -> Vec<String> {
-    let map = trees::at(context.root, &context.place.path).and_then(Node::as_map);
+    let map = trees::at(context.root, context.written_path).and_then(Node::as_map);
     let typed = &context.place.typed;
     let others = map.into_iter().flat_map(|it| &it.entries).filter(|entry| {
         entry.key.via.is_none()
@@ -84,7 +103,9 @@ fn new_list_items(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     };
     let folder = context.folder.clone();
     let found_here = Vec::new();
-    let item_context = CompletionInputs { place: &place, folder, found_here, ..*context };
+    let written_path = &[context.written_path, &["0".to_owned()]].concat();
+    let item_context =
+        CompletionInputs { place: &place, written_path, folder, found_here, ..*context };
 
     let mut found = super::values(&item_context);
     found.extend(of(&item_context));
@@ -113,6 +134,9 @@ fn key(context: &CompletionInputs, entry: &'static KeyDoc, required: bool) -> Co
 
     item = item.snippet(if context.place.flow {
         format!("{}: {}", entry.name, inline_snippet(entry.shape))
+    } else if path == ["services"] && !context.base_files.is_empty() {
+        // An override changes the services of its base file, which the next completion offers.
+        "services:\n  $0".to_owned()
     } else {
         format!("{}:{}", entry.name, block_snippet(entry))
     });

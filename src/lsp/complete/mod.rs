@@ -2,18 +2,21 @@
 //!
 //! Start at `completions_at`, which finds the cursor's context. In a stack file, `candidates` then asks the files
 //! of this folder that each know one subject, such as `keys` or `images`. `schema` serves inventories and settings,
-//! and `item` converts the candidates for the client.
+//! and `item` converts the candidates for the client, with the spaces and quotes that `punctuation` adds.
 
+mod elsewhere;
 mod environment;
 mod images;
 mod item;
 pub(super) mod keys;
 mod names;
 mod nodes;
+mod other_stacks;
+mod punctuation;
 mod schema;
 mod traefik;
 mod variables;
-mod words;
+pub(super) mod words;
 
 use std::path::{Path, PathBuf};
 
@@ -30,8 +33,8 @@ use crate::lsp::cursor::{self, CursorContext, ExpectedElement};
 use crate::lsp::files::{EditorFiles, OpenDocument};
 use crate::lsp::project::DocumentRole;
 use crate::lsp::server::Server;
-use crate::lsp::toml;
 use crate::lsp::trees::{self, ParsedStackFile};
+use crate::lsp::{anchors, toml};
 use crate::rules;
 
 pub(super) use item::resolve;
@@ -39,11 +42,18 @@ pub(super) use item::resolve;
 /// The inputs of a completion request in a stack file.
 struct CompletionInputs<'a> {
     document: &'a OpenDocument,
+    /// The cursor's context. In an `x-` block, its path is that of the place where the block is used.
     place: &'a CursorContext,
+    /// The path of the cursor in the text of this file.
+    written_path: &'a [String],
     /// The tree of the current file.
     root: &'a Node,
     /// The trees of all files of the stack.
     trees: &'a [ParsedStackFile],
+    /// The files that the current file overrides.
+    base_files: &'a [PathBuf],
+    /// The trees of the project's other stacks. Filled only where their names are offered.
+    other_stacks: &'a [ParsedStackFile],
     cluster: Option<&'a Cluster>,
     environment: &'a Environment,
     /// The names of the variables in the stack's env files.
@@ -149,8 +159,10 @@ fn completions_at(
     };
 
     let writer =
-        item::CompletionWriter { client: &server.client, document: &document, place: &place };
-    Some(found.into_iter().enumerate().map(|(rank, item)| writer.write(rank, item)).collect())
+        item::CompletionWriter { client: &server.client, document: &document, place: &place, role };
+    Some(
+        found.into_iter().enumerate().filter_map(|(rank, item)| writer.write(rank, item)).collect(),
+    )
 }
 
 /// Returns the cursor's context at an offset in a stack file, and what can be written there. Returns `None` if nothing
@@ -162,10 +174,17 @@ fn in_stack(
     offset: usize,
     files: &EditorFiles,
 ) -> Option<(CursorContext, Vec<CompletionCandidate>)> {
-    let place = cursor::place(&document.text, offset)?;
+    let mut place = cursor::place(&document.text, offset)?;
     // The value of a Traefik label can list several names, so replace only the one at the cursor.
     if let Some((word, found)) = traefik::values(server, path, &document.text, offset) {
         return Some((CursorContext { typed: word.start..offset, end: word.end, ..place }, found));
+    }
+
+    let written_path = std::mem::take(&mut place.path);
+    place.path = anchors::effective_path(&document.text, offset, &written_path);
+    // A constraint has several words, which are replaced together.
+    if matches(&place.path, nodes::CONSTRAINT) {
+        place.end = punctuation::scalar_end(&document.text, &place, offset);
     }
 
     let (parsed, trees) = server.completion_trees(path, offset)?;
@@ -176,10 +195,14 @@ fn in_stack(
     // Collecting the images of the whole project is only worth it for the key `image`.
     let is_image = matches(&place.path, "services.*.image");
     let images = if is_image { server.images(path, files) } else { Vec::new() };
+    let other_stacks = server.other_stacks(path, &place, files);
 
     let found = candidates(&CompletionInputs {
         document,
         place: &place,
+        written_path: &written_path,
+        base_files: &server.base_files(path, files),
+        other_stacks: &other_stacks,
         root: &parsed.root,
         trees: &trees,
         cluster: snapshot.as_ref().and_then(|it| it.cluster.as_deref()),
@@ -217,8 +240,8 @@ fn candidates(context: &CompletionInputs) -> Vec<CompletionCandidate> {
         ExpectedElement::Value => values(context),
         ExpectedElement::Item => {
             let mut found = values(context);
-            // In a flow list, keys are valid only inside their own braces.
-            if !context.place.flow {
+            // In a flow list, keys are valid only inside their own braces. A quoted item is a string.
+            if !context.place.flow && !context.place.quoted {
                 found.extend(keys::of(context));
             }
             found

@@ -1,17 +1,18 @@
 //! Completes references to the stack's networks, secrets, configs, volumes, services and anchors.
 
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 use gen_lsp_types::CompletionItemKind;
 use swarm_plan_core::image;
-use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{Anchor, Node};
 
 use crate::lsp::complete::CompletionInputs;
+use crate::lsp::complete::elsewhere::CompletedFile;
 use crate::lsp::complete::item::CompletionCandidate;
+use crate::lsp::complete::other_stacks::{is_external, shared_objects};
 use crate::lsp::{symbols, trees};
-use crate::rules::framework::diagnostic::Edit;
-use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment};
+use crate::rules::framework::edit::YamlFragment;
 
 /// The paths that hold a reference, each with the top-level section that it refers to.
 const USES: &[(&str, &str)] = &[
@@ -31,7 +32,6 @@ pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
         return Vec::new();
     };
 
-    let others = others(context, section);
     let is_mount = *pattern == "services.*.volumes.*";
     let word = |name: &str| {
         let path = if is_mount { data_of(context) } else { "" };
@@ -39,11 +39,28 @@ pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
         CompletionCandidate::word(&text).of_kind(CompletionItemKind::Reference)
     };
 
-    let known = others.iter().map(|it| word(it).detail(describe(context, section, it)));
-    let mut found: Vec<CompletionCandidate> = known.collect();
+    references(context, section, word)
+}
+
+/// Offers the objects of a top-level `section`, each written by `item`. Choosing one that is not declared yet also
+/// declares it.
+fn references(
+    context: &CompletionInputs,
+    section: &str,
+    item: impl Fn(&str) -> CompletionCandidate,
+) -> Vec<CompletionCandidate> {
+    let declared = others(context, section).into_iter();
+    let mut found: Vec<_> =
+        declared.map(|it| item(&it).detail(describe(context, section, &it))).collect();
+
+    let file = LazyCell::new(|| CompletedFile::of(context));
     for (name, what, value) in undeclared(context, section) {
-        let also = declare(context, section, &name, value).unwrap_or_default();
-        found.push(CompletionCandidate { also, ..word(&name).detail(what) });
+        let edits =
+            file.as_ref().and_then(|it| it.edits(|top| top.insert(&[section, &name], value)));
+        found.push(match edits {
+            Some(also) => CompletionCandidate { also, ..item(&name).detail(what) },
+            None => item(&name).detail("not declared yet"),
+        });
     }
     found
 }
@@ -57,8 +74,8 @@ fn data_of(context: &CompletionInputs) -> &'static str {
 /// Returns names that a service could use although the top-level `section`, such as `networks`, does not declare them
 /// yet. Each comes with a description, and with the YAML that the completion adds as its declaration.
 ///
-/// These are the objects that exist in the swarm, which become `external`. If there are none and nothing is declared, a
-/// conventional name gives the user a start.
+/// These are the objects that exist outside the stack, which become `external`. If there are none and nothing is
+/// declared, a conventional name gives the user a start.
 fn undeclared(
     context: &CompletionInputs,
     section: &str,
@@ -68,27 +85,9 @@ fn undeclared(
     };
     let plain = || YamlFragment::Inline("{}".to_owned());
 
-    let existing: Vec<&String> = match (section, context.cluster) {
-        ("networks", Some(cluster)) => {
-            let names = cluster.networks.iter().flatten().map(|it| &it.name.value);
-            // A service cannot join the network of the routing mesh.
-            names.filter(|it| *it != "ingress").collect()
-        }
-        ("secrets", Some(cluster)) => {
-            cluster.secrets.iter().flatten().map(|it| &it.value).collect()
-        }
-        ("configs", Some(cluster)) => {
-            cluster.configs.iter().flatten().map(|it| &it.value).collect()
-        }
-        _ => Vec::new(),
-    };
-
-    let declared = trees::declared(context.trees, section);
-    let new = existing.into_iter().filter(|it| !declared.contains(it));
-    let mut found: Vec<_> = new
-        .map(|it| (it.clone(), "exists in the swarm; also declares it here", external()))
-        .collect();
-    if !declared.is_empty() || !found.is_empty() {
+    let existing = outside_the_stack(context, section).into_iter();
+    let mut found: Vec<_> = existing.map(|(name, what)| (name, what, external())).collect();
+    if !found.is_empty() || !trees::declared(context.trees, section).is_empty() {
         return found;
     }
 
@@ -109,76 +108,83 @@ fn undeclared(
     found
 }
 
-/// Returns the edits that declare `name`, or `None` if the file does not currently parse.
-fn declare(
-    context: &CompletionInputs,
-    section: &str,
-    name: &str,
-    value: YamlFragment,
-) -> Option<Vec<Edit>> {
-    elsewhere(context, |top| top.insert(&[section, name], value))
-}
+/// Returns the objects that the swarm has or that other stacks share, and that this stack does not declare. Each comes
+/// with a description.
+fn outside_the_stack(context: &CompletionInputs, section: &str) -> Vec<(String, &'static str)> {
+    let in_swarm: Vec<&String> = match (section, context.cluster) {
+        ("networks", Some(cluster)) => {
+            let names = cluster.networks.iter().flatten().map(|it| &it.name.value);
+            // A service cannot join the network of the routing mesh.
+            names.filter(|it| *it != "ingress").collect()
+        }
+        ("secrets", Some(cluster)) => {
+            cluster.secrets.iter().flatten().map(|it| &it.value).collect()
+        }
+        ("configs", Some(cluster)) => {
+            cluster.configs.iter().flatten().map(|it| &it.value).collect()
+        }
+        _ => Vec::new(),
+    };
+    let in_swarm =
+        in_swarm.into_iter().map(|it| (it.clone(), "exists in the swarm; also declares it here"));
+    let shared = shared_objects(context.other_stacks, section).into_iter();
+    let shared = shared.map(|it| (it.to_owned(), "used by another stack; also declares it here"));
 
-/// Builds edits elsewhere in the file by calling `edit` on its root. Returns `None` if the file
-/// does not currently parse.
-pub(super) fn elsewhere(
-    context: &CompletionInputs,
-    edit: impl FnOnce(&YamlCursor) -> Option<Patch>,
-) -> Option<Vec<Edit>> {
-    let own = context.trees.iter().find(|it| it.path == context.document.path)?;
-    let is_current = own.text == context.document.text && own.document.errors.is_empty();
-    if !is_current {
-        return None;
-    }
-    let patch = edit(&YamlCursor::top(SourceId::default(), &own.text, &own.document.root))?;
-
-    // LSP does not allow additional edits to touch the main edit.
-    let typed = &context.place.typed;
-    let is_apart = |it: &Edit| it.span.start() > typed.end || it.span.end() < typed.start;
-    patch.edits.iter().all(is_apart).then_some(patch.edits)
+    let mut seen: BTreeSet<String> = trees::declared(context.trees, section).into_iter().collect();
+    seen.extend(shared_objects(context.trees, section).into_iter().map(str::to_owned));
+    in_swarm.chain(shared).filter(|(name, _)| seen.insert(name.clone())).collect()
 }
 
 /// Offers names that are written as keys, such as a service's networks in the long syntax.
 pub(super) fn keys(context: &CompletionInputs) -> Vec<CompletionCandidate> {
-    let section = if context.is_at("services.*.networks") {
-        "networks"
+    if context.is_at("services.*.networks") {
+        references(context, "networks", key)
     } else if context.is_at("services.*.depends_on") {
-        "services"
+        references(context, "services", key)
+    } else if let [section] = &context.place.path[..] {
+        declarations(context, section)
     } else {
-        return missing(context);
-    };
-
-    let item = |name: &String| {
-        CompletionCandidate::word(name)
-            .of_kind(CompletionItemKind::Property)
-            .snippet(format!("{name}:$0"))
-            .detail(describe(context, section, name))
-    };
-    others(context, section).iter().map(item).collect()
+        Vec::new()
+    }
 }
 
-/// In a top-level section, offers the names that services use and nothing declares.
-fn missing(context: &CompletionInputs) -> Vec<CompletionCandidate> {
-    let [section] = &context.place.path[..] else { return Vec::new() };
+fn key(name: &str) -> CompletionCandidate {
+    CompletionCandidate::word(name)
+        .of_kind(CompletionItemKind::Property)
+        .snippet(format!("{name}:$0"))
+}
+
+/// In a top-level section, offers the names that services use and nothing declares, those of the base files, and the
+/// objects outside the stack.
+fn declarations(context: &CompletionInputs, section: &str) -> Vec<CompletionCandidate> {
     let declared = trees::declared(context.trees, section);
     let used = context.trees.iter().flat_map(symbols::of);
     let used = used.filter(|it| it.kind.section() == Some(section) && !it.is_declaration);
-    let names: BTreeSet<_> = used.map(|it| it.name).filter(|it| !declared.contains(it)).collect();
+    let mut missing: BTreeSet<_> =
+        used.map(|it| it.name).filter(|it| !declared.contains(it)).collect();
 
-    let item = |name: &String| {
-        CompletionCandidate::word(name)
-            .of_kind(CompletionItemKind::Property)
-            .snippet(format!("{name}:$0"))
-            .detail("used, but not declared")
-    };
-    names.iter().map(item).collect()
+    let mut found = Vec::new();
+    for name in in_base_files(context, section) {
+        found.push(key(&name).detail(describe(context, section, &name)));
+    }
+    for (name, _) in outside_the_stack(context, section) {
+        missing.remove(&name);
+        found.push(key(&name).snippet(format!("{name}: {{external: true}}")).detail("external"));
+    }
+    missing.iter().map(|it| key(it).detail("used, but not declared")).chain(found).collect()
+}
+
+/// Returns the names in a top-level section of the files that the current file overrides.
+fn in_base_files(context: &CompletionInputs, section: &str) -> Vec<String> {
+    let bases = context.trees.iter().filter(|it| context.base_files.contains(&it.path));
+    trees::declared(&bases.cloned().collect::<Vec<_>>(), section)
 }
 
 /// Returns the declared names that the current list does not have yet.
 fn others(context: &CompletionInputs, section: &str) -> Vec<String> {
     let own = context.place.path.get(1);
     let mut found = trees::declared(context.trees, section);
-    let holder = context.place.path.split_last().map_or(&[][..], |(_, parents)| parents);
+    let holder = context.written_path.split_last().map_or(&[][..], |(_, parents)| parents);
     let listed = trees::at(context.root, holder).and_then(Node::as_list).unwrap_or_default();
     let typed = &context.place.typed;
 
@@ -197,14 +203,10 @@ fn others(context: &CompletionInputs, section: &str) -> Vec<String> {
 /// Returns a short description of a declared object.
 fn describe(context: &CompletionInputs, section: &str, name: &str) -> String {
     let found = context.trees.iter().find_map(|it| it.document.root.get(section)?.get(name));
-    let is_external = found.is_some_and(|node| match node.get("external") {
-        Some(node) => node.as_bool() == Some(true) || node.as_map().is_some(),
-        None => false,
-    });
     let singular = section.trim_end_matches('s');
     match found.and_then(|it| it.get("image")).and_then(Node::as_text) {
         Some(image) => format!("{singular}, {image}"),
-        None if is_external => format!("external {singular}"),
+        None if found.is_some_and(is_external) => format!("external {singular}"),
         None => singular.to_owned(),
     }
 }

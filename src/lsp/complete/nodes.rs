@@ -1,23 +1,30 @@
-//! Completes placement constraints and preferences from the nodes in the inventory.
+//! Completes placement constraints and preferences from the nodes in the inventory, or else from other services.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use gen_lsp_types::CompletionItemKind;
 use swarm_plan_core::cluster::{Cluster, Node};
+use swarm_plan_core::value::constraint;
 
 use crate::lsp::complete::CompletionInputs;
 use crate::lsp::complete::item::CompletionCandidate;
 use crate::lsp::hover;
 
+/// The path of a placement constraint.
+pub(super) const CONSTRAINT: &str = "services.*.deploy.placement.constraints.*";
+
+const IN_USE: &str = "used in this repository";
+
+/// The values of each property of a node, such as `node.labels.disk`.
+type PropertyValues = BTreeMap<String, BTreeSet<String>>;
+
 pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
-    if context.is_at("services.*.deploy.placement.constraints.*") {
-        // Keep the operator that the user has started to type.
-        let sign = if context.typed().contains('!') { "!=" } else { "==" };
-        constraints(context.cluster, sign)
+    if context.is_at(CONSTRAINT) {
+        constraints(context, &operator(context.typed()))
     } else if context.is_at("services.*.deploy.placement.preferences.*.spread") {
-        preferences(context.cluster)
+        preferences(context)
     } else if context.is_at("services.*.deploy.placement.preferences.*") {
-        let found = preferences(context.cluster).into_iter();
+        let found = preferences(context).into_iter();
         found
             .map(|it| CompletionCandidate {
                 label: format!("spread: {}", it.label),
@@ -30,10 +37,51 @@ pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     }
 }
 
-/// Offers placement constraints such as `node.role == manager`, with `sign` as their operator, `==` or `!=`.
+/// Returns the operator that the user has started to type, with the same spaces around it. Many editors drop a
+/// completion that does not start with the typed text.
+fn operator(typed: &str) -> String {
+    let Some(start) = typed.find(['=', '!']) else { return " == ".to_owned() };
+    let (key, rest) = typed.split_at(start);
+    let sign = if rest.starts_with('!') { "!=" } else { "==" };
+    let value = rest.trim_start_matches(['=', '!']);
+
+    let before = &key[key.trim_end().len()..];
+    let after =
+        if value.is_empty() { before } else { &value[..value.len() - value.trim_start().len()] };
+    format!("{before}{sign}{after}")
+}
+
+/// Returns the properties of nodes by which other services are placed. With an inventory it returns none, because a
+/// value that no node has would keep a service from running.
+fn properties_in_use(context: &CompletionInputs) -> PropertyValues {
+    let mut found = PropertyValues::new();
+    if context.cluster.is_some_and(|it| !it.nodes.is_empty()) {
+        return found;
+    }
+
+    for text in context.used_in_services(&["deploy", "placement", "constraints"]) {
+        if let Ok(it) = constraint::read(&text) {
+            found.entry(it.key_part.text).or_default().insert(it.value.text);
+        }
+    }
+    for text in context.used_in_services(&["deploy", "placement", "preferences"]) {
+        if let Some(label) = text.strip_prefix("spread=") {
+            found.entry(label.to_owned()).or_default();
+        }
+    }
+    found.retain(|key, _| is_label(key) || key == "node.hostname");
+    found
+}
+
+fn is_label(property: &str) -> bool {
+    property.starts_with("node.labels.") || property.starts_with("engine.labels.")
+}
+
+/// Offers placement constraints such as `node.role == manager`, with `sign` as their operator and its spaces.
 ///
-/// Labels, host names and platforms come from the nodes of the `cluster`, so only values that exist are offered.
-fn constraints(cluster: Option<&Cluster>, sign: &str) -> Vec<CompletionCandidate> {
+/// Labels, host names and platforms come from the nodes of the inventory, so only values that exist are offered.
+fn constraints(context: &CompletionInputs, sign: &str) -> Vec<CompletionCandidate> {
+    let cluster = context.cluster;
     let condition = |key: &str, value: &str| condition(cluster, key, sign, value);
     let mut found = vec![condition("node.role", "manager"), condition("node.role", "worker")];
     for (name, values) in labels(cluster, |it| &it.labels) {
@@ -58,19 +106,29 @@ fn constraints(cluster: Option<&Cluster>, sign: &str) -> Vec<CompletionCandidate
         found.extend(values.iter().map(|it| condition(&key, it)));
     }
 
-    // Without known nodes, offer forms to fill in.
-    if nodes.is_empty() {
-        let label = CompletionCandidate::word(&format!("node.labels.NAME {sign} VALUE"));
-        found.push(label.snippet(format!("node.labels.${{1:zone}} {sign} ${{2:a}}")));
-        let host = CompletionCandidate::word(&format!("node.hostname {sign} NAME"));
-        found.push(host.snippet(format!("node.hostname {sign} ${{1:name}}")));
+    let in_use = properties_in_use(context);
+    for (key, values) in &in_use {
+        found.extend(values.iter().map(|it| condition(key, it).detail(IN_USE)));
+        if values.is_empty() {
+            found.push(condition(key, "").detail(IN_USE));
+        }
+    }
+
+    // Where no name is known, offer forms to fill in.
+    if nodes.is_empty() && !in_use.keys().any(|it| is_label(it)) {
+        let label = CompletionCandidate::word(&format!("node.labels.NAME{sign}VALUE"));
+        found.push(label.snippet(format!("node.labels.${{1:zone}}{sign}${{2:a}}")));
+    }
+    if nodes.is_empty() && !in_use.contains_key("node.hostname") {
+        let host = CompletionCandidate::word(&format!("node.hostname{sign}NAME"));
+        found.push(host.snippet(format!("node.hostname{sign}${{1:name}}")));
     }
     found
 }
 
 /// Creates the item for a constraint, with the matching nodes as its detail.
 fn condition(cluster: Option<&Cluster>, key: &str, sign: &str, value: &str) -> CompletionCandidate {
-    let text = format!("{key} {sign} {value}");
+    let text = format!("{key}{sign}{value}");
     let item = CompletionCandidate::word(&text).of_kind(CompletionItemKind::Value);
     let Some(cluster) = cluster.filter(|it| !it.nodes.is_empty()) else { return item };
     match hover::nodes_that_meet(&text, cluster) {
@@ -79,8 +137,8 @@ fn condition(cluster: Option<&Cluster>, key: &str, sign: &str, value: &str) -> C
     }
 }
 
-fn preferences(cluster: Option<&Cluster>) -> Vec<CompletionCandidate> {
-    let labels = labels(cluster, |it| &it.labels);
+fn preferences(context: &CompletionInputs) -> Vec<CompletionCandidate> {
+    let labels = labels(context.cluster, |it| &it.labels);
     let mut found: Vec<CompletionCandidate> = labels
         .iter()
         .map(|(name, values)| {
@@ -90,6 +148,8 @@ fn preferences(cluster: Option<&Cluster>) -> Vec<CompletionCandidate> {
                 .detail(values.join(", "))
         })
         .collect();
+    let in_use = properties_in_use(context).into_keys().filter(|it| is_label(it));
+    found.extend(in_use.map(|it| CompletionCandidate::word(&it).detail(IN_USE)));
     if found.is_empty() {
         found.push(CompletionCandidate::word("node.labels.NAME").snippet("node.labels.${1:zone}"));
     }

@@ -186,9 +186,8 @@ fn keys(
             .snippet(snippet(name, value))
     };
 
-    // A table with `propertyNames` maps rule ids to levels. The rules themselves supply its keys and their
-    // summaries.
-    if schema.get("propertyNames").is_some() {
+    // The rules themselves supply these keys and their summaries.
+    if schema::has_rules_as_keys(schema) {
         let all_rules = rules::BUILT_IN.iter();
         let all_rules = all_rules.filter(|it| !present.iter().any(|name| name == it.id));
         let level = &schema["additionalProperties"];

@@ -1,5 +1,6 @@
 //! Completes the labels that Traefik reads, the options of its command, and their values.
 
+use std::collections::BTreeMap;
 use std::ops::Range;
 use std::path::Path;
 
@@ -80,13 +81,36 @@ fn labels(context: &CompletionInputs, sign: &str) -> Vec<CompletionCandidate> {
         USUAL.iter().any(|(pattern, _)| label(pattern, "").label == item.label)
     };
 
-    let mut found: Vec<CompletionCandidate> =
-        USUAL.iter().map(|(pattern, value)| label(pattern, value)).collect();
+    let used = context.used_in_services(&["deploy", "labels"]);
+    let usual = |&(pattern, example): &(&str, &str)| match name_in_use(pattern, &used) {
+        Some(name) => label(pattern, &format!("${{1:{name}}}")),
+        None => label(pattern, example),
+    };
+    let mut found: Vec<CompletionCandidate> = USUAL.iter().map(usual).collect();
     if !typed.is_empty() {
         let others = image::traefik_labels().map(|pattern| label(&pattern, "$0"));
         found.extend(others.filter(|it| !is_usual(it)));
     }
     found
+}
+
+/// Returns the network, entry point or certificate resolver that the `used` labels name most often, if
+/// `pattern` takes one.
+fn name_in_use<'a>(pattern: &str, used: &'a [String]) -> Option<&'a str> {
+    let ending = [".network", ".entrypoints", ".certresolver"]
+        .into_iter()
+        .find(|it| pattern.ends_with(it))?;
+    let is_name = |text: &str| {
+        !text.is_empty() && text.chars().all(|it| it.is_alphanumeric() || "._-".contains(it))
+    };
+
+    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    for (key, value) in used.iter().filter_map(|it| it.split_once('=')) {
+        if key.starts_with("traefik.") && key.to_lowercase().ends_with(ending) && is_name(value) {
+            *counts.entry(value).or_default() += 1;
+        }
+    }
+    counts.into_iter().max_by_key(|(_, count)| *count).map(|(name, _)| name)
 }
 
 /// Offers the label `traefik.PATTERN` with a value. `sign` is `=` in a list, and `: ` in a mapping.

@@ -55,7 +55,9 @@ fn variable_item(context: &CompletionInputs, before: &str, name: &str) -> Comple
     };
 
     let rest = context.document.text.get(context.place.end..).unwrap_or_default();
-    let end = if rest.starts_with('}') { "" } else { "}" };
+    // After a bare `$`, a brace closes a flow mapping and not the variable.
+    let is_closed = rest.starts_with('}') && context.typed()[before.len()..].contains('{');
+    let end = if is_closed { "" } else { "}" };
     let item = CompletionCandidate::word(name).of_kind(CompletionItemKind::Variable).detail(source);
     item.inserting(format!("{before}${{{name}{end}"))
 }

@@ -6,8 +6,8 @@ use gen_lsp_types::CompletionItemKind;
 use swarm_plan_core::stack::keys::{Shape, Type};
 use swarm_plan_core::value::keyword::ServiceMode;
 
-use crate::lsp::complete::CompletionInputs;
 use crate::lsp::complete::item::CompletionCandidate;
+use crate::lsp::complete::{CompletionInputs, matches};
 
 /// The values for each path, most common first.
 const WORDS: &[(&str, &[&str])] = &[
@@ -94,7 +94,7 @@ pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
         return files(&context.folder, typed_text, "./");
     }
 
-    if let Some((_, words)) = WORDS.iter().find(|(pattern, _)| context.is_at(pattern)) {
+    if let Some(words) = common_at(&context.place.path) {
         let unquoted =
             |it: &&str| if context.place.quoted { it.trim_matches('"') } else { it }.to_owned();
         return words.iter().map(|it| word(&unquoted(it))).collect();
@@ -121,6 +121,11 @@ pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
         }
     }
     found
+}
+
+/// Returns the common values of the key at `path`, if they are listed here and not in the schema.
+pub(in crate::lsp) fn common_at(path: &[String]) -> Option<&'static [&'static str]> {
+    WORDS.iter().find(|(pattern, _)| matches(path, pattern)).map(|(_, words)| *words)
 }
 
 fn word(text: &str) -> CompletionCandidate {

@@ -1,8 +1,9 @@
 //! Hover information. It never shows the value of a secret.
 //!
-//! Start at `text_at`, which chooses among `variable`, `object` and `value` in a stack file. `schema` serves
+//! Start at `text_at`, which chooses among `anchor`, `variable`, `object` and `value` in a stack file. `schema` serves
 //! inventories and settings.
 
+mod anchor;
 mod object;
 mod schema;
 mod value;
@@ -21,8 +22,7 @@ use crate::lsp::project::DocumentRole;
 use crate::lsp::server::Server;
 use crate::lsp::symbols::{self, SymbolCategory};
 use crate::lsp::target::{NodeAtOffset, target};
-use crate::lsp::traefik;
-use crate::lsp::trees::ParsedStackFile;
+use crate::lsp::{anchors, traefik};
 use crate::rules;
 
 pub(super) use value::nodes_that_meet;
@@ -61,10 +61,11 @@ fn text_at(server: &mut Server, path: &Path, text: &str, offset: usize) -> Optio
     }
 
     let tree = server.tree(path)?;
-    if let Some(anchor) = anchor(&tree, offset) {
+    if let Some(anchor) = anchor::at(server, &tree, offset) {
         return Some(anchor);
     }
-    let target = target(&tree.document.root, offset)?;
+    let mut target = target(&tree.document.root, offset)?;
+    target.path = anchors::effective_path(text, offset, &target.path);
     if let Some(found) = variable::at(server, path, &tree, &target, offset) {
         return Some(found);
     }
@@ -152,24 +153,6 @@ fn rule(text: &str, offset: usize) -> Option<(String, Span)> {
         entry.readable_page(),
         Span::new(swarm_plan_core::source::SourceId::default(), start, end),
     ))
-}
-
-/// Describes the anchor or alias at `offset`.
-fn anchor(tree: &ParsedStackFile, offset: usize) -> Option<(String, Span)> {
-    let holds = |it: &Span| crate::lsp::target::holds(*it, offset);
-    for anchor in &tree.document.anchors {
-        let name = &anchor.name;
-        if holds(&anchor.span) {
-            let count = anchor.uses.len();
-            let times = if count == 1 { "once".to_owned() } else { format!("{count} times") };
-            return Some((format!("**anchor** `{name}`, used {times}"), anchor.span));
-        }
-        if let Some(own) = anchor.uses.iter().find(|it| holds(it)) {
-            let line = tree.text[..anchor.span.start()].matches('\n').count() + 1;
-            return Some((format!("**alias** for the anchor `{name}` in line {line}"), *own));
-        }
-    }
-    None
 }
 
 /// Whether the path of `target` matches `pattern`.

@@ -1,0 +1,94 @@
+//! Builds the edits that a completion makes away from the cursor, such as the declaration of a network.
+
+use std::ops::Range;
+
+use swarm_plan_core::source::{SourceId, Span};
+use swarm_plan_core::yaml::{self, Document};
+
+use crate::lsp::complete::CompletionInputs;
+use crate::lsp::cursor::ExpectedElement;
+use crate::rules::framework::diagnostic::Edit;
+use crate::rules::framework::edit::{Patch, YamlCursor};
+
+/// The current file with a stand-in for the word at the cursor, so that it parses as it will after a completion.
+pub(super) struct CompletedFile {
+    text: String,
+    document: Document,
+    /// The bytes of the word in the real file.
+    word: Range<usize>,
+    /// The offset in `text` at which the stand-in ends.
+    stand_in_end: usize,
+}
+
+impl CompletedFile {
+    /// Returns `None` if the file has a syntax error that no completion repairs.
+    pub(super) fn of(context: &CompletionInputs) -> Option<Self> {
+        let place = context.place;
+        let stand_ins: &[&str] = match place.slot {
+            _ if place.quoted => &["x", "x\"", "x'", "x\"]", "x']"],
+            _ if place.flow => &["x", "x]", "x}"],
+            ExpectedElement::Key => &["x:", "x"],
+            // The completion may bring the dash of its item, or the space after it.
+            _ => &[" x", "- x"],
+        };
+
+        let word = place.typed.start..place.end;
+        stand_ins.iter().find_map(|stand_in| {
+            let mut text = context.document.text.to_string();
+            text.replace_range(word.clone(), stand_in);
+            let document = yaml::parse(SourceId::default(), &text);
+            let stand_in_end = word.start + stand_in.len();
+            document.errors.is_empty().then(|| Self {
+                text,
+                document,
+                word: word.clone(),
+                stand_in_end,
+            })
+        })
+    }
+
+    /// Calls `edit` on the root of the file, and returns its edits with the offsets of the real file.
+    pub(super) fn edits(
+        &self,
+        edit: impl FnOnce(&YamlCursor) -> Option<Patch>,
+    ) -> Option<Vec<Edit>> {
+        let patch = edit(&YamlCursor::top(SourceId::default(), &self.text, &self.document.root))?;
+        patch.edits.into_iter().map(|it| self.in_real_file(it)).collect()
+    }
+
+    fn in_real_file(&self, edit: Edit) -> Option<Edit> {
+        if edit.span.end() < self.word.start {
+            return Some(edit);
+        }
+        // LSP does not allow additional edits to touch the main edit.
+        let edit =
+            if edit.span.start() > self.stand_in_end { edit } else { self.moved_away(&edit)? };
+
+        let real = |offset: usize| {
+            offset.checked_sub(self.stand_in_end).map_or(offset, |it| self.word.end + it)
+        };
+        let span = Span::new(edit.span.source, real(edit.span.start()), real(edit.span.end()));
+        Some(Edit { span, ..edit })
+    }
+
+    /// Moves lines that would be appended at the cursor behind its line break. If the file ends without one, a new
+    /// top-level section goes above `services` instead.
+    fn moved_away(&self, edit: &Edit) -> Option<Edit> {
+        if edit.span.range() != (self.stand_in_end..self.stand_in_end) {
+            return None;
+        }
+        let line_break = ["\r\n", "\n"].into_iter().find(|it| edit.replacement.starts_with(it))?;
+        let lines = edit.replacement.trim_matches(['\r', '\n']);
+
+        let offset = if self.text[self.stand_in_end..].starts_with(line_break) {
+            self.stand_in_end + line_break.len()
+        } else if lines.starts_with(' ') {
+            return None;
+        } else {
+            let sections = &self.document.root.as_map()?.entries;
+            sections.iter().find(|it| it.key.text == "services")?.key.span.start()
+        };
+        let span = Span::new(edit.span.source, offset, offset);
+        Some(Edit { span, replacement: format!("{lines}{line_break}") })
+    }
+}

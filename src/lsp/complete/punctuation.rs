@@ -1,0 +1,170 @@
+//! Adds the spaces and quotes that a completion needs to be valid YAML at the cursor.
+
+use gen_lsp_types::CompletionItemKind;
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::yaml;
+
+use crate::lsp::complete::item::plain;
+use crate::lsp::cursor::{self, CursorContext, ExpectedElement, NestingLevel};
+
+const QUOTES: [char; 2] = ['"', '\''];
+
+/// The text that replaces the word at the cursor.
+pub(super) struct Insertion {
+    pub text: String,
+    /// The byte offset at which the replaced text ends.
+    pub end: usize,
+    pub kind: CompletionItemKind,
+    pub is_snippet: bool,
+}
+
+impl Insertion {
+    /// Adapts it to the text around `place` in `file`. Returns `None` if it cannot be written there.
+    pub(super) fn fit_into_yaml(mut self, file: &str, place: &CursorContext) -> Option<Self> {
+        if place.slot == ExpectedElement::Rule {
+            return Some(self);
+        }
+        let before = &file[..place.typed.start];
+        let is_key = self.kind == CompletionItemKind::Property;
+        if !is_key && has_value_below(file, place) {
+            return None;
+        }
+
+        match before.chars().next_back() {
+            Some(quote) if place.quoted && QUOTES.contains(&quote) => {
+                self.close_quote(file, quote)?
+            }
+            _ if place.quoted => {}
+            last => {
+                if self.needs_quotes(place) {
+                    self.add_quotes(file, place);
+                }
+                // Without a space, a colon or a dash would become a part of the word.
+                if matches!(last, Some(':' | '-')) {
+                    self.text.insert(0, ' ');
+                }
+            }
+        }
+
+        if is_key && place.slot == ExpectedElement::Item {
+            // Editors indent further lines like the dash, but they belong below the key.
+            self.text = self.text.replace('\n', "\n  ");
+        }
+        if is_key && place.flow {
+            self.add_space_after_bare_key();
+        }
+        // A comment needs a space before it.
+        if !place.quoted && file[self.end..].starts_with('#') {
+            self.text.push(' ');
+        }
+        (!self.conflicts_with_rest(file, place)).then_some(self)
+    }
+
+    /// Closes the `quote` that the user has opened. Returns `None` if the text cannot be in quotes.
+    fn close_quote(&mut self, file: &str, quote: char) -> Option<()> {
+        let rest = rest_of_line(file, self.end);
+        if self.kind == CompletionItemKind::Property {
+            self.text.insert(self.text.find(':')?, quote);
+            self.end += usize::from(rest.starts_with(quote));
+            return Some(());
+        }
+        if self.kind == CompletionItemKind::EnumMember && self.text.starts_with('[') {
+            return None;
+        }
+
+        // After a directory or `NAME=`, the user goes on typing inside the quotes.
+        if !rest.contains(quote)
+            && !self.text.ends_with(['/', '=', ':'])
+            && !self.has_open_variable()
+        {
+            self.text.push(quote);
+        }
+        Some(())
+    }
+
+    /// Whether YAML would take a part of the text for syntax, as it does with the braces in `[${TAG}]`.
+    fn needs_quotes(&self, place: &CursorContext) -> bool {
+        use CompletionItemKind::{File, Folder, Variable};
+
+        matches!(self.kind, File | Folder | Variable)
+            && (self.text.contains(" #")
+                || self.text.contains(": ")
+                || place.flow && self.text.contains([',', '[', ']', '{', '}']))
+    }
+
+    /// Quotes the text, together with the rest of the value that it is a part of.
+    fn add_quotes(&mut self, file: &str, place: &CursorContext) {
+        let end = scalar_end(file, place, place.end + usize::from(self.has_open_variable()));
+        let value = format!("{}{}", self.text, &file[self.end..end]);
+        // A JSON string is also a YAML string.
+        self.text = serde_json::Value::from(value).to_string();
+        self.end = end;
+    }
+
+    /// Whether the text ends with `${NAME`, because the file already has the closing brace.
+    fn has_open_variable(&self) -> bool {
+        self.kind == CompletionItemKind::Variable && self.text.rfind("${") > self.text.rfind('}')
+    }
+
+    /// In `{edge:}`, the colon would be a part of the name.
+    fn add_space_after_bare_key(&mut self) {
+        let key = self.text.trim_end_matches("$0");
+        if key.ends_with(':') {
+            self.text.insert(key.len(), ' ');
+        }
+    }
+
+    /// Whether the cursor's line is valid, but not with this text, as when its value follows the cursor.
+    fn conflicts_with_rest(&self, file: &str, place: &CursorContext) -> bool {
+        let before = start_of_line(file, place.typed.start);
+        let rest = rest_of_line(file, self.end);
+        if rest.trim().is_empty() {
+            return false;
+        }
+
+        let is_valid = |word: &str| {
+            // The anchor of an alias is not on this line.
+            let word = if word.starts_with('*') { "{}" } else { word };
+            let line = format!("{}{word}{rest}", before.trim_start());
+            yaml::parse(SourceId::default(), &line).errors.is_empty()
+        };
+        let text = if self.is_snippet { plain(&self.text) } else { self.text.clone() };
+        !is_valid(&text) && is_valid(&file[place.typed.start..self.end])
+    }
+}
+
+/// Returns the offset at which the value at `place` ends on its line, searching from `offset`.
+pub(super) fn scalar_end(file: &str, place: &CursorContext, offset: usize) -> usize {
+    let rest = rest_of_line(file, offset);
+    let ends_value = |it| it == '#' || QUOTES.contains(&it) || place.flow && ",]}".contains(it);
+    offset + rest.split(ends_value).next().unwrap_or_default().trim_end().len()
+}
+
+/// Whether the cursor is after a key or a dash whose value is on the following lines.
+fn has_value_below(file: &str, place: &CursorContext) -> bool {
+    if place.flow || !place.typed.is_empty() {
+        return false;
+    }
+    let mut below = file[place.end..].lines().skip(1);
+    let next = below.find(|it| !it.trim().is_empty() && !it.trim_start().starts_with('#'));
+    let next_starts_with = |column: usize, starts: &[char]| {
+        next.and_then(|it| it.strip_prefix(&" ".repeat(column)))
+            .is_some_and(|it| it.starts_with(starts))
+    };
+
+    let (levels, word_column) = cursor::segments(start_of_line(file, place.typed.end));
+    match levels.last() {
+        // A list need not be indented below its key.
+        Some(NestingLevel::Key(column, _)) => next_starts_with(*column, &[' ', '-']),
+        Some(NestingLevel::Dash(column)) => next_starts_with(*column, &[' ']),
+        None => next_starts_with(word_column, &[' ']),
+    }
+}
+
+fn start_of_line(file: &str, offset: usize) -> &str {
+    file[..offset].rsplit('\n').next().unwrap_or_default()
+}
+
+fn rest_of_line(file: &str, offset: usize) -> &str {
+    file[offset..].lines().next().unwrap_or_default()
+}
