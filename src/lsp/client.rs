@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use gen_lsp_types::Uri;
 use serde_json::{Map, Value};
@@ -10,6 +11,10 @@ use crate::lsp::convert::{ColumnEncoding, path_of, uri_of};
 use crate::lsp::diagnostics;
 use crate::rules;
 use crate::rules::framework::rule::Rule;
+
+/// The default and the maximum of the `diagnosticDelay` setting.
+const DEFAULT_DELAY: Duration = Duration::from_millis(1500);
+const MAX_DELAY: Duration = Duration::from_secs(3600);
 
 /// The capabilities, workspace folders and settings of the connected editor.
 #[derive(Clone, Debug, Default)]
@@ -50,7 +55,6 @@ pub(super) struct EditorClient {
 pub(super) struct Refreshes {
     pub hints: bool,
     pub lenses: bool,
-    pub diagnostics: bool,
 }
 
 /// The user's settings from the editor's configuration, such as `{"completion": false}`.
@@ -65,6 +69,8 @@ pub(super) struct ClientSettings {
     /// The inventory path as written in the editor's configuration. It overrides the one in the
     /// settings file.
     pub nodes: Option<String>,
+    /// The time without an edit after which the user has stopped typing, and new diagnostics appear.
+    pub diagnostic_delay: Duration,
 }
 
 impl EditorClient {
@@ -80,11 +86,13 @@ impl EditorClient {
         let initial = section(params.get("initializationOptions").unwrap_or(&Value::Null));
         // Asked to refresh, Neovim does not pull the diagnostics of open buffers again.
         let is_neovim = params.pointer("/clientInfo/name").is_some_and(|it| it == "Neovim");
+        // New diagnostics appear after a pause, when a client only pulls if it is asked to.
+        let pulls_on_request = is_enabled("workspace/diagnostics/refreshSupport") && !is_neovim;
 
         Self {
             encoding: ColumnEncoding::of(encodings),
             related: is_enabled("textDocument/publishDiagnostics/relatedInformation"),
-            pulls: is_declared("textDocument/diagnostic") && !is_neovim,
+            pulls: is_declared("textDocument/diagnostic") && pulls_on_request,
             snippets: is_enabled("textDocument/completion/completionItem/snippetSupport"),
             markdown: formats.is_none_or(|it| it.iter().any(|it| it == "markdown")),
             document_changes: is_enabled("workspace/workspaceEdit/documentChanges"),
@@ -101,7 +109,6 @@ impl EditorClient {
             refreshes: Refreshes {
                 hints: is_enabled("workspace/inlayHint/refreshSupport"),
                 lenses: is_enabled("workspace/codeLens/refreshSupport"),
-                diagnostics: is_enabled("workspace/diagnostics/refreshSupport"),
             },
             reads_pages: is_declared("workspace/textDocumentContent"),
             folders: workspace_folders(params),
@@ -179,7 +186,9 @@ impl ClientSettings {
             let text = map.get(key).and_then(Value::as_str).map(str::trim);
             text.filter(|it| !it.is_empty()).map(str::to_owned)
         };
+        let delay = map.get("diagnosticDelay").and_then(Value::as_u64);
         Self {
+            diagnostic_delay: delay.map_or(DEFAULT_DELAY, Duration::from_millis).min(MAX_DELAY),
             off: off.collect(),
             page: text("rulePage"),
             is_live: map.get("live").and_then(Value::as_bool).unwrap_or_default(),

@@ -29,6 +29,9 @@ pub(super) type DiagnosticsByFile = BTreeMap<PathBuf, Vec<LspDiagnostic>>;
 /// The name that editors show as the source of a diagnostic.
 pub(super) const SOURCE: &str = "swarm-plan";
 
+/// The code of the mistakes in a settings file, which come from no rule.
+pub(super) const SETTINGS_CODE: &str = "settings";
+
 /// Returns the diagnostics for the file at `path`, from the checks of the `stacks` that use it, with secrets masked.
 ///
 /// The checks are merged into one report, as `check` does it. A finding in a shared file therefore appears once, and
@@ -178,7 +181,7 @@ pub(super) fn of_settings(
     let diagnostic = |mistake: Mistake| LspDiagnostic {
         range: lines.range(&text, mistake.span.range()),
         severity: Some(DiagnosticSeverity::Error),
-        code: Some(Code::String("settings".to_owned())),
+        code: Some(Code::String(SETTINGS_CODE.to_owned())),
         code_description: None,
         source: Some(SOURCE.to_owned()),
         message: Message::String(match mistake.help {

@@ -8,8 +8,8 @@ use std::sync::Arc;
 use gen_lsp_types::TextDocumentContentChangeEvent;
 use swarm_plan_core::source::Files;
 
+use crate::lsp::burst::EditBurst;
 use crate::lsp::convert::{ColumnEncoding, LineStarts, normalize_path};
-use crate::lsp::unfinished::TypedEdit;
 use crate::repository::disk::decode::decode;
 use crate::repository::disk::{Disk, RecordingFiles};
 
@@ -25,13 +25,21 @@ pub(super) struct OpenDocument {
     pub is_edited: bool,
     /// Whether it was saved, and has not changed since.
     pub is_saved: bool,
-    /// The last edit, if it may be unfinished.
-    pub typed: Option<TypedEdit>,
+    /// The latest edits, unless the document was saved or reloaded after them.
+    pub burst: Option<EditBurst>,
     pub text: Arc<String>,
+    /// The text that checks and discovery read. Except in a stack file, it catches up with `text` only after a pause.
+    /// In a settings file, it is the last valid one.
+    pub checked_text: Arc<String>,
     pub lines: LineStarts,
 }
 
 impl OpenDocument {
+    /// Whether it was edited, and no pause has followed.
+    pub(super) fn is_being_typed(&self) -> bool {
+        self.burst.as_ref().is_some_and(|it| !it.has_ended)
+    }
+
     /// Whether the file on disk has the same text.
     pub(super) fn is_on_disk(&self) -> bool {
         let text = Disk.read(&self.path).ok().and_then(|it| decode(it).ok());
@@ -45,7 +53,6 @@ impl OpenDocument {
         changes: &[TextDocumentContentChangeEvent],
         by: ColumnEncoding,
     ) {
-        let before = Arc::clone(&self.text);
         for change in changes {
             match change {
                 TextDocumentContentChangeEvent::TextDocumentContentChangePartial(it) => {
@@ -58,17 +65,24 @@ impl OpenDocument {
             }
             self.lines = LineStarts::of(&self.text, by);
         }
-        self.typed = TypedEdit::between(&before, &self.text);
     }
 }
 
 /// The disk as some work has seen it: each path that it has read, listed or missed.
 pub(super) type SeenDisk = Arc<RecordingFiles<Box<Disk>>>;
 
-/// A copy of the open documents that falls back to the disk for other files.
+/// The texts of an [`OpenDocument`].
+#[derive(Clone, Debug)]
+struct DocumentTexts {
+    current: Arc<String>,
+    checked: Arc<String>,
+}
+
+/// A copy of the open documents that falls back to the disk for other files. As [`Files`], it has the texts that are
+/// meant for checks.
 #[derive(Clone, Debug, Default)]
 pub(super) struct EditorFiles {
-    texts: BTreeMap<PathBuf, Arc<String>>,
+    texts: BTreeMap<PathBuf, DocumentTexts>,
     disk: SeenDisk,
 }
 
@@ -77,7 +91,11 @@ impl EditorFiles {
         documents: impl Iterator<Item = &'a OpenDocument>,
         disk: &SeenDisk,
     ) -> Self {
-        let texts = documents.map(|it| (it.path.clone(), it.text.clone())).collect();
+        let texts_of = |it: &OpenDocument| DocumentTexts {
+            current: it.text.clone(),
+            checked: it.checked_text.clone(),
+        };
+        let texts = documents.map(|it| (it.path.clone(), texts_of(it))).collect();
         Self { texts, disk: Arc::clone(disk) }
     }
 
@@ -88,12 +106,22 @@ impl EditorFiles {
 
     /// Gives a file another text, in this copy only.
     pub(super) fn set(&mut self, path: PathBuf, text: String) {
-        self.texts.insert(path, Arc::new(text));
+        let text = Arc::new(text);
+        self.texts.insert(path, DocumentTexts { current: Arc::clone(&text), checked: text });
     }
 
-    /// Returns the contents of a file, or `None` if it cannot be read.
+    /// Returns a copy in which checks read the current text of a document, or `None` if they already do.
+    pub(super) fn with_current_text(&self, path: &Path) -> Option<Self> {
+        let texts = self.texts.get(path).filter(|it| it.current != it.checked)?;
+        let mut copy = self.clone();
+        copy.set(path.to_owned(), texts.current.to_string());
+        Some(copy)
+    }
+
+    /// Returns the contents of a file as the user sees them, or `None` if it cannot be read.
     pub(super) fn text(&self, path: &Path) -> Option<Arc<String>> {
-        self.open(path).or_else(|| decode(self.disk.read(path).ok()?).ok().map(Arc::new))
+        let open = self.texts.get(&normalize_path(path)).map(|it| Arc::clone(&it.current));
+        open.or_else(|| decode(self.disk.read(path).ok()?).ok().map(Arc::new))
     }
 
     /// Returns the open documents under `folder`, as relative paths separated by `/`.
@@ -102,8 +130,11 @@ impl EditorFiles {
         below.map(|it| if cfg!(windows) { it.replace('\\', "/") } else { it.to_owned() })
     }
 
-    fn open(&self, path: &Path) -> Option<Arc<String>> {
-        self.texts.get(&normalize_path(path)).cloned()
+    fn checked_text(&self, path: &Path) -> Option<Arc<String>> {
+        let texts = self.texts.get(&normalize_path(path))?;
+        // Record the path, so that an edit to a document that nothing reads can be told apart.
+        let _ = self.disk.size(path);
+        Some(Arc::clone(&texts.checked))
     }
 }
 
@@ -113,11 +144,12 @@ impl Files for EditorFiles {
     }
 
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
-        self.open(path).map_or_else(|| self.disk.read(path), |it| Ok(it.as_bytes().to_vec()))
+        self.checked_text(path)
+            .map_or_else(|| self.disk.read(path), |it| Ok(it.as_bytes().to_vec()))
     }
 
     fn size(&self, path: &Path) -> io::Result<u64> {
-        self.open(path).map_or_else(|| self.disk.size(path), |it| Ok(it.len() as u64))
+        self.checked_text(path).map_or_else(|| self.disk.size(path), |it| Ok(it.len() as u64))
     }
 
     fn is_tracked(&self, path: &Path) -> bool {

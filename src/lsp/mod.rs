@@ -6,7 +6,8 @@
 //!
 //! Start at `run`, and then read `server`, which holds the state. An edit arrives in `sync`. `publish` schedules
 //! checks for the stacks that `project` finds, `worker` runs `check`, and `store` keeps each result as a
-//! `CheckSnapshot`, from which `diagnostics` builds what the editor shows.
+//! `CheckSnapshot`, from which `diagnostics` builds what the editor shows. While the user types, `burst`
+//! keeps new diagnostics out of sight, and `pause` puts off the work on other files.
 //!
 //! `requests` passes most requests to the module of their feature, such as `complete`, `hover` or `rename`. Those
 //! that may be answered later go to `preview_requests` and `workspace_diagnostics`. To find what is at the cursor,
@@ -14,6 +15,7 @@
 
 mod actions;
 mod anchors;
+mod burst;
 mod capabilities;
 mod check;
 mod client;
@@ -32,6 +34,7 @@ mod hover;
 mod navigate;
 mod neighbors;
 mod outline;
+mod pause;
 mod placement;
 mod preview;
 mod preview_requests;

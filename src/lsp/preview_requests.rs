@@ -235,7 +235,7 @@ impl Server {
     /// Stores a result from the background thread and responds to the requests that it satisfies.
     pub(super) fn handle_preview_result(&mut self, result: PreviewResult) -> io::Result<()> {
         self.previews.is_computing = false;
-        let is_typed = self.is_being_typed(&result.snapshot);
+        let is_typed = self.has_unsaved_edits(&result.snapshot);
         self.previews.store(result, is_typed);
 
         if let Some(failure) = self.previews.swarm.take_failure() {

@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, OnceLock};
-use std::time::{Duration, Instant};
 
-use swarm_plan_core::source::Files;
+use swarm_plan_core::source::{Files, SourceId};
 use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::yaml;
 
 use crate::analysis::settings::Mistake;
 use crate::deploy::report::Baseline;
@@ -20,7 +20,7 @@ use crate::repository::discovery::{
     DeployId, Inventories, Project, ProjectSettings, SettingsFile, StackDefinition, Tree,
     is_named_inventory, is_repository, root_of,
 };
-use crate::repository::disk::discover::{self, Kind};
+use crate::repository::disk::discover;
 use crate::repository::disk::{self, Disk, FileAccess, Head};
 
 pub(super) use crate::repository::discovery::NAME as SETTINGS;
@@ -75,8 +75,6 @@ pub(super) struct ProjectCache {
     pub nodes: Option<String>,
     /// The projects discovered so far, by root directory. Like `current`, it is replaced instead of cleared.
     cache: Arc<Mutex<BTreeMap<PathBuf, Arc<Discovery>>>>,
-    /// Whether one of them was discovered before the last edit.
-    pub is_discovery_outdated: bool,
     pub commits: Arc<LastCommits>,
     pub old_states: Arc<OldStates>,
     /// The inventories and the neighboring stacks that earlier checks have parsed.
@@ -101,7 +99,6 @@ pub(super) struct Current {
 #[derive(Debug)]
 struct Discovery {
     project: Arc<Project>,
-    time: Duration,
     is_recursive: bool,
     /// The sorted paths of the files on disk, from the root.
     listing: Vec<String>,
@@ -118,9 +115,6 @@ fn list(root: &Path, is_recursive: bool) -> Vec<String> {
     paths
 }
 
-/// Projects that take longer than this to discover are discovered again only when the user stops typing.
-const MAX_REDISCOVERY_TIME: Duration = Duration::from_millis(20);
-
 impl ProjectCache {
     pub(super) fn new(settings: Option<PathBuf>, folder: PathBuf) -> Self {
         Self { settings, folder, ..Self::default() }
@@ -130,7 +124,6 @@ impl ProjectCache {
     pub(super) fn forget(&mut self) {
         self.current = Arc::default();
         self.cache = Arc::default();
-        self.is_discovery_outdated = false;
         self.old_states = Arc::default();
         self.commits.forget_outdated();
     }
@@ -185,19 +178,29 @@ impl ProjectCache {
         Arc::clone(lock(&self.current.baselines).entry(path).or_insert_with(read))
     }
 
-    /// Invalidates the cache after an edit to `path`, which can change the set of stacks.
-    ///
-    /// A project that is slow to discover is kept if `path` is one of its stack files. The file is
-    /// then assumed to remain a stack while the user types.
+    /// Invalidates the cache after an edit to a stack file. The discovered stacks are kept until the user pauses.
     pub(super) fn invalidate_after_edit(&mut self, path: &Path) {
         self.current = Arc::default();
-        let mut cache = lock(&self.cache).clone();
-        cache.retain(|_, it| {
-            it.time > MAX_REDISCOVERY_TIME && it.project.stacks_with(path).next().is_some()
-        });
-        self.is_discovery_outdated = !cache.is_empty();
-        self.cache = Arc::new(Mutex::new(cache));
         self.old_states = Arc::new(self.old_states.of_stacks_with(path));
+    }
+
+    /// Whether a check has read the file at `path`, or discovery has a use for the text that it has in `files`.
+    pub(super) fn depends_on(&self, path: &Path, files: &EditorFiles) -> bool {
+        let disk = &self.current.disk;
+        if disk.with_known(|it| it.questions().any(|(_, asked)| normalize_path(asked) == path)) {
+            return true;
+        }
+
+        let project = self.project_at(&self.folder_of(path), files);
+        let file = project.relative(path);
+        let unrecorded = files.over(&SeenDisk::default());
+        let tree = Tree::new(project.root.clone(), vec![file.clone()], &unrecorded);
+        project.overview.script_reads.includes(&file) || !tree.is_unrelated_yaml(&file)
+    }
+
+    /// Whether `path` is a settings file.
+    pub(super) fn is_settings(&self, path: &Path) -> bool {
+        path.ends_with(SETTINGS) || Some(path) == self.settings.as_deref()
     }
 
     /// Returns the project root for `folder` and whether that root is a git repository. The root is
@@ -228,7 +231,6 @@ impl ProjectCache {
             return Arc::clone(it);
         }
 
-        let started = Instant::now();
         let head = Head::of(&root);
         let disk = SeenDisk::default();
         let files = &files.over(&disk);
@@ -248,7 +250,6 @@ impl ProjectCache {
         let project = Arc::new(Project::open(&tree, self.settings.clone()).unwrap_or_default());
         let found = Arc::new(Discovery {
             project,
-            time: started.elapsed(),
             is_recursive,
             listing,
             head,
@@ -302,7 +303,7 @@ impl ProjectCache {
     pub(super) fn role(&self, document: &OpenDocument, files: &EditorFiles) -> DocumentRole {
         let path = &document.path;
         let Some(name) = path.file_name() else { return DocumentRole::Nothing };
-        if name == SETTINGS || Some(path) == self.settings.as_ref() {
+        if self.is_settings(path) {
             return DocumentRole::Settings;
         }
 
@@ -325,8 +326,7 @@ impl ProjectCache {
         let has_compose_language = LANGUAGES.contains(&document.language.as_str());
         let looks_like_stack = discover::kind_of(name).is_some()
             || has_compose_language
-            // `reason_to_pass` says why discovery would skip a file. `None` means that its content is a stack.
-            || discover::reason_to_pass(&document.text, Kind::Stack).is_none();
+            || has_services(&document.text);
         if looks_like_stack { DocumentRole::Draft } else { DocumentRole::Nothing }
     }
 
@@ -427,6 +427,13 @@ impl ProjectCache {
             parse_cache: Arc::clone(&self.memory),
         }
     }
+}
+
+/// Whether a text has the top-level key `services`, even if it does not parse.
+fn has_services(text: &str) -> bool {
+    text.lines().any(|it| it.starts_with("services:"))
+        || text.contains("services")
+            && yaml::parse(SourceId::default(), text).root.get("services").is_some()
 }
 
 impl CheckJob {

@@ -13,6 +13,7 @@ use crate::lsp::files::{EditorFiles, OpenDocument};
 use crate::lsp::project::{CheckJob, CheckJobKey, DocumentRole};
 use crate::lsp::server::Server;
 use crate::lsp::worker::{CheckRequest, FinishedCheck};
+use crate::repository::discovery::SettingsFile;
 
 /// The diagnostics that the client has received, and those that it waits for.
 #[derive(Debug, Default)]
@@ -21,7 +22,7 @@ pub(super) struct PublishedDiagnostics {
     pub settings: DiagnosticsByFile,
     /// The stacks that the worker is checking in this round.
     pub checking: BTreeSet<CheckJobKey>,
-    /// The document version and the diagnostics that were last published for each file.
+    /// The document version and the diagnostics that were last pushed or pulled for each file.
     pub sent: BTreeMap<PathBuf, (Option<i32>, Vec<Diagnostic>)>,
 }
 
@@ -40,7 +41,10 @@ impl Server {
         if self.client.pulls {
             self.drop_unused_stacks();
         } else {
-            self.retain_stacks(|it| jobs.contains_key(it));
+            // The stacks that wait for a pause, and those of a workspace request, are not among the jobs.
+            if !self.is_typing() && self.workspace_requests.is_empty() {
+                self.retain_stacks(|it| jobs.contains_key(it));
+            }
             self.start_due_checks(jobs, files);
             self.publish_all()?;
         }
@@ -86,15 +90,16 @@ impl Server {
             return Ok(());
         }
         self.refresh_hints()?;
-        if self.client.refreshes.diagnostics && self.client.pulls {
+        if self.client.pulls {
             self.send_request("refresh", "workspace/diagnostic/refresh", Value::Null)?;
         }
         Ok(())
     }
 
-    /// Returns the jobs for all open documents.
+    /// Returns the jobs for the open documents, except those that wait for a pause.
     pub(super) fn jobs(&self, files: &EditorFiles) -> BTreeMap<CheckJobKey, CheckJob> {
-        let jobs = self.documents.values().flat_map(|it| self.projects.jobs(it, files));
+        let documents = self.documents.values().filter(|it| !self.waits_for_pause(&it.path));
+        let jobs = documents.flat_map(|it| self.projects.jobs(it, files));
         jobs.map(|it| (it.key.clone(), it)).collect()
     }
 
@@ -105,7 +110,16 @@ impl Server {
             let Some(settings) = self.projects.settings(document, files) else { continue };
             all.entry(settings.path.clone()).or_insert_with(|| {
                 let project = self.projects.project_at(&self.projects.folder_of(document), files);
-                diagnostics::of_settings(&settings, &project, files, &self.client)
+                // The stacks may still use an earlier text, which lacks the mistakes.
+                let current = files.with_current_text(&settings.path);
+                let current =
+                    current.and_then(|it| SettingsFile::read(settings.path.clone(), &it).ok());
+                diagnostics::of_settings(
+                    current.as_ref().unwrap_or(&settings),
+                    &project,
+                    files,
+                    &self.client,
+                )
             });
         }
         self.published.settings = all;

@@ -4,7 +4,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::Path;
 use std::time::Instant;
 
-use gen_lsp_types::{DocumentDiagnosticParams, TextDocumentContentParams};
+use gen_lsp_types::{Diagnostic, DocumentDiagnosticParams, TextDocumentContentParams};
 use serde_json::{Value, json};
 
 use crate::lsp::convert::path_of;
@@ -16,16 +16,23 @@ use crate::rules::framework::rule::Rule;
 /// Handles `textDocument/diagnostic`.
 pub(super) fn document(server: &mut Server, params: &DocumentDiagnosticParams) -> Value {
     let path = path_of(&params.text_document.uri);
-    if server.client.wants("diagnostics") {
-        check_users(server, &path);
-    }
+    check_users(server, &path);
     // Schedule a check, which makes the client refresh its hints if a dependency has changed.
     server.deadline.get_or_insert_with(Instant::now);
-    report(server, &path, params.previous_result_id.as_deref())
+
+    let found = server.diagnostics(&path);
+    let answer = report(server, &path, &found, params.previous_result_id.as_deref());
+    let version = server.documents.get(&path).map(|it| it.version);
+    server.published.sent.insert(path, (version, found));
+    answer
 }
 
 /// Checks the stacks that use a file, or that did at their last check, and the settings.
-fn check_users(server: &mut Server, path: &Path) {
+pub(super) fn check_users(server: &mut Server, path: &Path) {
+    if !server.client.wants("diagnostics") || server.waits_for_pause(path) {
+        return;
+    }
+
     let files = server.files();
     let projects = &server.projects;
     let mut jobs = match server.documents.get(path) {
@@ -51,8 +58,12 @@ fn check_users(server: &mut Server, path: &Path) {
 ///
 /// The result id also covers the document's contents. An editor drops the diagnostics in replaced
 /// or reopened text, so they must be sent again even if they are the same.
-pub(super) fn report(server: &Server, path: &Path, known: Option<&str>) -> Value {
-    let found = server.diagnostics(path);
+pub(super) fn report(
+    server: &Server,
+    path: &Path,
+    found: &[Diagnostic],
+    known: Option<&str>,
+) -> Value {
     let mut hasher = DefaultHasher::new();
     found.hash(&mut hasher);
     server.documents.get(path).map(|it| (&it.text, it.opening)).hash(&mut hasher);

@@ -49,8 +49,8 @@ pub(super) struct Server {
     pub round: u64,
     /// The time at which to start the next check, if one is scheduled.
     pub deadline: Option<Instant>,
-    /// The time at which the user has stopped typing, unless another edit comes first.
-    pub typing_ends: Option<Instant>,
+    /// The time of the last edit, unless a pause or a save has followed it.
+    pub last_edit: Option<Instant>,
     /// The time at which the last check started.
     pub check_started: Instant,
     /// The time from the start of the last check until its diagnostics were sent.
@@ -109,7 +109,7 @@ impl Server {
             worker,
             round: 0,
             deadline: None,
-            typing_ends: None,
+            last_edit: None,
             check_started: Instant::now(),
             check_duration: Duration::ZERO,
             snapshots: BTreeMap::new(),
@@ -137,7 +137,7 @@ impl Server {
     /// Returns the time at which the main loop must wake up even if no event arrives.
     pub(super) fn deadline(&self) -> Option<Instant> {
         let own = if self.has_workspace_request() { Some(Instant::now()) } else { self.deadline };
-        own.into_iter().chain(self.preview_deadline()).chain(self.typing_ends).min()
+        own.into_iter().chain(self.preview_deadline()).chain(self.pause_deadline()).min()
     }
 
     /// Handles a message from the client. Returns `Some` if the server should exit.
@@ -208,7 +208,7 @@ impl Server {
     fn shut_down(&mut self) -> io::Result<()> {
         self.stage = Lifecycle::ShutDown;
         self.deadline = None;
-        self.typing_ends = None;
+        self.last_edit = None;
         self.worker.abandon(u64::MAX);
 
         self.cancel_workspace_requests(None)?;

@@ -38,7 +38,7 @@ impl Server {
     }
 
     /// Whether a file of the stack has edits that are not saved.
-    pub(super) fn is_being_typed(&self, snapshot: &CheckSnapshot) -> bool {
+    pub(super) fn has_unsaved_edits(&self, snapshot: &CheckSnapshot) -> bool {
         snapshot.job.key.files.iter().filter_map(|it| self.documents.get(it)).any(|it| it.is_edited)
     }
 
@@ -66,7 +66,7 @@ impl Server {
         // means that the YAML is broken or services have vanished. `hides_change` means that a half-typed entry makes
         // Docker refuse the stack, so that it cannot be compared with the last commit.
         let key = snapshot.job.key.clone();
-        let is_obscured = self.is_being_typed(&snapshot)
+        let is_obscured = self.has_unsaved_edits(&snapshot)
             && self
                 .last_intact
                 .get(&key)
@@ -147,11 +147,9 @@ impl Server {
         all
     }
 
-    /// Returns the sorted diagnostics of a file from the stored checks. A stack whose check is out of date adds
-    /// none.
+    /// Returns the sorted diagnostics that the editor should show for a file.
     ///
-    /// While the user types, diagnostics about the unfinished line are held back, and those that it hides are
-    /// restored.
+    /// While the user types, no file gets a new one. After a pause, only those about an unfinished line are held back.
     pub(super) fn diagnostics(&self, path: &Path) -> Vec<Diagnostic> {
         let document = self.documents.get(path);
         // Don't complain about a document that is still empty and has not been saved.
@@ -160,6 +158,28 @@ impl Server {
             return Vec::new();
         }
 
+        let waits = self.waits_for_pause(path);
+        let mut shown = match document.and_then(|it| Some((it, it.burst.as_ref()?))) {
+            Some((document, burst)) if !burst.has_ended && waits => burst.unedited(document),
+            Some((document, burst)) if !burst.has_ended => {
+                burst.unfixed(document, self.checked_diagnostics(path))
+            }
+            _ if waits => self.sent_diagnostics(path).cloned().unwrap_or_default(),
+            Some((document, burst)) if document.is_edited => unfinished::hold_back(
+                self.checked_diagnostics(path),
+                document,
+                burst,
+                self.role(path),
+            ),
+            _ => self.checked_diagnostics(path),
+        };
+        shown.sort_by_key(|it| (it.range.start, it.range.end));
+        shown
+    }
+
+    /// Returns the diagnostics of a file from the stored checks. A stack whose check is out of date adds none.
+    fn checked_diagnostics(&self, path: &Path) -> Vec<Diagnostic> {
+        let document = self.documents.get(path);
         let stacks = self.snapshots.values().map(|it| &**it);
         let stacks: Vec<_> = stacks
             .filter(|it| it.source(path).is_some() && !self.stale.contains(&it.job.key))
@@ -167,15 +187,11 @@ impl Server {
         let mut found = diagnostics::of(path, stacks.clone(), &self.client);
         self.restore_hidden_diagnostics(&mut found, path, &stacks);
 
-        match document {
-            Some(it) if it.is_edited => {
-                unfinished::hold_back(&mut found, it, self.role(path));
-            }
-            Some(_) => {}
-            // The file is not open. Like the terminal, the list for a whole workspace has only errors and warnings.
-            None => found.retain(|it| {
+        // Like the terminal, the list for a whole workspace has only errors and warnings.
+        if document.is_none() {
+            found.retain(|it| {
                 matches!(it.severity, Some(DiagnosticSeverity::Error | DiagnosticSeverity::Warning))
-            }),
+            });
         }
 
         // Add the mistakes of a settings file, and the hint for a file that looks like a stack but is not checked.
@@ -185,7 +201,6 @@ impl Server {
         {
             found.extend(self.draft_hint(document));
         }
-        found.sort_by_key(|it| (it.range.start, it.range.end));
         found
     }
 

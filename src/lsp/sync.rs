@@ -15,14 +15,10 @@ use serde_json::{Value, json};
 
 use crate::lsp::convert::{LineStarts, path_of};
 use crate::lsp::files::OpenDocument;
-use crate::lsp::project::CheckJobKey;
 use crate::lsp::server::Server;
 
 /// The time to wait for another keystroke before diagnostics are sent.
 pub(super) const PAUSE: Duration = Duration::from_millis(50);
-
-/// The time without an edit after which the user has stopped typing.
-const LONG_PAUSE: Duration = Duration::from_millis(1500);
 
 impl Server {
     /// Handles `initialized` by registering file watchers and requesting the configuration.
@@ -68,6 +64,7 @@ impl Server {
     fn change_settings(&mut self, settings: &Value) {
         self.client.configure(settings);
         self.projects.nodes.clone_from(&self.client.settings.nodes);
+        self.stop_typing_if_paused();
         self.all_changed();
     }
 
@@ -93,19 +90,21 @@ impl Server {
         self.client.remember_uri(&path, &opened.uri);
         self.openings += 1;
 
+        let text = Arc::new(opened.text);
         let document = OpenDocument {
             opening: self.openings,
             is_edited: false,
             is_saved: false,
-            typed: None,
+            burst: None,
             path: path.clone(),
             language: serde_json::to_value(&opened.language_id)
                 .ok()
                 .and_then(|it| it.as_str().map(str::to_owned))
                 .unwrap_or_default(),
             version: opened.version,
-            lines: LineStarts::of(&opened.text, self.client.encoding),
-            text: Arc::new(opened.text),
+            lines: LineStarts::of(&text, self.client.encoding),
+            checked_text: Arc::clone(&text),
+            text,
         };
 
         // Opening a file changes no stack if discovery has listed it and its text is that on the disk. If it was open
@@ -126,26 +125,50 @@ impl Server {
     fn change(&mut self, params: &DidChangeTextDocumentParams) {
         let it = &params.text_document;
         let path = path_of(&it.text_document_identifier.uri);
-        let encoding = self.client.encoding;
-        let Some(document) = self.documents.get_mut(&path) else { return };
+        let Some(mut document) = self.documents.get(&path).cloned() else { return };
+        let before = Arc::clone(&document.text);
         document.version = it.version;
-        document.change(&params.content_changes, encoding);
-
+        document.change(&params.content_changes, self.client.encoding);
+        document.is_saved = false;
         // An editor also reports it as an edit if it reloads a file that another program has changed.
         document.is_edited = !document.is_on_disk();
-        document.is_saved = false;
-        if document.is_edited {
-            self.edited(&path);
+
+        // Deleting what was just typed is no reload, and checks have never seen the difference.
+        let undoes_typing = document.is_being_typed()
+            && document.text != before
+            && document.text == document.checked_text;
+        if !document.is_edited && !undoes_typing {
+            self.documents.insert(path.clone(), document);
+            self.now_matches_disk(&path);
+        } else if document.text == before {
+            self.documents.insert(path, document);
+            self.deadline.get_or_insert_with(Instant::now);
         } else {
-            self.all_changed();
+            document.burst = self.next_burst(&path);
+            if let Some(burst) = &mut document.burst {
+                burst.follow(&before, &document.text);
+            }
+            self.documents.insert(path.clone(), document);
+            self.edited(&path);
         }
     }
 
     fn saved(&mut self, params: &DidSaveTextDocumentParams) {
-        if let Some(it) = self.documents.get_mut(&path_of(&params.text_document.uri)) {
+        let path = path_of(&params.text_document.uri);
+        if let Some(it) = self.documents.get_mut(&path) {
             it.is_edited = false;
             it.is_saved = true;
         }
+        self.now_matches_disk(&path);
+    }
+
+    /// Shows all diagnostics of a document that was saved or reloaded.
+    fn now_matches_disk(&mut self, path: &Path) {
+        if let Some(document) = self.documents.get_mut(path) {
+            document.burst = None;
+        }
+        self.pass_to_checks(path);
+        self.stop_typing();
         self.all_changed();
     }
 
@@ -153,8 +176,12 @@ impl Server {
         let path = path_of(&params.text_document.uri);
         self.sent_tokens.remove(&path);
         let Some(document) = self.documents.remove(&path) else { return };
+        if document.is_being_typed() {
+            self.stop_typing();
+        }
         // The file on disk applies again, and may differ from the closed document.
-        if document.is_on_disk() && self.projects.has_listed(&path) {
+        let was_checked = document.checked_text == document.text;
+        if was_checked && document.is_on_disk() && self.projects.has_listed(&path) {
             self.projects.record(&path);
             // Its info leaves the list of the workspace.
             self.reported_round = None;
@@ -173,44 +200,23 @@ impl Server {
         self.all_changed();
     }
 
-    /// Handles typing in a document. Any stack can depend on it, through discovery or as a neighbor.
-    fn edited(&mut self, path: &Path) {
-        self.projects.invalidate_after_edit(path);
-        let has_file = |key: &CheckJobKey| key.files.iter().any(|it| it == path);
-        self.dependencies_changed |= !self.snapshots.keys().all(has_file);
-        self.last_intact.retain(|key, _| has_file(key));
-        self.typing_ends = Some(Instant::now() + LONG_PAUSE);
-        self.reschedule_check();
-    }
-
-    /// Catches up on what was put off during typing: a slow discovery, and the errors in the last value.
-    pub(super) fn stop_typing(&mut self) {
-        let mut was_held_back = false;
-        for typed in self.documents.values_mut().filter_map(|it| it.typed.as_mut()) {
-            was_held_back |= std::mem::take(&mut typed.goes_on);
-        }
-
-        if self.projects.is_discovery_outdated {
-            self.projects.forget();
-            self.dependencies_changed = true;
-            self.reschedule_check();
-        } else if was_held_back {
-            self.publish_again();
-        }
-    }
-
     /// Forgets all that was read, and schedules a check.
     pub(super) fn all_changed(&mut self) {
-        self.projects.forget();
         let is_edited = |it: &PathBuf| self.documents.get(it).is_some_and(|it| it.is_edited);
         self.last_intact.retain(|key, _| !key.files.iter().any(is_edited));
         self.dependencies_changed |= self.round > 0 || !self.snapshots.is_empty();
+        self.check_all_again();
+    }
+
+    /// Schedules a new discovery, and a check of all stacks.
+    pub(super) fn check_all_again(&mut self) {
+        self.projects.forget();
+        self.stale.extend(self.snapshots.keys().cloned());
         self.reschedule_check();
     }
 
     /// Abandons the running check, whose inputs are outdated, and schedules a new one.
-    fn reschedule_check(&mut self) {
-        self.stale.extend(self.snapshots.keys().cloned());
+    pub(super) fn reschedule_check(&mut self) {
         self.published.checking.clear();
         self.round += 1;
         self.worker.abandon(self.round);

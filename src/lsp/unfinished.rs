@@ -1,129 +1,151 @@
-//! Holds back the diagnostics about a line that the user is still typing.
+//! Holds back the diagnostics about the start of a valid key or choice, at which the user has paused.
 
 use gen_lsp_types::{Code, Diagnostic, DiagnosticSeverity};
+use serde_json::Value;
 use swarm_plan_core::stack::keys::{NEWEST, Shape, shapes};
 
+use crate::lsp::burst::{EditBurst, is_same_finding};
+use crate::lsp::complete::words;
 use crate::lsp::cursor::{self, CursorContext, ExpectedElement};
 use crate::lsp::files::OpenDocument;
 use crate::lsp::project::DocumentRole;
-use crate::lsp::schema;
+use crate::lsp::{anchors, diagnostics, schema, toml};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 
 /// What an editor inserts behind the cursor.
 const CLOSERS: [char; 4] = ['"', '\'', ']', '}'];
 
-/// An edit at the end of one line.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct TypedEdit {
-    /// The byte offset at which the edit ends.
-    offset: usize,
-    /// Whether it was a single key, and no pause has followed.
-    pub goes_on: bool,
+/// Removes the new errors and warnings on the line that a `burst` has left unfinished, and the errors that this line
+/// causes around it.
+pub(super) fn hold_back(
+    mut found: Vec<Diagnostic>,
+    document: &OpenDocument,
+    burst: &EditBurst,
+    role: DocumentRole,
+) -> Vec<Diagnostic> {
+    let text = &document.text;
+    let Some(cursor) = burst.cursor.filter(|it| is_valid_start(text, *it, role)) else {
+        return found;
+    };
+    let lines: Vec<&str> = text[..cursor].split('\n').collect();
+    let earlier = burst.unedited(document);
+    let is_held_back = |diagnostic: &Diagnostic| {
+        is_caused_by_last_line(diagnostic, &lines)
+            && !earlier.iter().any(|it| is_same_finding(it, diagnostic))
+    };
+
+    // A syntax error in the settings hides all their other mistakes.
+    let hides_others = role == DocumentRole::Settings && ::toml::de::DeTable::parse(text).is_err();
+    if hides_others && found.iter().all(is_held_back) {
+        return earlier;
+    }
+    found.retain(|it| !is_held_back(it));
+    found
 }
 
-impl TypedEdit {
-    /// Returns the edit that turns `old` into `new`, if it is of this kind.
-    pub(super) fn between(old: &str, new: &str) -> Option<Self> {
-        let start = common_length(old.chars(), new.chars());
-        let after = common_length(old[start..].chars().rev(), new[start..].chars().rev());
-        let [removed, added] = [old, new].map(|it| &it[start..it.len() - after]);
-
-        let is_key = |it: &str| it.trim().trim_end_matches(CLOSERS).chars().count() <= 1;
-        let goes_on = is_key(removed) && is_key(added) && (removed.is_empty() || added.is_empty());
-
-        let added =
-            if added.trim().is_empty() { added } else { added.trim_end_matches(['\r', '\n']) };
-        let mut offset = start + added.len();
-        if removed.is_empty() && added.trim().is_empty() && added.contains('\n') {
-            // The texts differ only after the next line's indentation, but the cursor is on the new line before it.
-            offset = new.len() - common_length(old.chars().rev(), new.chars().rev());
+/// Whether more typing at `offset` can turn the word before it into a valid key or choice.
+fn is_valid_start(text: &str, offset: usize, role: DocumentRole) -> bool {
+    let Some(mut word) = WordAtCursor::at(text, offset, role) else { return false };
+    match role {
+        DocumentRole::Stack | DocumentRole::Draft => {
+            word.place.path = anchors::effective_path(text, offset, &word.place.path);
+            word.fits_stack()
         }
+        DocumentRole::Inventory => word.fits_schema(schema::nodes()),
+        DocumentRole::Settings => word.fits_schema(schema::settings()),
+        DocumentRole::Nothing => false,
+    }
+}
 
-        let rest = new[offset..].lines().next().unwrap_or_default();
-        let is_at_end = rest.trim().trim_matches(CLOSERS).is_empty();
-        let is_one_line = !removed.contains('\n') && !added.trim().contains('\n');
-        (old != new && is_one_line && is_at_end).then_some(Self { offset, goes_on })
+/// A key or value that ends at the cursor.
+struct WordAtCursor<'a> {
+    place: CursorContext,
+    text: &'a str,
+    /// Whether not even a quote has been typed.
+    is_absent: bool,
+    /// Whether a closing quote or bracket still has to follow.
+    is_unclosed: bool,
+}
+
+impl<'a> WordAtCursor<'a> {
+    /// Returns `None` if the cursor is inside a word, or in a comment.
+    fn at(text: &'a str, offset: usize, role: DocumentRole) -> Option<Self> {
+        let place = match role {
+            DocumentRole::Settings => toml::place(text, offset),
+            _ => cursor::place(text, offset),
+        }?;
+        let word = text.get(place.typed.clone())?.trim_end();
+        let rest = text[offset..].lines().next().unwrap_or_default().trim();
+        let next = rest.trim_start_matches(|it| it == ' ' || CLOSERS.contains(&it));
+
+        let ends_here =
+            next.is_empty() || next.starts_with('#') || place.flow && next.starts_with(',');
+        ends_here.then(|| Self {
+            text: word,
+            is_absent: word.is_empty() && !text[..offset].ends_with(CLOSERS),
+            is_unclosed: (place.flow || place.quoted) && rest.is_empty(),
+            place,
+        })
     }
 
-    /// Whether more typing can turn the line into a valid key or value.
-    fn is_valid_start(self, text: &str, role: DocumentRole) -> bool {
-        let before = &text[..self.offset];
-        // Without its space, a colon or a dash is still a part of a word.
-        let space = if before.ends_with(':') || before.ends_with(" -") { " " } else { "" };
-        let before = format!("{before}{space}");
-        let Some(place) = cursor::place(&before, before.len()) else { return self.goes_on };
-        let word = before.get(place.typed.clone()).unwrap_or_default();
-        let is_nothing_typed = word.is_empty() && !before.ends_with(CLOSERS);
-
-        match role {
-            DocumentRole::Stack | DocumentRole::Draft => {
-                self.fits_stack(&place, word, is_nothing_typed)
-            }
-            DocumentRole::Inventory => self.fits_inventory(&place, word, is_nothing_typed),
-            DocumentRole::Settings | DocumentRole::Nothing => false,
-        }
-    }
-
-    /// Whether `word` can become something that an inventory allows at `place`.
-    fn fits_inventory(self, place: &CursorContext, word: &str, is_nothing_typed: bool) -> bool {
-        schema::at(schema::nodes(), &place.path).into_iter().any(|shape| {
-            let choices = schema::enum_values(shape);
-            if is_nothing_typed {
+    /// Whether it can become something that the JSON schema `root` allows here.
+    fn fits_schema(&self, root: &Value) -> bool {
+        schema::at(root, &self.place.path).into_iter().any(|shape| {
+            if self.is_absent {
                 true
-            } else if may_be_key(place) && schema::accepts(shape, "object") {
-                let mut keys = shape["properties"].as_object().into_iter().flat_map(|it| it.keys());
-                // The names of nodes and labels are the user's choice.
-                keys.any(|it| it.starts_with(word)) || shape["additionalProperties"].is_object()
-            } else if choices.is_empty() {
-                self.goes_on
+            } else if self.may_be_key() && schema::accepts(shape, "object") {
+                self.starts_key_of(shape)
+            } else if schema::accepts(shape, "boolean") {
+                self.starts_choice(&["true", "false"])
             } else {
-                starts_choice(word, &choices, place)
+                self.starts_choice(&schema::enum_values(shape))
             }
         })
     }
 
-    /// Whether `word` can become something that a stack file allows at `place`.
-    fn fits_stack(self, place: &CursorContext, word: &str, is_nothing_typed: bool) -> bool {
-        let path: Vec<&str> = place.path.iter().map(String::as_str).collect();
-        let is_variable_or_alias = word.starts_with(['$', '*']);
+    fn starts_key_of(&self, object: &Value) -> bool {
+        if schema::has_rules_as_keys(object) {
+            return rules::BUILT_IN.iter().any(|it| it.id.starts_with(self.text));
+        }
+        let mut keys = object["properties"].as_object().into_iter().flat_map(|it| it.keys());
+        // The names of nodes and labels are the user's choice.
+        keys.any(|it| it.starts_with(self.text)) || object["additionalProperties"].is_object()
+    }
+
+    /// Whether it can become something that a stack file allows here.
+    fn fits_stack(&self) -> bool {
+        let path: Vec<&str> = self.place.path.iter().map(String::as_str).collect();
+        let word = self.text;
 
         shapes(&path, NEWEST).into_iter().any(|shape| match shape {
-            _ if is_nothing_typed => true,
-            Shape::Record(record) if may_be_key(place) => {
+            _ if self.is_absent => true,
+            Shape::Record(record) if self.may_be_key() => {
                 let is_special = |it: &&str| word.starts_with(it) || it.starts_with(word);
                 record.known(NEWEST).any(|it| it.name.starts_with(word))
                     || ["x-", "<<"].iter().any(is_special)
             }
-            Shape::Map(_) if place.slot == ExpectedElement::Key => true,
-            Shape::Enum(words) if !is_variable_or_alias => starts_choice(word, words, place),
-            _ => self.goes_on,
+            Shape::Map(_) if self.place.slot == ExpectedElement::Key => true,
+            Shape::Enum(choices) => self.starts_choice(choices),
+            // A number is a whole value, even if it starts like the suggestion `128M`.
+            _ => {
+                word.starts_with(char::is_alphabetic)
+                    && words::common_at(&self.place.path).is_some_and(|it| self.starts_choice(it))
+            }
         })
     }
-}
 
-/// Whether a key can start at the cursor, as it also can after the dash of a list item.
-fn may_be_key(place: &CursorContext) -> bool {
-    place.slot == ExpectedElement::Key || place.slot == ExpectedElement::Item && !place.flow
-}
+    /// Whether a key can start here, as it also can after the dash of a list item.
+    fn may_be_key(&self) -> bool {
+        let CursorContext { slot, flow, .. } = self.place;
+        slot == ExpectedElement::Key || slot == ExpectedElement::Item && !flow
+    }
 
-/// Whether `word` is the start of one of the `choices`, and more has to follow: its rest, or a closing bracket.
-fn starts_choice(word: &str, choices: &[&str], place: &CursorContext) -> bool {
-    choices.iter().any(|it| it.starts_with(word) && (place.flow || *it != word))
-}
-
-/// Returns the size in bytes of the characters with which both start.
-fn common_length(one: impl Iterator<Item = char>, other: impl Iterator<Item = char>) -> usize {
-    one.zip(other).take_while(|(one, other)| one == other).map(|(it, _)| it.len_utf8()).sum()
-}
-
-/// Removes the errors and warnings on an unfinished line, and the errors that it causes around it.
-pub(super) fn hold_back(found: &mut Vec<Diagnostic>, document: &OpenDocument, role: DocumentRole) {
-    let Some(typed) = document.typed.filter(|it| it.is_valid_start(&document.text, role)) else {
-        return;
-    };
-    let lines: Vec<&str> = document.text[..typed.offset].split('\n').collect();
-    found.retain(|diagnostic| !is_caused_by_last_line(diagnostic, &lines));
+    /// Whether it is the start of one of the `choices`, and more has to follow.
+    fn starts_choice(&self, choices: &[&str]) -> bool {
+        let is_finished = choices.contains(&self.text) && !self.is_unclosed;
+        !is_finished && choices.iter().any(|it| it.starts_with(self.text))
+    }
 }
 
 /// Whether a diagnostic is about the last of `lines`, which is unfinished, or follows from it.
@@ -134,6 +156,10 @@ fn is_caused_by_last_line(diagnostic: &Diagnostic, lines: &[&str]) -> bool {
 
     match diagnostic.severity {
         Some(DiagnosticSeverity::Error | DiagnosticSeverity::Warning) if line == last => true,
+        // A table lacks its required keys until they are typed.
+        Some(DiagnosticSeverity::Error) if rule == diagnostics::SETTINGS_CODE => {
+            lines.iter().rposition(|it| it.starts_with('[')) == Some(line)
+        }
         Some(DiagnosticSeverity::Error) if line < last => {
             (rules::is_refusal(rule, Severity::Error) || rule == rules::id::INVALID_INVENTORY)
                 && is_parent_of(lines[line], &lines[line + 1..])

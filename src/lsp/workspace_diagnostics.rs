@@ -59,7 +59,7 @@ impl Server {
         Ok(())
     }
 
-    /// Returns whether the oldest request can make progress and no check is scheduled.
+    /// Returns whether the oldest request can make progress, no check is scheduled, and the user is not typing.
     ///
     /// If the client watches files and already has current results, its request stays pending until
     /// something changes.
@@ -69,7 +69,9 @@ impl Server {
         let is_due = |it: &WorkspaceRequest| {
             may_have_changed || it.jobs.is_some() || it.result_ids.is_empty()
         };
-        self.deadline.is_none() && self.workspace_requests.first().is_some_and(is_due)
+        self.deadline.is_none()
+            && !self.is_typing()
+            && self.workspace_requests.first().is_some_and(is_due)
     }
 
     /// Does one step of background work: answers overdue preview requests, starts a scheduled
@@ -78,9 +80,7 @@ impl Server {
         if self.preview_deadline().is_some_and(|it| it <= Instant::now()) {
             return self.answer_preview_requests();
         }
-        if self.typing_ends.take_if(|it| *it <= Instant::now()).is_some() {
-            self.stop_typing();
-        }
+        self.stop_typing_if_paused();
         if self.deadline.is_some_and(|it| it <= Instant::now()) {
             return self.check();
         }
@@ -201,7 +201,8 @@ impl Server {
         files: impl IntoIterator<Item = PathBuf>,
     ) -> Vec<Value> {
         let item = |path: PathBuf| {
-            let mut item = report(self, &path, request.result_ids.get(&path).map(String::as_str));
+            let known = request.result_ids.get(&path).map(String::as_str);
+            let mut item = report(self, &path, &self.diagnostics(&path), known);
             if request.partial.is_some() {
                 let id = item["resultId"].as_str().unwrap_or_default().to_owned();
                 if request.result_ids.insert(path.clone(), id.clone()) == Some(id) {

@@ -182,7 +182,7 @@ fn unset_variables_share_one_fix() {
                 "workspaceEdit": { "documentChanges": true, "resourceOperations": ["create"] },
             },
         });
-        let mut client = configured(&folder, json!({}), related);
+        let mut client = configured(&folder, json!({ "diagnosticDelay": 0 }), related);
         let uri = folder.uri("stack.yml");
         client.open(&uri, VARIABLES);
         let found = client.findings(&uri);

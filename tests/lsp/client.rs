@@ -15,6 +15,8 @@ pub use crate::support::Repository;
 /// The maximum time to wait for a message before the test fails.
 const TIMEOUT: Duration = Duration::from_secs(60);
 
+const HOUR_IN_MS: u64 = 3_600_000;
+
 /// A connection to a running server.
 pub struct Client {
     child: Child,
@@ -77,9 +79,20 @@ impl Client {
         Self::at(folder.path(), capabilities)
     }
 
-    /// Like `with`, for any directory.
+    /// Like `with`, for any directory. Each edit counts as followed by a pause.
     pub fn at(folder: &Path, capabilities: Value) -> (Self, Value) {
-        Self::with_settings(folder, capabilities, &Value::Null, &[])
+        Self::with_settings(folder, capabilities, &json!({ "diagnosticDelay": 0 }), &[])
+    }
+
+    /// Like `with`, for a user who never pauses, however slow the machine is.
+    pub fn typing(folder: &Repository, capabilities: Value) -> Self {
+        Self::with_settings(
+            folder.path(),
+            capabilities,
+            &json!({ "diagnosticDelay": HOUR_IN_MS }),
+            &[],
+        )
+        .0
     }
 
     /// Like `at`, with initialization options and environment variables.
@@ -222,6 +235,16 @@ impl Client {
         self.change(uri, &json!([{ "text": text }]));
     }
 
+    /// Makes the server of a `typing` client act as after a pause.
+    pub fn pause(&mut self) {
+        for delay in [0, HOUR_IN_MS] {
+            self.notify(
+                "workspace/didChangeConfiguration",
+                json!({ "settings": { "diagnosticDelay": delay } }),
+            );
+        }
+    }
+
     pub fn close(&mut self, uri: &str) {
         self.notify("textDocument/didClose", json!({ "textDocument": { "uri": uri } }));
     }
@@ -285,6 +308,14 @@ impl Drop for Client {
         let _ = self.child.kill();
         let _ = self.child.wait();
     }
+}
+
+/// Returns the capabilities of a client that pulls diagnostics.
+pub fn pulling() -> Value {
+    json!({
+        "textDocument": { "diagnostic": {} },
+        "workspace": { "diagnostics": { "refreshSupport": true } },
+    })
 }
 
 /// Applies LSP text edits with UTF-16 positions to `text`.

@@ -3,6 +3,7 @@
 
 use serde_json::{Value, json};
 
+use super::client::pulling;
 use super::{Client, Repository};
 
 const STACK: &str = "services:\n  web:\n    image: nginx\n    networks: [front]\n";
@@ -189,8 +190,7 @@ fn ignores_files_that_are_not_stacks() {
 #[test]
 fn supports_pull_diagnostics() {
     let folder = Repository::with(&[("a/stack.yml", STACK), ("b/stack.yml", STACK)]);
-    let pulls = json!({ "textDocument": { "diagnostic": {} } });
-    let (mut client, answer) = Client::with(&folder, pulls);
+    let (mut client, answer) = Client::with(&folder, pulling());
     assert_eq!(answer["capabilities"]["diagnosticProvider"]["workspaceDiagnostics"], true);
     let uri = folder.uri("a/stack.yml");
     client.open(&uri, STACK);
@@ -243,4 +243,32 @@ fn a_policy_is_reported_like_a_rule() {
     client.open(&uri, stack);
     let found = client.short(&uri);
     assert!(found.iter().any(|it| it.ends_with("error limits")), "{found:?}");
+}
+
+#[test]
+fn a_client_that_cannot_be_asked_to_pull_gets_new_findings_after_a_pause() {
+    let folder = Repository::with(&[]);
+    let capabilities = json!({ "textDocument": { "diagnostic": {} } });
+    let (mut client, answer) = Client::with_settings(folder.path(), capabilities, &json!({}), &[]);
+    assert!(answer["capabilities"]["diagnosticProvider"].is_null());
+    let uri = folder.uri("stack.yml");
+    client.open(&uri, "services:\n  web:\n    image: nginx:1.27\n");
+    client.until(&uri, 0);
+    client.replace(&uri, STACK);
+    client.until(&uri, 2);
+}
+
+#[test]
+fn no_new_finding_is_pushed_before_a_pause_or_a_save() {
+    let folder = Repository::with(&[("stack.yml", STACK)]);
+    let mut client = Client::typing(&folder, json!({}));
+    let uri = folder.uri("stack.yml");
+    client.open(&uri, STACK);
+    let before = client.short(&uri);
+    for typed in ["    co", "    command: [\"", "    command: [a]\n    portz: 1\n"] {
+        client.replace(&uri, &format!("{STACK}{typed}"));
+        assert_eq!(client.short(&uri), before, "{typed}");
+    }
+    client.notify("textDocument/didSave", json!({ "textDocument": { "uri": uri } }));
+    client.until(&uri, before.len() + 1);
 }

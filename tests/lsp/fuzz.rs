@@ -120,7 +120,7 @@ fn random_edits_break_nothing() {
         let folder = Repository::with(&[("nodes.yml", "nodes:\n  a: {role: manager}\n")]);
         folder.write("swarm-plan.toml", "nodes = \"nodes.yml\"\n");
         folder.write(".git/HEAD", "");
-        let mut client = Client::in_folder(&folder);
+        let mut client = Client::typing(&folder, json!({}));
         let uri = folder.uri("stack.yml");
         let mut own = text.clone();
         client.open(&uri, &own);
@@ -129,10 +129,15 @@ fn random_edits_break_nothing() {
             if count % PAUSE == 0 {
                 ask(&mut client, &uri, &own, &mut dice);
             }
+            if count % (5 * PAUSE) == 0 {
+                client.pause();
+            }
         }
         let theirs = client.ask("swarm-plan/text", json!({ "textDocument": { "uri": uri } }));
         assert_eq!(theirs, json!(own), "text {number}");
         folder.write("stack.yml", &own);
+        // The editor reloads the file, which shows all findings.
+        client.replace(&uri, &own);
         let saved = json!({ "changes": [{ "uri": uri, "type": 2 }] });
         client.notify("workspace/didChangeWatchedFiles", saved);
         let mut shown: Vec<_> = client.findings(&uri).iter().map(brief).collect();

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::client::short;
+use super::client::{pulling, short};
 use super::{Client, Repository, lens};
 use crate::support::{expect_file, read, root};
 
@@ -40,7 +40,7 @@ fn folder() -> Repository {
 fn editor(folder: &Repository, snippets: bool) -> Client {
     let item = json!({ "snippetSupport": snippets });
     let capabilities = json!({ "textDocument": { "completion": { "completionItem": item } } });
-    Client::with(folder, capabilities).0
+    Client::typing(folder, capabilities)
 }
 
 #[test]
@@ -188,6 +188,15 @@ fn accepted_completions_are_inserted_correctly() {
 }
 
 #[test]
+fn an_unfinished_ignore_comment_gets_the_rule_of_its_line_first() {
+    let line = "    image: example/web:latest # swarm-plan: ignore[";
+    let (_folder, mut client, uri) = super::editor(&format!("services:\n  web:\n{line}"));
+    let items = completions(&mut client, &uri, json!({ "line": 2, "character": line.len() }));
+    assert_eq!(items[0]["label"], "image-latest-tag");
+    assert_ne!(items[1]["label"], "malformed-ignore");
+}
+
+#[test]
 fn documentation_is_added_on_resolve() {
     let folder = folder();
     let mut client = editor(&folder, true);
@@ -273,10 +282,13 @@ impl Typist {
 
 #[test]
 fn typing_a_service_keeps_other_findings_and_lenses() {
-    for closes in [false, true] {
+    for (closes, pauses) in [(false, false), (false, true), (true, true)] {
         let folder = lens::repository(&[("stack.yml", &SEVEN.replace("nginx", "httpd"))]);
-        let pulls = json!({ "textDocument": { "diagnostic": {} } });
-        let (mut client, _) = Client::with(&folder, pulls);
+        let mut client = if pauses {
+            Client::with(&folder, pulling()).0
+        } else {
+            Client::typing(&folder, pulling())
+        };
         let uri = folder.uri("stack.yml");
         client.open(&uri, SEVEN);
         let findings = |client: &mut Client| -> Vec<String> {
@@ -351,8 +363,7 @@ const BROKEN: [&str; 12] = [
 #[test]
 fn a_broken_line_hides_nothing_elsewhere() {
     let folder = lens::repository(&[("stack.yml", &SEVEN.replace("nginx", "httpd"))]);
-    let pulls = json!({ "textDocument": { "diagnostic": {} } });
-    let (mut client, _) = Client::with(&folder, pulls);
+    let (mut client, _) = Client::with(&folder, pulling());
     let uri = folder.uri("stack.yml");
     client.open(&uri, SEVEN);
     let findings = |client: &mut Client| -> Vec<Value> {

@@ -18,6 +18,7 @@ fn stacks(count: usize) -> Repository {
 fn editor(folder: &Repository, more: Value) -> Client {
     let mut capabilities = json!({ "textDocument": { "diagnostic": {} } });
     capabilities.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
+    capabilities["workspace"]["diagnostics"] = json!({ "refreshSupport": true });
     Client::with(folder, capabilities).0
 }
 

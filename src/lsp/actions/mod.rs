@@ -25,7 +25,7 @@ use swarm_plan_core::stack::verdict;
 use crate::analysis::Analysis;
 use crate::deploy::fix_safety::FixSafetyGuard;
 use crate::lsp::actions::given_variables::ExternalEdit;
-use crate::lsp::check::SharedSnapshot;
+use crate::lsp::check::{SharedSnapshot, check};
 use crate::lsp::convert::{LineStarts, path_of};
 use crate::lsp::files::{EditorFiles, OpenDocument};
 use crate::lsp::project::DocumentRole;
@@ -98,6 +98,12 @@ fn snapshots(server: &mut Server, path: &Path) -> Vec<SharedSnapshot> {
         DocumentRole::Stack | DocumentRole::Draft => {}
         DocumentRole::Inventory => jobs.retain(|it| it.key.files.is_empty()),
         DocumentRole::Settings | DocumentRole::Nothing => return Vec::new(),
+    }
+
+    // The stored check of an inventory waits for a pause, but edits must fit the current text.
+    if let Some(current) = files.with_current_text(path) {
+        let check_now = |job| check(job, &server.projects, &server.environment, &current).into();
+        return jobs.into_iter().map(check_now).collect();
     }
     jobs.into_iter().map(|it| server.current_snapshot(it, &files)).collect()
 }

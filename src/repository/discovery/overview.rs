@@ -32,6 +32,11 @@ pub(crate) struct RepositoryOverview {
 pub(crate) struct ScriptReads(pub(super) BTreeMap<String, BTreeSet<String>>);
 
 impl ScriptReads {
+    /// Whether `file` was read to follow any script.
+    pub(crate) fn includes(&self, file: &str) -> bool {
+        self.0.values().any(|files| files.contains(file))
+    }
+
     /// Returns the files of a run such as `deploy.sh`, `Makefile release`, `README.md:12` or `terraform/`.
     pub(crate) fn of_run<'a>(&'a self, run: &'a str) -> impl Iterator<Item = &'a str> {
         let ends = run.match_indices([' ', ':']).map(|(at, _)| at).chain([run.len()]);

@@ -80,6 +80,17 @@ pub(super) fn read(tree: &Tree, needs_scripts: bool) -> ClassifiedFiles {
     files
 }
 
+impl Tree<'_> {
+    /// Whether a file is YAML that neither has services nor mentions a deploy. A script can still read it.
+    pub(crate) fn is_unrelated_yaml(&self, path: &str) -> bool {
+        detect_script_format(path) == Some(ScriptFormat::Yaml)
+            && matches!(
+                classify(self, path, ScriptFormat::Yaml),
+                None | Some(FileClass::PossibleCaller(_))
+            )
+    }
+}
+
 /// Returns the path and the class of each relevant file, in the given order.
 fn classify_all(tree: &Tree, files: &[(&String, ScriptFormat)]) -> Vec<(String, FileClass)> {
     let classify_part = |part: &[(&String, ScriptFormat)]| -> Vec<_> {

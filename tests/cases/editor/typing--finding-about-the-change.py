@@ -3,7 +3,7 @@ from editing import DEPLOY, WEB, Window, commit, soon
 
 DATABASE = "  db:\n    image: postgres:16\n    volumes: [data:/var/lib/postgresql/data]\nvolumes: {data: }\n"
 commit({"deploy.sh": DEPLOY, "stack.yml": WEB + DATABASE})
-window, versions = Window(), iter(range(2, 1000))
+window, versions = Window(options={"diagnosticDelay": 0}), iter(range(2, 1000))
 
 
 def warns(line: str, tag: str = "17") -> bool:

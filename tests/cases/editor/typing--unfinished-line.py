@@ -1,5 +1,6 @@
-"""A correct stack has no error on the line that is being typed. A wrong key has one at once, a wrong value after a pause."""
-from editing import DEPLOY, Window, commit, soon
+"""A correct stack has no error while it is typed. A mistake has one after a pause, an unfinished key on saving."""
+from editing import DEPLOY, commit
+from typist import Typist
 
 STACK = """services:
   web:
@@ -17,23 +18,12 @@ STACK = """services:
           - node.role == worker
 """
 commit({"deploy.sh": DEPLOY, "stack.yml": ""})
-window = Window()
-
-
-def errors(text: str) -> set[tuple[str, int]]:
-    change = {"textDocument": {**window.document, "version": len(text) + 2}, "contentChanges": [{"text": text}]}
-    window.send(method="textDocument/didChange", params=change)
-    return window.errors("stack.yml")
-
-
-starts = [STACK[:end + 1] for end in range(len(STACK))]
-noisy = {it[-24:]: found for it in starts if (found := errors(it))}
-assert not noisy, noisy
-assert not errors(STACK + "    netw")
-assert errors(STACK + "    netwz")
-errors(STACK + "    stop_grace_period: 1")
-errors(STACK + "    stop_grace_period: 1x")
-soon(lambda: len(window.rules()), 1)
-assert not errors(STACK) and not errors(STACK + "    netw")
-window.send(method="textDocument/didSave", params={"textDocument": window.document})
-assert window.rules()
+window = Typist()
+assert window.type("‸", STACK) == {()}
+for mistake in "    netwz", "    stop_grace_period: 1x", "      mode: globl":
+    assert window.type(STACK + "‸", mistake, 4) == {()}
+    assert len(window.pause()) == 1, mistake
+for start in "      mode: repl", "    netw":
+    assert window.type(STACK + "‸", start, 4) == {()}
+    assert not window.pause(), start
+assert window.save()
