@@ -1,5 +1,5 @@
 //! `cargo bench --bench editor`: measures the latency of the language server while a user types in
-//! a long stack file.
+//! a long stack file. With `-- keys`, it only compares the keys in different kinds of files.
 //!
 //! For comparison, on the same kind of file:
 //!
@@ -28,7 +28,7 @@ use std::fmt::Write;
 use std::process::Command;
 use std::time::{Duration, Instant};
 
-use client::{Client, Repository};
+use client::{Client, Repository, pulling};
 use mode::sized;
 use serde_json::{Value, json};
 
@@ -40,9 +40,16 @@ const PAUSE: Duration = Duration::from_millis(50);
 const TYPED: &str = "    working_dir: /srv/shop\n    hostname: shop\n";
 
 fn main() {
+    let stacks = sized(200, 2);
+    println!("{stacks} stacks; milliseconds from a key to the findings of all four open files\n");
+    keys_in_each_file(stacks);
+    if std::env::args().any(|it| it == "keys") {
+        return;
+    }
+
     let services = sized(200, 3);
     let lines = stack(services).lines().count();
-    println!("{lines} lines, {services} services, {services} aliases; milliseconds\n");
+    println!("\n{lines} lines, {services} services, {services} aliases; milliseconds\n");
     measure("without an inventory", "", services);
     measure("with 6 nodes", "nodes = \"nodes.yml\"\n", services);
 
@@ -116,7 +123,7 @@ fn folder(settings: &str) -> Repository {
 fn measure(what: &str, settings: &str, services: usize) {
     let text = stack(services);
     let folder = folder(settings);
-    let mut client = Client::in_folder(&folder);
+    let mut client = Client::typing(&folder, json!({}));
     let uri = folder.uri("stack.yml");
     let start = Instant::now();
     client.open(&uri, &text);
@@ -152,7 +159,7 @@ fn lenses(what: &str, settings: &str, services: usize) {
     let folder = folder(settings);
     folder.write("stack.yml", &text);
     commit(&folder);
-    let mut client = Client::in_folder(&folder);
+    let mut client = Client::typing(&folder, json!({}));
     let uri = folder.uri("stack.yml");
     client.open(&uri, &text);
     let params = json!({ "textDocument": { "uri": uri } });
@@ -177,12 +184,61 @@ fn lenses(what: &str, settings: &str, services: usize) {
     client.shut_down();
 }
 
+/// Creates a repository in which one script deploys many copies of a stack.
+fn many_stacks(stacks: usize, text: &str) -> Repository {
+    let folder = folder("nodes = \"nodes.yml\"\n");
+    (0..stacks).for_each(|at| folder.write(&format!("app{at}/stack.yml"), text));
+    folder.write("run.sh", "for it in app*; do docker stack deploy -c $it/stack.yml $it; done\n");
+    folder
+}
+
+/// Compares the cost of a key in a stack file with that of a key in the files around it. The client pulls, so no
+/// waiting is included. The work that is put off until a pause or a save is measured separately.
+fn keys_in_each_file(stacks: usize) {
+    let folder = many_stacks(stacks, &stack(3));
+    folder.write("mkdocs.yml", "site_name: Shop\n");
+    let names = ["app0/stack.yml", "nodes.yml", "swarm-plan.toml", "mkdocs.yml"];
+    let document = |name: &str| json!({ "textDocument": { "uri": folder.uri(name) } });
+    let pull_all = |client: &mut Client| {
+        for name in names {
+            client.ask("textDocument/diagnostic", document(name));
+        }
+    };
+
+    let mut client = Client::typing(&folder, pulling());
+    for name in names {
+        client.open(&folder.uri(name), &folder.read(name));
+    }
+    pull_all(&mut client);
+
+    let [in_stack, in_nodes, ..] = names.map(|name| {
+        let mut text = folder.read(name);
+        let mut times = Vec::new();
+        for key in sized("# A comment", "#").chars() {
+            text.push(key);
+            let start = Instant::now();
+            client.replace(&folder.uri(name), &text);
+            pull_all(&mut client);
+            times.push(start.elapsed());
+        }
+        print_percentiles(&format!("key in {name}"), &mut times);
+
+        folder.write(name, &text);
+        let start = Instant::now();
+        client.notify("textDocument/didSave", document(name));
+        pull_all(&mut client);
+        println!("  {:26} {:>7.1}", "  then a save", millis(start.elapsed()));
+        times.iter().sum::<Duration>()
+    });
+    println!("  {:26} {:>7.2}", "ratio of nodes to stack", in_nodes.div_duration_f64(in_stack));
+    client.shut_down();
+}
+
 /// Measures the latency of findings in one of many stacks, and then in the inventory of all of them.
 fn among_many_stacks(stacks: usize) {
-    let (folder, text) = (folder("nodes = \"nodes.yml\"\n"), stack(3));
-    (0..stacks).for_each(|at| folder.write(&format!("app{at}/stack.yml"), &text));
-    folder.write("run.sh", "for it in app*; do docker stack deploy -c $it/stack.yml $it; done\n");
-    let mut client = Client::in_folder(&folder);
+    let text = stack(3);
+    let folder = many_stacks(stacks, &text);
+    let mut client = Client::typing(&folder, json!({}));
     let uri = folder.uri("app0/stack.yml");
     let start = Instant::now();
     client.open(&uri, &text);
@@ -217,7 +273,7 @@ fn after_a_commit(stacks: usize, open: usize) {
     let start = Instant::now();
     folder.run("check");
     println!("  {:26} {:>7.1}", "check", millis(start.elapsed()));
-    let (mut client, _) = Client::with(&folder, json!({ "textDocument": { "diagnostic": {} } }));
+    let (mut client, _) = Client::with(&folder, pulling());
     let uris: Vec<_> = (0..open).map(|at| folder.uri(&format!("app{at}/stack.yml"))).collect();
     for uri in &uris {
         client.open(uri, &text);
