@@ -1,7 +1,7 @@
 //! Collects the leaks of one text. If two overlap, the one that was added first is kept.
 
 use crate::secret::leak::{Confidence, Leak, LeakKind, LeakSeverity};
-use crate::secret::published::is_example_key;
+use crate::secret::published::is_published_key;
 use crate::secret::strength::is_sample;
 use crate::secret::value::is_sentence;
 use crate::secret::written::InterpolatedText;
@@ -52,8 +52,8 @@ impl LeakCollector {
         let confidence =
             if is_doubtful(written, &found) { Confidence::Low } else { found.confidence };
         let value = written.text.get(found.range).unwrap_or_default();
-        // The example key of a manual is harmless. Reserving its range keeps other detectors from reporting it.
-        if is_example_key(value) {
+        // A published key is harmless. Reserving its range keeps other detectors from reporting it.
+        if is_published_key(value) {
             return self.take(range, None);
         }
 

@@ -65,7 +65,9 @@ pub use dollar::{HASH_PREFIXES, stray_variables};
 pub(crate) use encrypted::is_encrypted;
 pub use leak::{Confidence, Leak, LeakKind, LeakSeverity};
 pub(crate) use named::may_replace_path;
+pub(crate) use placeholder::is_instruction;
 pub(crate) use programs::entrypoint_of;
+pub(crate) use published::is_published_key;
 #[doc(hidden)]
 pub use purpose::takes_value;
 pub(crate) use purpose::{is_plain_setting, looks_like_name};

@@ -17,6 +17,21 @@ pub(super) fn is_placeholder(value: &str) -> bool {
     is_wrapped(value) || is_filler(value) || is_phrase(value) || is_constant(value)
 }
 
+/// Whether each line of a file only asks to be replaced, as `<paste your key here>` does.
+///
+/// Only plain words count, because XML, JSON and a real key beside a placeholder have the same brackets.
+pub(crate) fn is_instruction(text: &str) -> bool {
+    let is_plain_word = |word: &str| {
+        let is_small_number = word.len() <= 3 && word.bytes().all(|it| it.is_ascii_digit());
+        is_small_number || word.chars().all(char::is_alphabetic)
+    };
+    let lines = text.lines().map(|it| it.trim_start_matches('#').trim());
+    lines.filter(|it| !it.is_empty()).all(|line| {
+        let mut words = line.split(|it| " _-.,!'*%@<>[]()".contains(it));
+        words.all(is_plain_word) && is_placeholder(line)
+    })
+}
+
 /// Whether the value is itself the name of a secret, such as `DKIM_PRIVATE_KEY`.
 fn is_constant(value: &str) -> bool {
     value.contains('_')

@@ -41,7 +41,8 @@
 //! ## Details
 //!
 //! Files that are encrypted with SOPS, Ansible Vault, age, git-crypt, PGP, OpenSSL or a `.gitattributes` filter
-//! aren't reported. Neither are empty files, or files that hold the name of a database or user.
+//! aren't reported. Neither are empty files, or files that hold only the name of a database or user, or an instruction
+//! such as `<paste your key here>`. A weak password such as `changeme` is reported.
 //!
 //! The rule can't run if Git isn't installed, or if Git refuses to read a repository that another user owns.
 //!

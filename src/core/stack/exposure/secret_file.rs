@@ -1,17 +1,21 @@
 //! Files of Docker secrets that hold nothing secret.
 
-use crate::secret::{is_encrypted, is_plain_setting};
+use crate::secret::{is_encrypted, is_instruction, is_plain_setting, is_published_key};
+use crate::source;
 use crate::stack::Stack;
 use crate::stack::model::text;
 
 /// Whether the file of the secret with this key gives nothing away: it is encrypted, is empty, or has a
-/// setting such as the name of a database.
+/// placeholder, a public key or a setting such as the name of a database.
 pub(in crate::stack) fn is_harmless(key: &str, content: &[u8], stack: &Stack) -> bool {
     if is_encrypted(content) {
         return true;
     }
-    let Ok(value) = str::from_utf8(content) else { return false };
+    let Ok(value) = source::decode(content.to_vec()) else { return false };
     let value = value.trim_start_matches('\u{feff}').trim();
+    if is_instruction(value) || !value.contains(char::is_whitespace) && is_published_key(value) {
+        return true;
+    }
 
     let mut names = readers(key, stack);
     // A secret called `db` usually has the password of the database.
