@@ -146,6 +146,15 @@ impl<'a> PeerService<'a> {
         }
     }
 
+    /// Whether the peer is known to be on the network that has this key in `stack`.
+    pub(crate) fn is_on(self, key: &str, stack: &Stack) -> bool {
+        let name = full_name(key, stack);
+        self.network_names().into_iter().any(|network| match self {
+            Self::Own(_) => network == key || name.is_some() && full_name(network, stack) == name,
+            Self::Neighbor(_) => Some(network) == name.as_deref(),
+        })
+    }
+
     /// Whether the peer can be on the network that has this key in `stack`.
     pub(crate) fn may_be_on(self, key: &str, stack: &Stack) -> bool {
         let keys = attached_network_keys(self.service());

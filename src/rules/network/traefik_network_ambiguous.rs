@@ -51,14 +51,18 @@
 //!   inner: {}
 //! ```
 //!
+//! ## Details
+//!
+//! A service isn't reported if Traefik is attached to all of its networks.
+//!
 //! ## Source
 //!
 //! Traefik's manual, "Docker Swarm" provider, option `network`.
 
-use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::message_format::backticked;
-use crate::models::proxy_networks::add_network_label;
+use crate::models::proxy_networks::{PeerService, ProxyKind, add_network_label};
 use crate::models::services::attached_network_keys;
 use crate::models::traefik::{TraefikProxy, labels_of, traefik_routing_table};
 use crate::rules::framework::assumption::Assumption;
@@ -98,7 +102,10 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         };
         let Some(first_router) = labels.router() else { continue };
         let may_name_network = labels.setting("network").is_some() || labels.is_open;
-        if may_name_network || attached_network_keys(service).len() < 2 {
+        if may_name_network
+            || attached_network_keys(service).len() < 2
+            || is_reachable_on_all_networks(service, stack)
+        {
             continue;
         }
 
@@ -117,4 +124,11 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         );
         finding.help(add_network_label(service, labels, stack));
     }
+}
+
+/// Whether every Traefik is on all networks of a service, so that any choice works.
+fn is_reachable_on_all_networks(service: &Service, stack: &Stack) -> bool {
+    let proxies = PeerService::find(stack, ProxyKind::Traefik);
+    let is_shared = |key: &str| proxies.iter().all(|it| it.is_on(key, stack));
+    !proxies.is_empty() && attached_network_keys(service).into_iter().all(is_shared)
 }
