@@ -49,6 +49,9 @@ pub struct Program {
     /// The variables that name another directory for the data.
     #[serde(default)]
     pub moved_by: Vec<String>,
+    /// The settings with which it can do without its data directory.
+    #[serde(default)]
+    pub other_storage: OtherStorage,
     /// Whether a second process on the same data corrupts it or fails to start.
     #[serde(default)]
     pub one_writer: bool,
@@ -307,6 +310,16 @@ pub struct Data {
     /// Whether it is used only if the settings ask for that.
     #[serde(default)]
     pub is_optional: bool,
+}
+
+/// The settings that select another storage than the data directory, such as a bucket.
+#[derive(Debug, Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct OtherStorage {
+    /// Prefixes of the variables that do, in the form `NAME=value`.
+    pub variables: Vec<String>,
+    /// The config files that might do so.
+    pub files: Vec<String>,
 }
 
 /// How a database gets its first password.

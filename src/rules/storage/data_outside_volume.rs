@@ -40,7 +40,7 @@
 //! ## Details
 //!
 //! The finding is info-level if the application can work without its data, such as a Grafana instance that is
-//! provisioned from files.
+//! provisioned from files, or a registry with its own config file, which might select a bucket.
 //!
 //! ## Source
 //!
@@ -49,13 +49,14 @@
 
 use swarm_plan_core::image::{Kind, RecognizedImage};
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::files::may_exist;
 use crate::models::message_format::backticked;
-use crate::models::mounts::{could_mount, has_one_writer, path_contains};
+use crate::models::mounts::{could_mount, has_one_writer, has_unknown_target, path_contains};
 use crate::models::services::{
-    backticked_name, has_unknown_option, has_unknown_variable, recognized_image,
+    backticked_name, has_unknown_option, has_unknown_variable, known_env_value, recognized_image,
     service_report_location,
 };
 use crate::rules::advice::SuggestedAction;
@@ -92,8 +93,13 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     } else if let Some(path) = known.data()
         && !declares_other_version(service, &known, path, stack)
         && !may_keep_data_elsewhere(service, &known, path)
+        && !uses_other_storage(service, &known)
     {
-        check_directories(service, &known, path, stack, context);
+        let mut variables = service.environment.iter().map(|it| &it.name.value);
+        match variables.find(|it| known.program().moved_by.contains(it)) {
+            Some(variable) => check_moved_directory(service, variable, stack, context),
+            None => check_directories(service, &known, path, stack, context),
+        }
     }
 }
 
@@ -126,13 +132,44 @@ fn may_keep_data_elsewhere(service: &Service, known: &RecognizedImage, path: &st
         || has_unknown_variable(service)
         || service.command.iter().flatten().any(|it| may_move(&it.value, path))
         || service.entrypoint.as_deref().is_some_and(|it| !ends_as_usual(it))
-        || service.environment.iter().any(|variable| {
-            is_about_data(&variable.name.value)
-                || known.program().moved_by.contains(&variable.name.value)
-        });
+        || service.environment.iter().any(|it| is_about_data(&it.name.value));
 
     // An application with a database server keeps its data there.
     moved || known.product.single_writer && !has_one_writer(service, known)
+}
+
+/// Whether a variable replaces the data directory with a storage such as a bucket.
+fn uses_other_storage(service: &Service, known: &RecognizedImage) -> bool {
+    known.program().other_storage.variables.iter().any(|prefix| {
+        let mut variables = service.environment.iter();
+        variables
+            .any(|it| format!("{}={}", it.name.value, text(it.value.as_ref())).starts_with(prefix))
+    })
+}
+
+/// Reports the directory to which a `variable` moves the data, if no mount keeps it.
+fn check_moved_directory(
+    service: &Named<Service>,
+    variable: &str,
+    stack: &Stack,
+    context: &mut RuleContext,
+) {
+    let Some(path) = known_env_value(service, variable) else { return };
+    // MinIO also takes URLs, lists and patterns such as `/disk{1...4}`.
+    let is_one_directory = path.starts_with('/') && !path.contains([' ', '{']);
+    let may_be_kept = mount_above(service, path).is_some()
+        || could_mount(service, path)
+        || has_unknown_target(service);
+    if is_one_directory && !may_be_kept {
+        context.report(path, not_on_volume(path)).help(
+            SuggestedAction::AddVolume(service, stack)
+                .help_with_caveats(format!("mount a named volume at {}", backticked(path))),
+        );
+    }
+}
+
+fn not_on_volume(path: &str) -> String {
+    format!("{} is not on a volume, so each new task will start without the data", backticked(path))
 }
 
 /// Reports the data directories of a known program that no mount keeps, such as `/var/lib/mysql` for `mysql`. Each new
@@ -163,14 +200,14 @@ fn check_directories(
     lost.extend(program.more_data.iter().map(String::as_str).filter(|it| !is_kept(it)));
     let Some(path) = lost.first() else { return };
 
-    let may_need_no_data = data.is_optional || is_provisioned(service, known);
+    let may_have_other_storage =
+        program.other_storage.files.iter().any(|it| may_exist(service, it));
+    let may_need_no_data =
+        data.is_optional || may_have_other_storage || is_provisioned(service, known);
     let at =
         mount_above(service, path).map_or_else(|| service_report_location(service), |it| it.place);
     let places: Vec<_> = lost.iter().map(|it| backticked(it)).collect();
-    let message = format!(
-        "{} is not on a volume, so each new task will start without the data",
-        backticked(path)
-    );
+    let message = not_on_volume(path);
     context.draft().assuming_if(may_need_no_data, Assumption::Possible).report(at, message).help(
         SuggestedAction::AddVolume(service, stack)
             .help_with_caveats(format!("mount a named volume at {}", places.join(", and one at "))),
