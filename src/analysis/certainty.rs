@@ -176,7 +176,7 @@ impl<'a> Uncertainty<'a> {
             && self.default_at(problem.span).is_some()
     }
 
-    /// Returns whether an ignore comment may be needed once the unknown inputs are known.
+    /// Returns whether an ignore comment may be needed once the unknown inputs are known, or with other values.
     pub(super) fn may_need(&self, directive: &Directive) -> bool {
         let stack = self.stack;
         let source = self.sources.get(directive.span.source);
@@ -193,7 +193,23 @@ impl<'a> Uncertainty<'a> {
             _ => false,
         };
 
+        // Another deploy can give a variable another value, such as `latest` in `web:${TAG:-1.4}`.
+        let is_about_image = directive
+            .names
+            .iter()
+            .all(|it| rules::lookup(&it.id).is_some_and(|rule| rule.group == Group::Image));
+        let may_cause_finding = |it: &VariableUse| match it.path.get(2).map(String::as_str) {
+            Some("image") => covers(&it.place.span),
+            _ if is_about_image => false,
+            // The number of replicas, for example, decides findings about other keys of the service.
+            Some("deploy") if !it.path.iter().any(|key| key == "labels") => {
+                is_in_covered_service(it)
+            }
+            _ => covers(&it.place.span),
+        };
+
         stack.unknown.partial.is_some()
+            || stack.variables.iter().any(may_cause_finding)
             || stack.unknown_value_spans.iter().any(covers)
             || stack.unknown_uses().any(is_in_covered_service)
             || !stack.files_elsewhere.is_empty()

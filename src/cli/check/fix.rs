@@ -184,6 +184,7 @@ impl FixApplier {
 
         // Fixes have changed the files that were read.
         stacks.workspace = Workspace::disk();
+        report.spare_ignores_of_unchecked(stacks);
         // Merge the duplicates among the stacks, and hide what the baselines accept.
         report.settle(&stacks.baselines);
         (report, errors)

@@ -2,8 +2,7 @@
 
 use rustc_hash::FxHashMap;
 
-use crate::deploy::report::{ListingFacts, RepositoryFinding, StackReport};
-use crate::rules;
+use crate::deploy::report::{ListingFacts, StackReport, shared_ignores};
 use crate::rules::framework::duplicates::{CopyKeys, first_holders};
 use crate::rules::framework::finding::FindingOrigin;
 
@@ -28,7 +27,7 @@ struct Occurrence {
 /// are shown. Returns the position of each hidden copy, paired with that of its representative.
 pub(super) fn list_once(stacks: &mut [StackReport]) -> Vec<(Position, Position)> {
     let stacks_per_file = count_stacks_per_file(stacks);
-    drop_false_unused_ignores(stacks, &stacks_per_file);
+    shared_ignores::drop_used_in_report(stacks, &stacks_per_file);
 
     let occurrences = occurrences(stacks);
     let representatives = representative_indexes(&occurrences);
@@ -101,38 +100,4 @@ fn listing(group: &[Position], is_partial: bool, stacks: &[StackReport]) -> Opti
     labels.dedup();
     let is_new = group.iter().any(|it| stacks[it.stack].findings[it.finding].is_new());
     Some(ListingFacts { labels, is_partial, is_new })
-}
-
-/// Drops the `unused-ignore` findings for comments that another stack needs.
-///
-/// If staging and production share a file, an ignore comment in it may suppress a finding in only one of them. The
-/// comment is unused only if every stack that has the file reports it.
-fn drop_false_unused_ignores(
-    stacks: &mut [StackReport],
-    stacks_per_file: &FxHashMap<String, usize>,
-) {
-    let is_unused_ignore = |finding: &RepositoryFinding| finding.rule == rules::id::UNUSED_IGNORE;
-    let mut reports_per_comment: FxHashMap<_, usize> = FxHashMap::default();
-    for stack in &*stacks {
-        for finding in stack.findings.iter().filter(|finding| is_unused_ignore(finding)) {
-            let comment = (stack.file_of(finding.span).to_owned(), finding.span.start());
-            *reports_per_comment.entry(comment).or_default() += 1;
-        }
-    }
-
-    for StackReport { findings, sources, .. } in stacks {
-        findings.retain_mut(|finding| {
-            if !is_unused_ignore(finding) {
-                return true;
-            }
-
-            let file = &sources.get(finding.span.source).name;
-            if stacks_per_file[file] > 1 {
-                // Fixes are made for one stack at a time, which cannot tell whether the others need the comment.
-                finding.fix = None;
-            }
-            let comment = (file.clone(), finding.span.start());
-            reports_per_comment[&comment] >= stacks_per_file[file]
-        });
-    }
 }

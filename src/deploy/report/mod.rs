@@ -13,6 +13,7 @@ mod duplicate_findings;
 mod encrypted_files;
 mod finding;
 mod requirements;
+mod shared_ignores;
 mod stack;
 
 pub(crate) use accessed_files::StackReads;
@@ -81,6 +82,7 @@ impl StacksToCheck {
             report.stacks.extend(part.stacks);
             report.unreadable.extend(part.unreadable);
         }
+        report.spare_ignores_of_unchecked(self);
         report.settle(&self.baselines);
         report
     }

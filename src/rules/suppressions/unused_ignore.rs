@@ -30,6 +30,9 @@
 //! An ignore comment can't turn off an error that makes Docker reject the stack, because Docker doesn't read
 //! comments.
 //!
+//! A comment isn't reported if another value of a variable might need it, as with `image: web:${TAG:-1.4}`. In a file that
+//! several stacks share, it is only reported if you check all of them and none needs it.
+//!
 //! ## Source
 //!
 //! "Ignoring findings" in the swarm-plan manual.
