@@ -47,6 +47,27 @@ impl<'a> HealthCommand<'a> {
         self.parsed.words().map(|it| it.text.as_str())
     }
 
+    /// Returns whether a shell expands the variable `name` without a default, and the check does not set it itself.
+    pub(crate) fn needs_variable(&self, name: &str) -> bool {
+        let words = self.parsed.words().chain(&self.parsed.assignments);
+        let expanded = words.filter_map(|it| it.text.get(it.expansion?..));
+        let is_reference = |after_dollar: &str| match after_dollar.strip_prefix('{') {
+            Some(inner) => inner
+                .strip_prefix(name)
+                .is_some_and(|rest| rest.trim_start_matches(':').starts_with(['}', '?'])),
+            None => {
+                after_dollar.split(|it: char| !it.is_alphanumeric() && it != '_').next()
+                    == Some(name)
+            }
+        };
+
+        let sets_variables =
+            |it: &ProgramInvocation| matches!(it.program(), "." | "source" | "eval" | "read");
+        let may_set = self.line.contains(&format!("{name}="))
+            || self.parsed.commands.iter().any(sets_variables);
+        !may_set && expanded.flat_map(|it| it.split('$').skip(1)).any(is_reference)
+    }
+
     /// Returns whether the command names a program, with or without a directory.
     pub(crate) fn runs(&self, program: &str) -> bool {
         self.words().any(|it| program_name(it) == program)

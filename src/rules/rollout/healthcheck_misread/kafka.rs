@@ -1,4 +1,5 @@
-//! Reports Kafka brokers and Connect workers that have to resolve their own service name to become healthy.
+//! Reports Kafka brokers and Connect workers that have to resolve their own service name, or those of other
+//! controllers, to become healthy.
 //!
 //! Their health checks don't show that name. It comes from a variable, such as the address of the controller.
 
@@ -12,7 +13,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::calls::TASKS;
-use crate::models::message_format::backticked;
+use crate::models::message_format::{backticked, backticked_short_list};
 use crate::models::services::{backticked_name, known_env_value};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::RuleContext;
@@ -32,6 +33,45 @@ struct NeededHost<'a> {
 }
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+    if !check_quorum(service, stack, context) {
+        check_own_name(service, stack, context);
+    }
+}
+
+/// Reports controllers whose health checks need the quorum that they can only form once they are healthy. Returns
+/// whether the service is one of them.
+fn check_quorum(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) -> bool {
+    let Some(voters) = voters(service).filter(|it| it.contains(',')) else { return false };
+    let addresses = voters.split(',').filter_map(host_and_port);
+    let waiting: Vec<_> = addresses
+        .filter(|(host, _)| !is_extra_host(host, service))
+        .filter_map(|(host, port)| {
+            let member = stack.services.iter().find(|it| has_name(host, it, stack))?;
+            needs_quorum(member, port, stack).then_some((member.name.value.as_str(), port))
+        })
+        .collect();
+
+    // The other controllers elect a leader if they are a majority.
+    if 2 * waiting.len() < voters.split(',').count() {
+        return false;
+    }
+
+    // Every member finds the same problem, so only the first one reports it.
+    if let Some((_, port)) = waiting.first().filter(|(name, _)| *name == service.name.value) {
+        let names = backticked_short_list(waiting.iter().map(|(name, _)| *name));
+        context
+            .draft()
+            .assuming(Assumption::Likely)
+            .report(voters, format!("{names} cannot pass a health check that needs a Kafka quorum"))
+            .note(format!("{NAMES_NOTE} The controllers therefore wait for each other."))
+            .help(format!(
+                "check only the controller's port in each service, as with `nc -z localhost {port}`"
+            ));
+    }
+    waiting.iter().any(|(name, _)| *name == service.name.value)
+}
+
+fn check_own_name(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let hosts = [
         controller(service, stack),
         advertised_listener(service, stack),
@@ -58,19 +98,29 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
 
 /// Returns the host of the only controller, as in `1@broker:9093`, if the health check needs a working broker.
 fn controller<'a>(service: &'a Named<Service>, stack: &Stack) -> Option<NeededHost<'a>> {
-    let voters = known_setting(service, "CONTROLLER_QUORUM_VOTERS")
-        .or_else(|| known_setting(service, "CONTROLLER_QUORUM_BOOTSTRAP_SERVERS"))
-        .filter(|it| !it.contains(','))?;
-    let (host, controller_port) = host_and_port(voters)?;
-    let command = HealthCommand::for_service(service, stack).filter(|it| !it.has_alternative())?;
-
-    // The controller's own port opens without the name, so `nc -z localhost 9093` passes.
-    let listeners = known_setting(service, "LISTENERS").into_iter().flat_map(|it| it.split(','));
-    let mut ports = listeners.filter_map(host_and_port).map(|(_, port)| port).chain([9092]);
-    let asks_broker = ports.any(|it| it != controller_port && has_number(&command.line, it));
+    let voters = voters(service).filter(|it| !it.contains(','))?;
+    let (host, port) = host_and_port(voters)?;
 
     let reason = "The broker does not start until it reaches the controller at this address.";
-    asks_broker.then_some(NeededHost { setting: voters, host, reason })
+    needs_quorum(service, port, stack).then_some(NeededHost { setting: voters, host, reason })
+}
+
+/// Returns the addresses of the controllers, separated by commas.
+fn voters(service: &Service) -> Option<&Text> {
+    known_setting(service, "CONTROLLER_QUORUM_VOTERS")
+        .or_else(|| known_setting(service, "CONTROLLER_QUORUM_BOOTSTRAP_SERVERS"))
+}
+
+/// Whether the health check asks the broker, which starts only once the controllers have a quorum, or the quorum itself.
+fn needs_quorum(service: &Named<Service>, controller_port: u32, stack: &Stack) -> bool {
+    let command = HealthCommand::for_service(service, stack).filter(|it| !it.has_alternative());
+    let Some(command) = command else { return false };
+
+    // The controller's own port opens without a quorum, so `nc -z localhost 9093` passes.
+    let listeners = known_setting(service, "LISTENERS").into_iter().flat_map(|it| it.split(','));
+    let mut ports = listeners.filter_map(host_and_port).map(|(_, port)| port).chain([9092]);
+    ports.any(|it| it != controller_port && has_number(&command.line, it))
+        || command.line.contains("kafka-metadata-quorum")
 }
 
 /// Returns the host to which the broker sends the Kafka client that the health check runs.
@@ -121,20 +171,25 @@ fn inherits_check_of_confluent(service: &Named<Service>, stack: &Stack) -> bool 
         && (release.is_empty() || release[..] >= [5, 3][..])
 }
 
-/// Whether `host` is a name of the service itself, and the container has to ask Swarm's DNS server for it.
-fn is_own_name_in_dns(host: &str, service: &Named<Service>, stack: &Stack) -> bool {
+/// Whether `host` is a name of the service in Swarm's DNS server.
+fn has_name(host: &str, service: &Named<Service>, stack: &Stack) -> bool {
     let name = host.strip_prefix(TASKS).unwrap_or(host);
     let mut aliases = service.networks.iter().flat_map(|it| &it.value).flat_map(|it| &it.aliases);
-    let is_own = name == service.name.value
+    name == service.name.value
         || name == Namespace(&stack.context.stack_name).qualify(&service.name.value)
-        || aliases.any(|it| it.value == name);
+        || aliases.any(|it| it.value == name)
+}
 
+fn is_extra_host(host: &str, service: &Service) -> bool {
+    service.extra_hosts.iter().any(|it| it.split([':', '=']).next() == Some(host))
+}
+
+/// Whether `host` is a name of the service itself, and the container has to ask Swarm's DNS server for it.
+fn is_own_name_in_dns(host: &str, service: &Named<Service>, stack: &Stack) -> bool {
     // Docker writes `hostname` and `extra_hosts` to `/etc/hosts`. A template can expand to the name.
     let may_be_hostname = FieldValue::of(&service.hostname)
         .may_be(|it| it == host || it.split('.').next() == Some(host) || it.contains("{{"));
-    let is_extra_host =
-        service.extra_hosts.iter().any(|it| it.split([':', '=']).next() == Some(host));
-    is_own && !may_be_hostname && !is_extra_host
+    has_name(host, service, stack) && !may_be_hostname && !is_extra_host(host, service)
 }
 
 fn known_setting<'a>(service: &'a Service, name: &str) -> Option<&'a Text> {

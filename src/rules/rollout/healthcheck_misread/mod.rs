@@ -112,6 +112,10 @@
 //! - The health checks of several services call each other, so none can become healthy once all of them are down.
 //! - A Kafka broker or Connect worker needs its own service name to pass its health check, including the check that is
 //!   built into `cp-kafka-connect`. Set `hostname` to that name, so that the container can resolve it without Swarm.
+//! - Several Kafka controllers have health checks that need a quorum. They can't find each other until those checks pass,
+//!   so check only the controller's own port.
+//! - The check reads a variable such as `MARIADB_PASSWORD`, but the service only sets `MARIADB_PASSWORD_FILE`. Health
+//!   checks don't see the variables that the entrypoint loads, so read the file in the check too.
 //!
 //! ## Source
 //!
@@ -128,6 +132,7 @@ mod names;
 mod refused;
 mod shell;
 mod test;
+mod variables;
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
@@ -141,6 +146,7 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Several(&[
         Check::Service(test::check),
         Check::Service(kind::check),
+        Check::Service(variables::check),
         Check::Stack(names::check),
         Check::Problem(refused::check),
     ]),
