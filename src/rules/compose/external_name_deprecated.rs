@@ -35,7 +35,7 @@ use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::problem::Problem;
 
 use crate::rules::framework::diagnostic::{Fix, Severity};
-use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment};
+use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Mark, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -52,22 +52,9 @@ pub(crate) const RULE: Rule = Rule {
 fn check(problem: &Problem, context: &mut RuleContext) {
     let StackProblemDetails::ExternalNameDeprecated { object } = &problem.fact else { return };
 
-    let patch = context.editable_entry_at(problem.span).and_then(|it| move_name(&it));
+    let patch = context.editable_entry_at(problem.span).and_then(|it| it.hoist("true"));
     context
         .report(problem, format!("`external.name` of a {} is deprecated", object.word()))
         .help("write `external: true`, and move the name to `name`")
         .fix(Patch::safe(patch, "move the name to `name`").map(Fix::without_effect));
-}
-
-/// Moves the name out of `external`.
-fn move_name(name: &YamlCursor) -> Option<Patch> {
-    let external = name.up()?;
-    let alone = external.node().as_map()?.entries.len() == 1 && name.is_single();
-    if !alone {
-        return None;
-    }
-
-    let name = YamlFragment::Inline(name.as_written().to_owned());
-    let named = external.up()?.insert(&["name"], name)?;
-    external.collapse("true")?.and(named)
 }

@@ -17,12 +17,15 @@ pub(super) fn join(text: &str, first: Span, again: Span) -> Option<Patch> {
     };
 
     let whole = line(again)?;
-    let (_, second) = aliases(text, again, whole.end)?;
+    let (second_place, second) = aliases(text, again, whole.end)?;
     let (place, one) = aliases(text, first, line(first)?.end)?;
 
     let list =
         Patch::raw(Span::new(first.source, place.start, place.end), format!("[{second}, {one}]"));
-    list.and(Patch::raw(Span::new(again.source, whole.start, whole.end), ""))
+    // A comment after the second key keeps its line.
+    let comment = text.get(second_place.end..whole.end)?.find('#');
+    let removed = comment.map_or(whole, |at| again.start()..second_place.end + at);
+    list.and(Patch::raw(Span::new(again.source, removed.start, removed.end), ""))
 }
 
 /// Whether only blank lines and comments separate two merge keys.

@@ -1,8 +1,10 @@
-//! Ports in short form that Docker cannot read.
+//! Ports that Docker cannot read.
 
 use swarm_plan_core::plural;
+use swarm_plan_core::source::Span;
 
-use crate::models::message_format::backticked;
+use crate::models::message_format::{backticked, backticked_snippet};
+use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::{FindingWording, words};
 
 pub(super) fn port(text: &str) -> FindingWording {
@@ -20,6 +22,34 @@ pub(super) fn port(text: &str) -> FindingWording {
             plural::format_count(targets, "target port")
         ),
         "write 2 ranges of the same length",
+    )
+}
+
+/// Whether a text is a range of ports, such as `7000-7003`.
+pub(super) fn is_range(text: &str) -> bool {
+    text.contains('-') && length(text).is_some()
+}
+
+/// Says how to replace a port in long form that has a range at `span`, which only the short form allows.
+pub(super) fn range_help(span: Span, context: &RuleContext) -> String {
+    const EACH_PORT: &str = "write a separate entry for each port";
+
+    let port = context.editable_entry_at(span).and_then(|it| it.container());
+    let value = |key: &str| Some(context.text(port?.get(key)?.span()).trim_matches(['"', '\'']));
+    if value("mode").is_some_and(|it| it != "ingress") {
+        return format!("{EACH_PORT}, because host mode has no ranges");
+    }
+    let Some(target) = value("target") else { return EACH_PORT.to_owned() };
+
+    let published = value("published").map(|it| format!("{it}:")).unwrap_or_default();
+    let protocol = value("protocol").filter(|it| *it != "tcp").map(|it| format!("/{it}"));
+    let short = format!("{published}{target}{}", protocol.unwrap_or_default());
+    if uneven(&short).is_some() {
+        return EACH_PORT.to_owned();
+    }
+    format!(
+        "write a range in the short form, such as {}",
+        backticked_snippet(&format!("\"{short}\""))
     )
 }
 

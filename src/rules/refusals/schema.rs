@@ -275,6 +275,10 @@ fn describe_wrong_type(
         "write the number itself; Docker does not convert a variable here".to_owned()
     } else if actual_type == Type::Text && text.contains('$') && expected == [Type::Bool] {
         "write `true` or `false` itself; Docker does not convert a variable here".to_owned()
+    } else if matches!(specification::last_key(&violation.path), Some("target" | "published"))
+        && ports::is_range(written(span, context))
+    {
+        ports::range_help(span, context)
     } else {
         help(violation, expected, actual_type, written(span, context))
     };
@@ -331,13 +335,8 @@ fn help(violation: &Violation, expected: &[Type], found: Type, text: &str) -> St
     let wants_text = expected.contains(&Type::Text);
     let wants_number = expected.iter().copied().all(types::is_number);
     let key = specification::last_key(&violation.path);
-    let is_port = |it: &str| it.parse::<u16>().is_ok();
-    let is_range = text.split_once('-').is_some_and(|(from, to)| is_port(from) && is_port(to));
 
     match found {
-        Type::Text if is_range && matches!(key, Some("target" | "published")) => {
-            format!("write a range in the short form, such as `\"{text}:{text}\"`")
-        }
         Type::Mapping if wants_text && key == Some("constraints") => {
             "write the constraint with `==` or `!=`, such as `node.role == manager`".to_owned()
         }

@@ -100,6 +100,42 @@ impl YamlCursor<'_> {
         Some(patch.changing(node.span()))
     }
 
+    /// Moves the only entry of a mapping up one level with its comments, and writes `yaml` in place of the mapping.
+    ///
+    /// For example, `external:` with `name: x` below it becomes `external: true`, followed by `name: x`.
+    pub(crate) fn hoist(&self, yaml: &str) -> Option<Patch> {
+        let parent = self.up()?;
+        let key = self.key()?;
+        if parent.node().as_map()?.entries.len() != 1 || !self.is_single() {
+            return None;
+        }
+
+        if self.is_in_flow() {
+            let value = YamlFragment::Inline(self.as_written().to_owned());
+            let collapsed = parent.collapse(yaml).filter(|_| !parent.as_written().contains('#'))?;
+            return collapsed.and(parent.up()?.insert(&[&key.text], value)?);
+        }
+
+        let parent_key = parent.key()?.span;
+        let colon_end = self.colon_end(parent_key)?;
+        let is_taken = parent.container()?.get(&key.text).is_some();
+        if is_taken || !layout::is_rest_of_line_blank(self.text, colon_end) {
+            return None;
+        }
+
+        let column = layout::before(self.text, parent_key.start()).len();
+        let step = layout::before(self.text, key.span.start()).len().checked_sub(column)?;
+        let below = layout::next_line(self.text, colon_end);
+        let lines = layout::lines_below(self.text, below, self.written().end(), column);
+
+        let indent = " ".repeat(step);
+        let moved = self.text.get(lines.clone())?.split_inclusive('\n');
+        let moved: String = moved.map(|it| it.strip_prefix(&indent).unwrap_or(it)).collect();
+        let value = Patch::edit(self.span(colon_end, colon_end), format!(" {yaml}"));
+        let patch = value.and(Patch::edit(self.span(lines.start, lines.end), moved))?;
+        Some(patch.changing(parent.node().span()).adding(parent.container_span(), &key.text))
+    }
+
     /// Converts a mapping to the list of its keys.
     pub fn keys_to_list(&self) -> Option<Patch> {
         let node = self.node();
