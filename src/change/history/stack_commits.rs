@@ -21,6 +21,9 @@ const BATCH_SIZE: usize = 40;
 /// The most bytes of paths that fit in a command line on every system. With more, Git lists all commits.
 const MAX_PATHSPEC_BYTES: usize = 24_000;
 
+/// The longest chain of symbolic links that is followed.
+const MAX_LINKS: usize = 8;
+
 /// A commit that the search has selected.
 pub(crate) enum Candidate {
     /// The commit edits an input of a stack, so it has to be compared with its parent.
@@ -81,23 +84,38 @@ impl StackCommits {
         paths.extend(deploy.source.files.iter().map(|it| full_path(it)));
         paths.extend(contents.map(|(_, path)| full_path(path)));
         paths.extend(reads.stack.iter().flat_map(|(inputs, stack)| inputs.needed_files(stack)));
-        // Git records an edit under the link's target, and not under the link.
-        let link_targets: Vec<_> = paths.iter().flat_map(|it| it.canonicalize()).collect();
+        for path in &paths {
+            self.add_input(path);
+        }
+    }
 
-        for path in paths.iter().chain(&link_targets) {
-            // Git only sees that a submodule has changed, and not which of its files.
-            let submodule = root_of(path, &Disk);
-            let path = if submodule != self.root && submodule.starts_with(&self.root) {
-                &submodule
-            } else {
-                path
-            };
-            let Ok(path_in_repository) = path.strip_prefix(&self.root) else { continue };
-            let name = path_in_repository.to_string_lossy().replace('\\', "/");
-            // The commits were listed without this path, so they have to be listed again.
-            if !name.is_empty() && self.inputs.insert(name) {
-                self.listed.clear();
+    /// Adds the symbolic links on the way to the inputs in the commit that has these `files`, and their targets. Git
+    /// records an edit under the link's target, which can differ between commits.
+    pub(crate) fn follow_links(&mut self, files: &SharedFileSource) {
+        let inputs: Vec<_> = self.inputs.iter().map(|it| self.root.join(it)).collect();
+        for input in inputs {
+            let links = std::iter::successors(files.follow_link(&input), |(_, target)| {
+                files.follow_link(target)
+            });
+            for (link, target) in links.take(MAX_LINKS) {
+                self.add_input(&link);
+                self.add_input(&target);
             }
+        }
+    }
+
+    /// Selects the commits that change the file at an absolute path.
+    fn add_input(&mut self, path: &Path) {
+        // Git only sees that a submodule has changed, and not which of its files.
+        let submodule = root_of(path, &Disk);
+        let is_in_submodule = submodule != self.root && submodule.starts_with(&self.root);
+        let path = if is_in_submodule { &submodule } else { path };
+        let Ok(path_in_repository) = path.strip_prefix(&self.root) else { return };
+
+        let name = path_in_repository.to_string_lossy().replace('\\', "/");
+        // The commits were listed without this path, so they have to be listed again.
+        if !name.is_empty() && self.inputs.insert(name) {
+            self.listed.clear();
         }
     }
 

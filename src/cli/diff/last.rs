@@ -56,7 +56,7 @@ pub(super) fn run(
     let root = root_of(&projects.current_dir, &Disk);
     let head = Revision::open(&root, "HEAD")
         .map_err(|it| Error::usage(format!("cannot run git: {it}")))?
-        .ok_or_else(|| Error::usage("`--last` needs a Git repository with commits"))?;
+        .ok_or_else(|| no_history(&root))?;
     // These are now the arguments for comparing each commit with its parent. `format` keeps the user's choice for the
     // final report.
     args.changed = true;
@@ -71,6 +71,12 @@ pub(super) fn run(
         _ => report.write_text(terminal.room(), terminal.text())?,
     }
     Ok(Outcome::Clean)
+}
+
+/// Returns the error for a directory whose `HEAD` cannot be opened, with Git's reason if it has one.
+fn no_history(root: &Path) -> Error {
+    const NEED: &str = "`--last` needs a Git repository with commits";
+    Error::usage(history::why_unusable(root, NEED).unwrap_or_else(|| NEED.to_owned()))
 }
 
 impl HistoryReview<'_> {
@@ -193,6 +199,15 @@ impl HistoryReview<'_> {
                 }
             }
         }
+        // Even an unchanged stack can have read its files through other links.
+        let old_files = sides.pairs.iter().find_map(|pair| match &pair.old {
+            OldSideSource::Revision { files, .. } => Some(files),
+            _ => None,
+        });
+        if let Some(files) = old_files {
+            self.search.follow_links(files);
+        }
+
         let options = ReportOptions::new(self.args.policy());
         Ok(compare_all(sides, &self.args, self.global, options)?.change)
     }

@@ -37,6 +37,13 @@ pub trait Files {
         self.committed(path)
     }
 
+    /// If these are the files of a commit, returns the first symbolic link on the way to an absolute path, and the
+    /// path to which that leads.
+    #[doc(hidden)]
+    fn follow_link(&self, _path: &Path) -> Option<(PathBuf, PathBuf)> {
+        None
+    }
+
     /// If these are the files of a commit, whether a file has changed since, although its old content is unknown.
     #[doc(hidden)]
     fn hides_change(&self, _path: &Path) -> bool {

@@ -181,6 +181,10 @@ pub(super) fn command(root: &Path) -> Command {
         .args(["-c", "core.fsmonitor="])
         .stdin(Stdio::null())
         .stderr(Stdio::null());
+    // These would change the meaning of our patterns, such as `*.yml`.
+    for mode in ["GLOB", "ICASE", "LITERAL", "NOGLOB"] {
+        git.env_remove(format!("GIT_{mode}_PATHSPECS"));
+    }
     if let Some(index) = index(root) {
         git.env("GIT_INDEX_FILE", index).env_remove("GIT_DIR").env_remove("GIT_WORK_TREE");
     }

@@ -256,7 +256,7 @@ pub(crate) fn why_unknown(root: &Path, name: &str) -> String {
 }
 
 /// Returns a message if Git cannot use the repository at all. `start` introduces an error that has no advice.
-fn why_unusable(root: &Path, start: &str) -> Option<String> {
+pub(crate) fn why_unusable(root: &Path, start: &str) -> Option<String> {
     let mut probe = command(root);
     probe.args(["rev-parse", "--git-dir"]).env("LC_ALL", "C").stderr(Stdio::piped());
     let output = match git_process::output(&mut probe) {

@@ -148,6 +148,10 @@ impl<F: Deref<Target: Files>> Files for RecordingFiles<F> {
         self.files.committed(path)
     }
 
+    fn follow_link(&self, path: &Path) -> Option<(PathBuf, PathBuf)> {
+        self.files.follow_link(path)
+    }
+
     fn hides_change(&self, path: &Path) -> bool {
         self.files.hides_change(path)
     }

@@ -810,6 +810,14 @@ impl Files for Revision {
         }
     }
 
+    fn follow_link(&self, path: &Path) -> Option<(PathBuf, PathBuf)> {
+        let name = below(path, &self.root)?.to_str()?.replace(std::path::MAIN_SEPARATOR, "/");
+        let (length, EntryKind::Link) = self.listed_prefix(&name)? else { return None };
+        let (link, rest) = name.split_at(length);
+        let target = self.link_target(link).ok()?.join(rest.trim_start_matches('/'));
+        Some((self.root.join(link), normalize_path(&target)))
+    }
+
     fn hides_change(&self, path: &Path) -> bool {
         let Ok(Origin::Commit(name)) = self.origin(path) else { return false };
         if self.is_known_unchanged(&name) {
