@@ -72,7 +72,8 @@ pub(super) fn record(
             {
                 Some(Doubt::UnfollowedDeploy(path.clone()))
             }
-            _ => None,
+            // `resolve` has recorded one for a template whose rendering it could not follow.
+            _ => facts.unknown.doubt.take(),
         };
     }
 }

@@ -77,7 +77,7 @@ pub(super) fn find(
     // The script means exactly this path if it runs in this checkout, if the repository has a template for the path,
     // such as `stack.yml.j2`, or if the script downloads a file of that name.
     let means_literal_path =
-        is_certainly_local || is_generated(world, &literal_path) || is_fetched();
+        is_certainly_local || template_of(world, &literal_path).is_some() || is_fetched();
 
     // A file that the script copies or downloads can end up at the path, and so stays. Any other stays just if the path
     // is open to interpretation, and leads to the file from a directory in which the script might be started.
@@ -155,12 +155,24 @@ fn literal_paths(source: &ScriptPath, wanted: &str) -> Vec<String> {
     paths.filter(|it| !it.is_empty() && placeholder::is_known(it) && is_inside(it)).collect()
 }
 
-/// Returns whether the repository has a template for a file.
-fn is_generated(world: &DiscoveryFiles, file: &str) -> bool {
+/// Returns the template that the repository has beside a file, such as `stack.yml.in` or `stack.tmpl.yml` for
+/// `stack.yml`.
+fn template_of(world: &DiscoveryFiles, file: &str) -> Option<String> {
     let (stem, ending) = file.rsplit_once('.').unwrap_or((file, ""));
-    TEMPLATES.iter().any(|it| {
-        world.tree.has(&format!("{file}.{it}")) || world.tree.has(&format!("{stem}.{it}.{ending}"))
-    })
+    let endings = ["in"].iter().chain(&TEMPLATES);
+    let mut paths =
+        endings.flat_map(|it| [format!("{file}.{it}"), format!("{stem}.{it}.{ending}")]);
+    paths.find(|it| world.tree.has(it))
+}
+
+/// Returns the template beside the path `wanted`, if the repository lacks that file itself.
+pub(super) fn template_for_absent(
+    world: &DiscoveryFiles,
+    source: &ScriptPath,
+    wanted: &str,
+) -> Option<String> {
+    let template = literal_paths(source, wanted).iter().find_map(|it| template_of(world, it));
+    template.filter(|_| exact(world, source, wanted).is_none())
 }
 
 pub(super) fn is_download(line: &str) -> bool {

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 use swarm_plan_core::stack::environment::DeployTimeVariables;
 use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
-use swarm_plan_core::stack::unknown::PartialStack;
+use swarm_plan_core::stack::unknown::{Doubt, PartialStack};
 
 use crate::deploy_tools::Tool;
 use crate::deploy_tools::loaded_env_files::{EnvFileSyntax, LoadedFile};
@@ -62,6 +62,8 @@ struct Reading {
     renderings: Vec<(usize, Rc<RenderCommand>)>,
     /// The generated files that were followed to their sources.
     followed: Vec<String>,
+    /// Set if one of the files is a template, and the step that renders it was not found.
+    doubt: Option<Doubt>,
     /// The first file that does not exist.
     missing: Option<String>,
     /// Whether the first file is missing, or one of the files is a template.
@@ -168,11 +170,26 @@ impl Resolver<'_, '_> {
             }
         }
 
+        // The step that generates the file was not followed, but a template such as `stack.yml.in` shows its content.
+        if let Some(template) = locate::template_for_absent(self.world, source, &wanted)
+            && self.has_services(&template)
+        {
+            reading.files.push(template);
+            reading.doubt = Some(Doubt::UnfollowedDeploy(self.deploy.path.clone()));
+            return vec![reading];
+        }
+
         // Without an overlay, the rest can still be checked as a part of the stack. Without the first file, it
         // can't.
         reading.is_unusable |= reading.files.is_empty();
         reading.missing.get_or_insert(wanted);
         vec![reading]
+    }
+
+    /// Whether a file has services that can be read without rendering it.
+    fn has_services(&self, file: &str) -> bool {
+        let summary = self.world.tree.text(file).and_then(|it| StackFile::read(&it));
+        summary.is_some_and(|it| it.has_services && !it.is_template)
     }
 
     /// Adds a file to a reading. A template counts as missing, because Docker gets another text.
@@ -518,6 +535,12 @@ impl Resolver<'_, '_> {
 
     /// Returns whether an input of a program is a stack file that the search skipped or could not read.
     fn is_unlisted_stack(&self, output: &ProgramOutput, source: &ScriptPath, wanted: &str) -> bool {
+        // A committed `stack.yml` is checked itself, because it has the values that `stack.yml.in` lacks.
+        if let Some(generated) = wanted.strip_suffix(".in") {
+            let template = locate::template_for_absent(self.world, source, generated);
+            return template.is_some_and(|it| self.has_services(&it));
+        }
+
         let file = locate::exact(self.world, source, wanted).filter(|it| is_yaml(it));
         file.is_some_and(|file| {
             !output.is_changed && output.sources.len() == 1
@@ -677,7 +700,8 @@ impl Resolver<'_, '_> {
         let deploy = self.deploy;
         let mut facts = DeployFacts { evidence, ..DeployFacts::default() };
         facts.unknown.partial = self.partial(reading);
-        facts.unknown.is_substituted = !reading.renderings.is_empty();
+        facts.unknown.is_substituted = !reading.renderings.is_empty() || reading.doubt.is_some();
+        facts.unknown.doubt.clone_from(&reading.doubt);
 
         // The filters after Compose have a model of their own.
         let none = OutputProcessing::default();

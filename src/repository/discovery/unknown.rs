@@ -156,11 +156,12 @@ fn add_suspected_marks(
     let unknown = &mut facts.unknown;
 
     // A document can leave out the step that renders a template.
-    let knows_all_steps =
-        facts.evidence == DeployEvidence::Deployed && !renders_in_loop(scripts, stack);
+    let knows_all_steps = facts.evidence == DeployEvidence::Deployed
+        && unknown.doubt.is_none()
+        && !renders_in_loop(scripts, stack);
     let mut suspected =
         if knows_all_steps { Vec::new() } else { suspected_marks(world, scripts, stack) };
-    let is_guessed = stack.from == Origin::Look;
+    let is_guessed = stack.from == Origin::Look || unknown.doubt.is_some();
     suspected.retain(|it| {
         (is_guessed || it.starts_with("{{")) && !unknown.substitution_markers.contains(it)
     });
