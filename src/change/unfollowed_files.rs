@@ -21,6 +21,7 @@ use crate::change::indirect_inputs::{DeployUnknowns, ReloadKind, ScriptedReloads
 use crate::change::read;
 use crate::deploy_tools::jinja;
 use crate::models::message_format::backticked_short_list;
+use crate::models::recreated_objects::refused_removals;
 use crate::repository::discovery::{DeployEvidence, Origin, path};
 use crate::repository::disk;
 use crate::repository::disk::changes::changes_below;
@@ -170,8 +171,8 @@ impl ChangedDeploy<'_> {
         }
     }
 
-    /// Returns the changed files that can set a variable, whose old content a Git filter hides, or
-    /// that might render differently.
+    /// Returns the changed files that can set a variable, whose old content a Git filter hides, that a script
+    /// stores in a secret or config, or that might render differently.
     fn changed_indirect_inputs(&self, stack: &Stack, old: &dyn Files) -> Vec<UncheckedFile> {
         let because = |reason: &'static str| move |path: PathBuf| (path, reason.to_owned());
         let filtered = self.needed_files(stack).into_iter().filter(|it| old.hides_change(it));
@@ -183,12 +184,25 @@ impl ChangedDeploy<'_> {
             templates.map(because("whose template statements might render differently"));
 
         let changed = filtered
+            .chain(self.edited_object_sources(stack, old))
             .chain(self.changes_behind_unknowns(stack, old))
             .chain(supplier)
             .chain(templates);
         changed
             .map(|(path, reason)| UncheckedFile { path: self.shown_path(path), reason })
             .collect()
+    }
+
+    /// Returns the changed files from which the script tries to recreate a secret or config that is in use.
+    fn edited_object_sources(&self, stack: &Stack, old: &dyn Files) -> Vec<(PathBuf, String)> {
+        let source = &self.deploy.source;
+        let mut edited = Vec::new();
+        for removal in refused_removals(&source.method.builds, stack) {
+            let paths = removal.recreated.files.iter().map(|it| source.root.join(it));
+            let changed = paths.filter(|it| read::differs(old, self.tree(), it));
+            edited.extend(changed.map(|it| (it, removal.use_of_file())));
+        }
+        edited
     }
 
     /// Returns the Jinja templates in which the change edits a statement, or the lines between two statements.

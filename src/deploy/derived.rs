@@ -122,11 +122,13 @@ impl StackDeploy {
         used.method.variables.retain(|name, _| may_use(name));
         used.method.lost_variables.retain(|it| may_use(&it.name));
         used.method.created_objects.retain(|(_, name)| may_use(name));
+        used.method.builds.recreated.retain(|it| may_use(&it.name));
         Arc::make_mut(&mut used.method.loaded_env_files).values.retain(|name, _| may_use(name));
 
         // These describe all scripts of the repository. They can change a stack's findings, but not its specs.
         used.method.builds.all = Arc::default();
         used.method.builds.created = Arc::default();
+        used.method.builds.network_sizes = Arc::default();
         used.method.builds.rewritten = Arc::default();
         used.unknown.files.created.clear();
         used.unknown.files.guessed.clear();

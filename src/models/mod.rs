@@ -14,6 +14,7 @@ pub(crate) mod manual_change;
 pub(crate) mod message_format;
 pub(crate) mod mounts;
 pub(crate) mod proxy_networks;
+pub(crate) mod recreated_objects;
 pub(crate) mod services;
 pub(crate) mod subject;
 pub(crate) mod traefik;

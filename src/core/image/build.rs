@@ -36,8 +36,29 @@ pub struct Builds {
     pub updated_services: Vec<String>,
     /// What any script creates: `secret`, `config` or `network`, and the name with `*` for each unknown part.
     pub created: Arc<Vec<(&'static str, String)>>,
+    /// The secrets and configs that the deploy first removes and creates again.
+    pub recreated: Vec<RecreatedObject>,
+    /// The unknown program that runs the deploy in place of `docker`. It might rename configs and secrets.
+    pub wrapper: Option<String>,
+    /// The name of each network that any script creates, with the number of addresses if `--subnet` states it.
+    pub network_sizes: Arc<Vec<(String, Option<u64>)>>,
     /// The names, without directories, of the files that any script edits or renders, with `*` for each unknown part.
     pub rewritten: Arc<Vec<String>>,
+}
+
+/// A secret or a config that a deploy script removes, and then creates again under the same name.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RecreatedObject {
+    /// `secret` or `config`.
+    pub kind: &'static str,
+    /// Its name in the swarm.
+    pub name: String,
+    /// The script and the line of the removal, such as `deploy.sh:3`.
+    pub location: String,
+    /// The files that have its content, relative to the root of the repository.
+    pub files: Vec<String>,
+    /// The full names of the services that the script removes or detaches first, with `*` for each unknown part.
+    pub released_services: Vec<String>,
 }
 
 impl Builds {

@@ -25,7 +25,8 @@ pub struct Addresses {
     pub services: Vec<usize>,
     /// The configured subnet, such as `10.5.0.0/24`, or `None` if Swarm chooses it.
     pub subnet: Option<String>,
-    /// The number of assignable addresses, or `None` if the subnet is invalid.
+    /// The number of assignable addresses. It is `None` if the subnet is invalid, or if an external network has an
+    /// unknown subnet and needs more than the default size.
     pub size: Option<u64>,
     /// The addresses used by tasks, including pending ones.
     pub tasks: u64,
@@ -52,6 +53,12 @@ impl Addresses {
     /// no error message.
     pub fn is_exhausted(&self) -> bool {
         self.size.is_some_and(|it| self.used() > it)
+    }
+
+    /// Whether neither the cluster nor the deploy of `specs` decides the subnet.
+    #[doc(hidden)]
+    pub fn has_unknown_subnet(&self, specs: &Specs) -> bool {
+        self.subnet.is_none() && self.name != INGRESS && !specs.networks.contains_key(&self.name)
     }
 
     /// Whether an update would have to wait for free addresses.
@@ -152,7 +159,15 @@ impl AddressUsage {
 /// Returns the address usage of each overlay network that a service of the stack is attached to.
 pub(super) fn addresses(services: &[Service], specs: &Specs, cluster: &Cluster) -> Vec<Addresses> {
     let stack = services.iter().filter(|it| it.key.is_some()).map(|it| it.spec);
-    AddressUsage::of_services(services).around(stack, specs, cluster)
+    let mut networks = AddressUsage::of_services(services).around(stack, specs, cluster);
+
+    // A plan must not fail because of a size that is only assumed.
+    for network in &mut networks {
+        if network.has_unknown_subnet(specs) && network.is_short_in_update() {
+            network.size = None;
+        }
+    }
+    networks
 }
 
 /// Returns the address usage of the stack's overlay networks from a schedule, without a full plan.

@@ -52,6 +52,9 @@
 //!
 //! Without an inventory, the rule only reports a subnet that would be too small even on a single node.
 //!
+//! The size of an external network comes from the inventory, from the stack that creates it, or from
+//! `docker network create --subnet` in your scripts. Otherwise, the rule assumes the default size and gives a warning.
+//!
 //! ## Source
 //!
 //! SwarmKit, `manager/allocator/network.go`; moby/moby#37338.
@@ -59,12 +62,15 @@
 use swarm_plan_core::plan::{Addresses, Cause, subnet_size};
 use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::model::{is_true, text};
+use swarm_plan_core::stack::neighborhood::NeighborKey;
+use swarm_plan_core::stack::neighbors::NeighborStack;
 use swarm_plan_core::stack::nodes::SwarmNodes;
-use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::stack::{Network, Service, Stack};
 
 use crate::models::message_format::backticked;
 use crate::models::services::{known_replica_count, may_skip_virtual_ip};
 use crate::rules::advice::SuggestedAction;
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::SimulationView;
@@ -89,22 +95,57 @@ fn check_on_any_swarm(stack: &Stack, context: &mut RuleContext) {
     }
 
     for network in &stack.networks {
-        let is_overlay = matches!(text(network.driver.as_ref()), "" | "overlay");
-        let subnets = network.subnets.iter().flatten().filter(|it| !it.contains(':'));
-        let Some(first) = subnets.clone().next() else { continue };
-        let Some(size) = subnets.map(|it| subnet_size(it)).sum::<Option<u64>>() else { continue };
-
+        let Some((place, size)) = stated_size(network, stack) else { continue };
         let needs = fewest_addresses(&network.name, stack);
-        if is_overlay && !is_true(&network.external) && needs.used() > size {
+        if needs.used() > size {
             let message = format!(
                 "network {} has {}, but needs at least {}",
                 backticked(&network.name),
                 addresses(size),
                 needs.used()
             );
-            explain(context.report(first.place, message), &needs);
+            explain(context.report(place, message), &needs);
         }
     }
+}
+
+/// Returns the location and the size of an overlay network whose subnets are in the stack file or in a script.
+fn stated_size(network: &Named<Network>, stack: &Stack) -> Option<(ValueLocation, u64)> {
+    if is_true(&network.external) {
+        let name = network.value.name.as_ref().unwrap_or(&network.name);
+        return Some((network.name.place, size_in_scripts(name, stack)?));
+    }
+
+    let is_overlay = matches!(text(network.driver.as_ref()), "" | "overlay");
+    let subnets = network.subnets.iter().flatten().filter(|it| !it.contains(':'));
+    let first = subnets.clone().next().filter(|_| is_overlay)?;
+    Some((first.place, subnets.map(|it| subnet_size(it)).sum::<Option<u64>>()?))
+}
+
+/// Returns the largest size with which a script creates a network, if all such commands state one.
+fn size_in_scripts(name: &str, stack: &Stack) -> Option<u64> {
+    let commands = stack.context.builds.network_sizes.iter().filter(|(it, _)| it == name);
+    let sizes: Option<Vec<u64>> = commands.map(|(_, size)| *size).collect();
+    sizes?.into_iter().max()
+}
+
+/// The name of a network that a stack creates.
+#[derive(PartialEq, Eq, Hash)]
+struct CreatedNetwork(String);
+
+impl NeighborKey for CreatedNetwork {
+    fn of_stack(stack: &NeighborStack) -> Vec<Self> {
+        let used = stack.services.iter().flat_map(|it| &it.names).map(|(network, _)| network);
+        used.filter(|it| stack.creates(it)).cloned().map(Self).collect()
+    }
+}
+
+/// Returns the size of a network if another stack creates it. `network` has the default size so far.
+fn size_in_neighbor(network: &Addresses, stack: &Stack) -> Option<u64> {
+    let (creator, _) = stack.neighborhood().stacks(CreatedNetwork(network.name.clone())).next()?;
+    let subnets = creator.subnets.iter().filter(|(name, _)| *name == network.name);
+    let sizes = subnets.filter_map(|(_, subnet)| subnet_size(subnet));
+    sizes.reduce(u64::saturating_add).or(network.size)
 }
 
 /// Counts the addresses on the network with this key if all tasks run on one node.
@@ -131,30 +172,52 @@ fn fewest_addresses(network: &str, stack: &Stack) -> Addresses {
 /// the extra addresses that are needed while the stack is updated.
 fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     let Some(usage) = context.simulation.map(SimulationView::addresses) else { return };
-    let StackOnCluster { specs, cluster, .. } = *deployment;
-    let networks = usage.around(specs.services.values(), specs, cluster);
+    let StackOnCluster { stack, specs, cluster, .. } = *deployment;
 
-    // This includes the exhausted networks.
-    for network in networks.iter().filter(|it| it.is_short_in_update()) {
-        let Some(size) = network.size else { continue };
-        let Some(place) = place(&network.name, deployment) else { continue };
-        let (wanted, when) = if network.is_exhausted() {
-            (network.used(), "")
+    for mut network in usage.around(specs.services.values(), specs, cluster) {
+        let known_size = if network.has_unknown_subnet(specs) {
+            size_in_scripts(&network.name, stack).or_else(|| size_in_neighbor(&network, stack))
         } else {
-            (network.used() + network.surge, " during an update")
+            network.size
         };
+        network.size = known_size.or(network.size);
 
-        let message = format!(
-            "network {} has {}, but needs {wanted}{when}",
-            backticked(&network.name),
-            addresses(size)
-        );
-        let finding = context
-            .draft()
-            .downgrade_if(!network.is_exhausted(), Severity::of(Cause::AddressesInUpdate))
-            .report(place, message);
-        explain(finding, network);
+        // This includes the exhausted networks.
+        if network.is_short_in_update()
+            && let Some(place) = place(&network.name, deployment)
+        {
+            report_shortage(&network, known_size.is_none(), place, context);
+        }
     }
+}
+
+fn report_shortage(
+    network: &Addresses,
+    is_assumed: bool,
+    place: ValueLocation,
+    context: &mut RuleContext,
+) {
+    let Some(size) = network.size else { return };
+    let (wanted, when) = if network.is_exhausted() {
+        (network.used(), "")
+    } else {
+        (network.used() + network.surge, " during an update")
+    };
+
+    let has = if is_assumed { "might have only" } else { "has" };
+    let message = format!(
+        "network {} {has} {}, but needs {wanted}{when}",
+        backticked(&network.name),
+        addresses(size)
+    );
+    let caveat = "This assumes the default size. If the network is larger, add its `subnet` to the inventory.";
+    let finding = context
+        .draft()
+        .downgrade_if(!network.is_exhausted(), Severity::of(Cause::AddressesInUpdate))
+        .assuming_if(is_assumed, Assumption::Likely)
+        .with_caveat(is_assumed.then(|| caveat.to_owned()))
+        .report(place, message);
+    explain(finding, network);
 }
 
 fn addresses(size: u64) -> String {

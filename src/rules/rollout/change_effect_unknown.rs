@@ -65,6 +65,7 @@ use swarm_plan_core::stack::Stack;
 
 use crate::models::files::mention;
 use crate::models::message_format::{backticked, backticked_path, backticked_short_list};
+use crate::models::recreated_objects::refused_removals;
 use crate::models::services::services_key_span;
 use crate::models::subject::FindingSubject;
 use crate::rules::framework::change::{ChangeDoubt, LostInput, ScriptError, UncheckedFile};
@@ -118,8 +119,16 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, context: &mut R
         let mut lost = change.lost.iter();
         lost.any(|it| matches!(it, LostInput::RequiredFile(file) if file == path))
     };
-    let unfollowed: Vec<_> =
-        change.unfollowed.iter().filter(|it| !is_lost(&it.path)).cloned().collect();
+    // The same goes for the file of a config that the script cannot replace.
+    let removals = refused_removals(&stack.context.builds, stack);
+    let is_blocked =
+        |file: &UncheckedFile| removals.iter().any(|it| it.use_of_file() == file.reason);
+    let unfollowed: Vec<_> = change
+        .unfollowed
+        .iter()
+        .filter(|it| !is_lost(&it.path) && !is_blocked(it))
+        .cloned()
+        .collect();
     if let [first, ..] = &unfollowed[..] {
         let draft = context.draft().with_subject(FindingSubject::named(&first.path));
         draft

@@ -67,15 +67,21 @@
 //!
 //! Ignoring the rule won't make `diff` succeed, since Docker would still reject the deployment.
 //!
+//! The finding is a warning if you deploy with a wrapper such as `docker-sdp`, which might rename the config.
+//!
+//! The rule also warns about a deploy script that runs `docker config rm` and then creates the same config again. Swarm
+//! doesn't remove a config that a service uses, so the script either stops or deploys the old contents.
+//!
 //! ## Source
 //!
 //! SwarmKit, `manager/controlapi/config.go`. Reported in moby/moby#35048.
 
 use swarm_plan_core::plan::diff::{Diff, Object};
+use swarm_plan_core::stack::{self, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
-use crate::rules::swarm::content;
+use crate::rules::swarm::{content, recreated};
 
 pub(crate) const RULE: Rule = Rule {
     id: "config-content-changed",
@@ -83,11 +89,16 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Swarm,
     severity: Severity::Error,
     impact: RuleImpact::StopsDeploy,
-    check: Check::Change(check),
+    check: Check::Several(&[Check::Change(check), Check::Stack(check_script)]),
     has_one_remedy: true,
     ..Rule::DEFAULT
 };
 
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     content::report(Object::Config, diff, deployment, context);
+    recreated::report_edits(stack::Object::Config, diff, deployment.stack, context);
+}
+
+fn check_script(stack: &Stack, context: &mut RuleContext) {
+    recreated::report(stack::Object::Config, stack, context);
 }

@@ -1,9 +1,10 @@
 //! The content of a config or secret changed, and its name did not: the manager refuses the deploy.
 
-use swarm_plan_core::plan::diff::{Diff, Field, Object, Outcome};
+use swarm_plan_core::plan::diff::{Diff, Field, FieldNote, Object, Outcome};
 
 use crate::models::message_format::backticked;
 use crate::rules::advice::new_name;
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::swarm::rename_fix;
 
@@ -15,7 +16,12 @@ pub(super) fn report(
     deployment: &StackOnCluster,
     context: &mut RuleContext,
 ) {
-    let is_other = |it: &Field| it.path == "Data" && it.outcome == Outcome::Fails;
+    let wrapper = deployment.stack.context.builds.wrapper.as_deref();
+    let is_other = |it: &Field| {
+        it.path == "Data"
+            && it.note != Some(FieldNote::ContentUnknown)
+            && matches!(it.outcome, Outcome::Fails | Outcome::Unknown)
+    };
     for change in diff.changes().filter(|it| it.object == kind) {
         let Some(span) = change.span else { continue };
         if !change.fields.iter().any(is_other) {
@@ -25,7 +31,13 @@ pub(super) fn report(
         let kind = kind.word();
         let name = backticked(&change.name);
         let fix = rename_fix::rename(change, diff, deployment.stack, context);
+        let caveat = wrapper.map(|it| {
+            format!("This is not a problem if {} renames the {kind} for you.", backticked(it))
+        });
         let finding = context
+            .draft()
+            .assuming_if(wrapper.is_some(), Assumption::Likely)
+            .with_caveat(caveat)
             .report(span, format!("the content of {kind} {name} changed, but its name did not"));
         finding.help(new_name(change, diff, deployment.stack.may_share_files())).fix(fix);
         if let Some(error) = change.message() {

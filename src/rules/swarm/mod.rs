@@ -8,6 +8,7 @@ pub(super) mod config_content_changed;
 mod content;
 pub(super) mod network_of_another_stack;
 pub(super) mod port_held_by_another_service;
+mod recreated;
 mod rename_fix;
 pub(super) mod secret_content_changed;
 pub(super) mod service_mode_changed;

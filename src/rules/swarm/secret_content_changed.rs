@@ -50,15 +50,23 @@
 //!     file: ./key.txt
 //! ```
 //!
+//! ## Details
+//!
+//! The finding is a warning if you deploy with a wrapper such as `docker-sdp`, which might rename the secret.
+//!
+//! The rule also warns about a deploy script that runs `docker secret rm` and then creates the same secret again. Swarm
+//! doesn't remove a secret that a service uses, so the script either stops or deploys the old contents.
+//!
 //! ## Source
 //!
 //! SwarmKit, `manager/controlapi/secret.go`. Reported in moby/moby#35048.
 
 use swarm_plan_core::plan::diff::{Diff, Object};
+use swarm_plan_core::stack::{self, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
-use crate::rules::swarm::content;
+use crate::rules::swarm::{content, recreated};
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-content-changed",
@@ -66,11 +74,16 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Swarm,
     severity: Severity::Error,
     impact: RuleImpact::StopsDeploy,
-    check: Check::Change(check),
+    check: Check::Several(&[Check::Change(check), Check::Stack(check_script)]),
     has_one_remedy: true,
     ..Rule::DEFAULT
 };
 
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     content::report(Object::Secret, diff, deployment, context);
+    recreated::report_edits(stack::Object::Secret, diff, deployment.stack, context);
+}
+
+fn check_script(stack: &Stack, context: &mut RuleContext) {
+    recreated::report(stack::Object::Secret, stack, context);
 }

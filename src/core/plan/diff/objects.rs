@@ -12,7 +12,7 @@ use crate::plan::diff::services::{self, name};
 use crate::plan::diff::steps::problems;
 use crate::plan::diff::users::users;
 use crate::plan::diff::{
-    Change, Field, FieldNote, Object, Outcome, Remark, Request, Stage, normal,
+    Change, Field, FieldNote, Object, Outcome, Remark, Request, Stage, Step, normal,
 };
 use crate::plan::effect::{self, Effect, Row, Unit};
 use crate::source::{Named, Span};
@@ -189,6 +189,28 @@ fn object_change(
         change.remarks.push(Remark::TakenOver);
     }
     change
+}
+
+/// Adapts the `steps` to a wrapper such as `docker-sdp`, which might give each edited secret and config a new name.
+/// Docker then accepts the object, and restarts the services that use it.
+pub(super) fn allow_for_renames(request: &Request, steps: &mut [Step]) {
+    let mut restarted = BTreeSet::new();
+    // The services come after the secrets and configs.
+    for change in steps.iter_mut().flat_map(|it| &mut it.changes) {
+        let is_edit = |it: &&mut Field| it.unit == Unit::Content && it.outcome == Outcome::Fails;
+        if let Some(content) = change.fields.iter_mut().find(is_edit) {
+            content.outcome = Outcome::Unknown;
+            change.outcome = Outcome::Unknown;
+            change.message = None;
+            restarted.extend(users(
+                request.specs.services.values(),
+                change.object,
+                &[&change.name],
+            ));
+        } else if change.object == Object::Service && restarted.contains(&change.name) {
+            change.outcome = change.outcome.max(Outcome::Unknown);
+        }
+    }
 }
 
 /// Lists the services that use an object whose content changes, before or after the deploy.

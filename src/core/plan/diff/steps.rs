@@ -76,7 +76,10 @@ impl<'a> DiffContext<'a> {
     }
 
     pub(super) fn diff(&self) -> Diff<'a> {
-        let steps: Vec<Step> = Stage::ALL.into_iter().map(|stage| self.step(stage)).collect();
+        let mut steps: Vec<Step> = Stage::ALL.into_iter().map(|stage| self.step(stage)).collect();
+        if self.request.stack.context.builds.wrapper.is_some() {
+            objects::allow_for_renames(&self.request, &mut steps);
+        }
 
         let halt = steps.iter().find(|it| it.changes.iter().any(is_refused)).map(|it| Halt {
             stage: it.stage,

@@ -79,9 +79,11 @@ impl<'a> EditWriter<'a> {
         };
         let is_rejected_edit = old.is_some() && change.outcome == Outcome::Fails;
 
-        // No field of the spec differs, so only the files can have something to show. A restart without a changed
-        // field, as of a job, is of an existing service, whose edits are compared below.
-        if change.fields.is_empty() && change.outcome != Outcome::Restart {
+        // No field of the spec differs, so only the files can have something to show. A possible restart without a
+        // changed field, as of a job, is of an existing service, whose edits are compared below.
+        if change.fields.is_empty()
+            && !matches!(change.outcome, Outcome::Restart | Outcome::Unknown)
+        {
             return match &change.key {
                 // The specs lack an edit that Docker rejects, such as an undeclared network.
                 Some(key) if is_rejected_edit => self.as_written("services", key),

@@ -2,6 +2,7 @@
 
 use crate::deploy_tools::DockerLogin;
 use crate::deploy_tools::command::SwarmSelection;
+use crate::repository::discovery::programs::ProgramAction;
 use crate::repository::discovery::shell::docker::{options, ssh_destination};
 use crate::repository::discovery::shell::run_state::host_name;
 use crate::repository::discovery::shell::state::ShellState;
@@ -133,19 +134,47 @@ pub(super) fn limit_logins(logins: &mut [DockerLogin], machine: Option<&str>) {
     }
 }
 
-/// Returns the index of the word that names the Docker client.
+/// Returns the unknown program that takes the place of `docker` in the `words` before `stack deploy`, such as
+/// `docker-sdp`. A variable such as `$DOCKER` is taken for Docker itself.
+pub(super) fn unknown_client(words: &[String]) -> Option<String> {
+    let action = |word: &str| ProgramAction::of(word.rsplit(['/', '\\']).next().unwrap_or(word));
+    if program_index(words).is_some_and(|at| action(&words[at]) == ProgramAction::Docker) {
+        return None;
+    }
+
+    let at = (0..words.len()).rfind(|at| !is_part_of_option(words, *at))?;
+    let program = placeholder::settled(path::name(&words[at]))?;
+    let is_name = program.chars().all(|it| it.is_alphanumeric() || "-_.".contains(it));
+    (is_name && action(&program) == ProgramAction::Unknown).then(|| program.into_owned())
+}
+
+/// Whether the word with the index `at` is an option of the client, or the value of one.
+fn is_part_of_option(words: &[String], at: usize) -> bool {
+    const WITH_VALUE: [&str; 10] = [
+        "-H",
+        "--host",
+        "-c",
+        "--context",
+        "--config",
+        "-l",
+        "--log-level",
+        "--tlscacert",
+        "--tlscert",
+        "--tlskey",
+    ];
+
+    let previous = at.checked_sub(1).map_or("", |it| words[it].as_str());
+    words[at].starts_with('-') || WITH_VALUE.contains(&previous)
+}
+
+/// Returns the index of the word that names the Docker client, or a wrapper with a similar name.
 fn program_index(words: &[String]) -> Option<usize> {
-    // The value of an option can look like the program, as in `--context docker-prod`.
-    let is_value = |at: usize| {
-        let previous = at.checked_sub(1).map_or("", |it| words[it].as_str());
-        words[at].starts_with('-')
-            || matches!(previous, "-H" | "--host" | "-c" | "--context" | "--config")
-    };
     let candidates =
         || (0..words.len()).rev().filter(|it| path::name(&words[*it]).starts_with("docker"));
 
-    // `sudo` has an option `-H` without a value.
-    candidates().find(|it| !is_value(*it)).or_else(|| candidates().next_back())
+    // The value of an option can look like the program, as in `--context docker-prod`. But `sudo` has an option `-H`
+    // without a value.
+    candidates().find(|it| !is_part_of_option(words, *it)).or_else(|| candidates().next_back())
 }
 
 /// Gives the variables in a selection their `values`. What stays unknown, or may have a password, becomes a

@@ -5,7 +5,6 @@ use std::sync::Arc;
 use swarm_plan_core::image::facts::Expiry;
 use swarm_plan_core::shell::deploy::DeployArguments;
 use swarm_plan_core::shell::{is_shell_identifier, without_wrappers};
-use swarm_plan_core::stack::Object;
 use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 
 use crate::deploy_tools::compose::{ComposePipeline, DEFAULT_FILES, OVERRIDE_FILES};
@@ -15,7 +14,7 @@ use crate::repository::discovery::placeholder::{self, StringPart};
 use crate::repository::discovery::programs::ProgramAction;
 use crate::repository::discovery::script::budget::SEARCH;
 use crate::repository::discovery::script_facts::StackFileArgument;
-use crate::repository::discovery::shell::client::{DockerCall, limit_logins};
+use crate::repository::discovery::shell::client::{DockerCall, limit_logins, unknown_client};
 use crate::repository::discovery::shell::exported::Renderer;
 use crate::repository::discovery::shell::output::{ProgramOutput, ScriptPath};
 use crate::repository::discovery::shell::run::ShellInterpreter;
@@ -86,7 +85,7 @@ impl ShellInterpreter<'_, '_> {
         }
 
         self.record_cloud_login(state, words);
-        self.record_network(state, words);
+        self.record_objects(state, words);
         self.record_images(state, words);
         None
     }
@@ -96,6 +95,7 @@ impl ShellInterpreter<'_, '_> {
         let target = DockerCall::read(state, &words[..at]).aimed().run_state.target();
         self.facts.budget.spend(SEARCH + self.at / 16);
         self.facts.builds.update(&self.facts.run, "*");
+        self.record_removed_stacks(state, words, at);
 
         let mut state = state.clone();
         let removal = self.place.removal(self.at, false);
@@ -138,30 +138,6 @@ impl ShellInterpreter<'_, '_> {
 
         let machine = DockerCall::read(state, words).machine();
         self.facts.logins.push(DockerLogin { machine, ..DockerLogin::of_cloud(expiry) });
-    }
-
-    /// Records the network that a command creates for the whole swarm.
-    fn record_network(&mut self, state: &ShellState, words: &[String]) {
-        const WITH_VALUE: [&str; 9] = [
-            "-d",
-            "--driver",
-            "-o",
-            "--opt",
-            "--subnet",
-            "--gateway",
-            "--ip-range",
-            "--label",
-            "--scope",
-        ];
-
-        let Some(at) = subcommand(words, &["network"], &["create"]) else { return };
-        let kinds = options(&words[at..], &["-d", "--driver", "--scope"]);
-        let is_for_swarm = kinds.iter().any(|it| it == "overlay" || it == "swarm");
-
-        if is_for_swarm && let Some(name) = positionals(&words[at..], &WITH_VALUE).pop() {
-            self.facts.builds.create(Object::Network.word(), name);
-            self.facts.create(state, Object::Network, name);
-        }
     }
 
     /// Records a `docker stack deploy` with its files, stack name, flags and target. A command without files is
@@ -221,6 +197,7 @@ impl ShellInterpreter<'_, '_> {
             method.sudo = sudo_prefix(command_words);
         }
 
+        let wrapper = self.wrapper(command_words);
         let machine = client.machine();
         let docker_state = behind_wrappers(client.aimed(), command_words);
         let name = name.map(str::to_owned);
@@ -230,8 +207,21 @@ impl ShellInterpreter<'_, '_> {
             deploy.refusal = refusal;
             // A client can forward only the credentials of its own machine, which is another one behind `ssh`.
             limit_logins(&mut deploy.method.logins, machine.as_deref());
+            if let Some(program) = wrapper {
+                let run = deploy.run.clone();
+                let position = deploy.position;
+                self.facts.builds.wrap_deploy(run, position, program);
+            }
         }
         state.clone()
+    }
+
+    /// Returns the unknown program that runs a deploy whose command, without its arguments, has these `words`.
+    fn wrapper(&self, words: &[String]) -> Option<String> {
+        let [client @ .., object, _] = words else { return None };
+        // In a document, any word of a sentence can precede `stack deploy`.
+        let is_program = |name: &String| !self.place.is_document || name.starts_with("docker");
+        if object == "stack" { unknown_client(client).filter(is_program) } else { None }
     }
 
     /// Interprets one value of `--compose-file`: the standard input, a `<(…)`, or a path.

@@ -1,11 +1,9 @@
 //! Interprets the Docker commands that build an image, or bring it to a service.
 
 use swarm_plan_core::source::SourceId;
-use swarm_plan_core::stack::Object;
 use swarm_plan_core::yaml::{self, Entry, Node};
 
 use crate::repository::discovery::builds::BuildCommand;
-use crate::repository::discovery::shell::client::DockerCall;
 use crate::repository::discovery::shell::docker::{options, positionals, subcommand};
 use crate::repository::discovery::shell::run::ShellInterpreter;
 use crate::repository::discovery::shell::state::ShellState;
@@ -62,22 +60,12 @@ impl ShellInterpreter<'_, '_> {
         }
     }
 
-    /// Records a command that builds or pushes an image, updates a service, or creates a secret or a config.
+    /// Records a command that builds or pushes an image, or updates a service.
     ///
-    /// Rules use these facts to tell, for example, that an image is built but never pushed, or that the script creates
-    /// an external secret. `words` is the whole command. `subcommand` finds a pair of words in it, such as
-    /// `secret create`, and returns the index after them.
+    /// Rules use these facts to tell, for example, that an image is built but never pushed. `words` is the whole
+    /// command. `subcommand` finds a pair of words in it, such as `image push`, and returns the index after them.
     pub(super) fn record_images(&mut self, state: &ShellState, words: &[String]) {
         let facts = &mut *self.facts;
-        for object in [Object::Config, Object::Secret] {
-            let Some(start) = subcommand(words, &[object.word()], &["create"]) else { continue };
-            let with_value = ["-d", "--driver", "-l", "--label", "--template-driver"];
-            if let Some(name) = positionals(&words[start..], &with_value).first() {
-                facts.builds.create(object.word(), name);
-                facts.create(&DockerCall::read(state, &words[..start]).aimed(), object, name);
-            }
-        }
-
         if let Some(start) = subcommand(words, &["docker", "buildx", "image"], &["build"]) {
             // `run` identifies the script or CI job. A build in documentation belongs to none.
             let run = (!facts.is_example).then_some(facts.run.as_str());

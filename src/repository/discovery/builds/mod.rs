@@ -1,14 +1,19 @@
 //! Collects the builds and pushes of images in scripts and workflows, and the secrets and configs that they create.
 
+pub(super) mod recreated_objects;
+
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use swarm_plan_core::image::build::{Builds, ImageBuild, Recipe, may_equal};
 use swarm_plan_core::image::image_repository_name;
+use swarm_plan_core::plan::subnet_size;
 
 use crate::deploy_tools::Tool;
+use crate::repository::discovery::builds::recreated_objects::{ObjectAction, ObjectCommand};
 use crate::repository::discovery::facts::DeployFacts;
 use crate::repository::discovery::file_matching::DiscoveryFiles;
-use crate::repository::discovery::{path, placeholder};
+use crate::repository::discovery::{DeployRoute, path, placeholder};
 
 /// The most builds, pushes and updates that are kept of each.
 const MOST: usize = 2_000;
@@ -21,9 +26,14 @@ pub(super) struct BuildFacts {
     local: Vec<(String, String)>,
     pushed: Vec<String>,
     created: Arc<Vec<(&'static str, String)>>,
+    network_sizes: Arc<Vec<(String, Option<u64>)>>,
     rewritten: Arc<Vec<String>>,
     /// The runs that update or remove a service by command, each with that service.
     updated: Vec<(String, String)>,
+    /// The commands that take part in replacing a secret or a config, in order.
+    object_commands: Vec<ObjectCommand>,
+    /// The unknown programs that take the place of `docker`, by the run and the position of their deploy.
+    wrappers: BTreeMap<(String, usize), String>,
     /// The images of the last steps that computed tags, for each turn of the matrix.
     tagged: Vec<Vec<Vec<String>>>,
     /// Whether a build has followed those steps.
@@ -91,7 +101,12 @@ impl BuildFacts {
         other.all.iter().for_each(|it| add(Arc::make_mut(&mut self.all), it.clone()));
         other.local.iter().for_each(|it| add(&mut self.local, it.clone()));
         other.created.iter().for_each(|it| add(Arc::make_mut(&mut self.created), it.clone()));
+        for size in other.network_sizes.iter() {
+            add(Arc::make_mut(&mut self.network_sizes), size.clone());
+        }
         other.rewritten.iter().for_each(|it| add(Arc::make_mut(&mut self.rewritten), it.clone()));
+        self.object_commands.extend_from_slice(&other.object_commands);
+        self.wrappers.extend(other.wrappers.clone());
         other.pushed.iter().for_each(|it| add(&mut self.pushed, it.clone()));
         other.updated.iter().for_each(|it| add(&mut self.updated, it.clone()));
     }
@@ -137,6 +152,35 @@ impl BuildFacts {
         add(Arc::make_mut(&mut self.created), (object, placeholder::display_with_wildcards(name)));
     }
 
+    /// Records a step of replacing a secret or a config.
+    pub(super) fn add_object_command(&mut self, command: ObjectCommand) {
+        add(&mut self.object_commands, command);
+    }
+
+    /// Whether a command has removed a secret or a config of this name.
+    pub(super) fn has_removed(&self, wanted: &str) -> bool {
+        let mut actions = self.object_commands.iter().map(|it| &it.action);
+        actions.any(|it| matches!(it, ObjectAction::Remove { name, .. } if name == wanted))
+    }
+
+    /// Records that an unknown `program` runs the deploy at this `position` of a `run`.
+    pub(super) fn wrap_deploy(&mut self, run: String, position: usize, program: String) {
+        self.wrappers.insert((run, position), program);
+    }
+
+    /// Returns the wrapper that deploys a stack, unless one of its `routes` runs Docker directly.
+    fn wrapper(&self, routes: &[DeployRoute]) -> Option<String> {
+        let wrappers = routes.iter().map(|it| self.wrappers.get(&(it.run.clone(), it.position)));
+        wrappers.reduce(Option::and)?.cloned()
+    }
+
+    /// Records the size of a network that is created with these values of `--subnet`.
+    pub(super) fn size_network(&mut self, name: &str, subnets: &[String]) {
+        let ipv4 = subnets.iter().flat_map(|it| it.split(',')).filter(|it| !it.contains(':'));
+        let size = ipv4.map(subnet_size).sum::<Option<u64>>().filter(|it| *it > 0);
+        add(Arc::make_mut(&mut self.network_sizes), (name.to_owned(), size));
+    }
+
     /// Records that a command may write the file at a path, if that is in YAML or TOML.
     pub(super) fn rewrite(&mut self, file: &str) {
         if [".toml", ".yaml", ".yml"].iter().any(|it| file.ends_with(it)) {
@@ -178,11 +222,17 @@ impl BuildFacts {
             !self.pushed.iter().any(|it| may_equal(it, image_repository_name(image)))
         });
 
+        let recreated =
+            stack.routes.iter().flat_map(|it| recreated_objects::before(it, &self.object_commands));
+
         Builds {
             all: Arc::clone(&self.all),
             unpushed,
             updated_services: of_deploy(&self.updated),
             created: Arc::clone(&self.created),
+            recreated: recreated.collect(),
+            wrapper: self.wrapper(&stack.routes),
+            network_sizes: Arc::clone(&self.network_sizes),
             // A playbook can treat any file as a template.
             rewritten: match stack.method.tool {
                 Some(Tool::Ansible) => Arc::new(vec!["*".to_owned()]),

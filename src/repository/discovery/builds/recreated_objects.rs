@@ -1,0 +1,76 @@
+//! Finds the secrets and configs that a script removes and creates again before it deploys.
+
+use std::rc::Rc;
+
+use rustc_hash::FxHashMap;
+use swarm_plan_core::image::build::RecreatedObject;
+use swarm_plan_core::stack::Object;
+
+use crate::repository::discovery::route::{ConditionBranch, DeployRoute, DeployTarget};
+use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
+
+/// One step of replacing a secret or a config.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(in crate::repository::discovery) enum ObjectAction {
+    /// Removes the services with these names, or takes secrets or configs from them. `*` is an unknown part.
+    Release(Vec<String>),
+    /// Removes an object, at a `location` such as `deploy.sh:3`.
+    Remove { object: Object, name: String, location: String },
+    /// Creates an object from these `files` of the repository.
+    Create { object: Object, name: String, files: Vec<String> },
+}
+
+/// A command such as `docker secret rm`. Its fields other than `action` are those of a [`DeployRoute`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(in crate::repository::discovery) struct ObjectCommand {
+    pub(in crate::repository::discovery) action: ObjectAction,
+    pub(in crate::repository::discovery) target: DeployTarget,
+    pub(in crate::repository::discovery) run: String,
+    pub(in crate::repository::discovery) position: usize,
+    pub(in crate::repository::discovery) branches: Vec<Rc<ConditionBranch>>,
+}
+
+impl ObjectCommand {
+    /// Whether the command can run before a deploy, in the same swarm.
+    fn precedes(&self, deploy: &DeployRoute) -> bool {
+        let is_excluded = |own: &Rc<ConditionBranch>| {
+            deploy.branches.iter().any(|it| it.condition == own.condition && it.arm != own.arm)
+        };
+        let is_on_the_way = if self.run == deploy.run {
+            self.position <= deploy.position && !self.branches.iter().any(is_excluded)
+        } else {
+            // The jobs of a pipeline follow each other, whereas the user might never run another Make target.
+            let file = self.run.split(' ').next();
+            file == deploy.run.split(' ').next()
+                && file.and_then(detect_script_format) == Some(ScriptFormat::Yaml)
+        };
+        is_on_the_way && !self.target.differs_from(&deploy.target)
+    }
+}
+
+/// Returns the objects that one of the `commands` removes before a `deploy`, and that a later one creates again.
+pub(super) fn before(deploy: &DeployRoute, commands: &[ObjectCommand]) -> Vec<RecreatedObject> {
+    let mut released = Vec::new();
+    let mut removals = FxHashMap::default();
+    let mut recreated = Vec::new();
+
+    for ObjectCommand { action, run, .. } in commands.iter().filter(|it| it.precedes(deploy)) {
+        match action {
+            ObjectAction::Release(services) => released.extend_from_slice(services),
+            ObjectAction::Remove { object, name, location } => {
+                removals.insert((run, object, name), (location, released.len()));
+            }
+            ObjectAction::Create { object, name, files } => {
+                let removal = removals.remove(&(run, object, name));
+                recreated.extend(removal.map(|(location, released_count)| RecreatedObject {
+                    kind: object.word(),
+                    name: name.clone(),
+                    location: location.clone(),
+                    files: files.clone(),
+                    released_services: released[..released_count].to_vec(),
+                }));
+            }
+        }
+    }
+    recreated
+}
