@@ -31,6 +31,10 @@ pub(in crate::change) fn set_ages(
     // Without a diff, as when Docker refuses the files, the findings keep the ages that they have.
     let DeployAnalysis { diff: Some(diff), report, .. } = outcome else { return };
     let findings = &mut report.findings;
+    // Only `check` knows whether another stack needs an ignore comment. Its new findings are adopted below.
+    if old.impact.is_some() {
+        findings.retain(|it| it.rule != crate::rules::id::UNUSED_IGNORE);
+    }
 
     if let Some(old_files) = &old.stack {
         // `diff` must agree with `check --new`, so start from `decided`: the findings of `check`, already marked as new

@@ -19,3 +19,11 @@ lacks 'unused-ignore'
 exits 0
 run check prod --fix; verdict ✓
 grep -q 'swarm-plan: ignore' stack.yml || fail 'the comment is gone'
+
+# The same goes for the change after which production no longer needs it.
+sed -i 's/image: .*/user: shop/' prod.yml
+commit
+sed -i 's|user: shop|image: example/web:1.4|' prod.yml
+run diff HEAD; verdict ✓
+sed -i s/web:latest/web:1.5/ stack.yml
+run diff HEAD; says unused-ignore
