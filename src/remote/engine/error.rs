@@ -60,6 +60,13 @@ pub(super) enum EngineErrorKind {
     NoSwarm,
     #[error("it is a worker; choose a manager with `--host` or `--context`")]
     NoManager,
+    /// The node belongs to a swarm, but has not connected to it. Docker does not say which role it has.
+    #[error(
+        "its swarm state is `{state}`{}; check the Docker daemon's log there, or choose another \
+         manager with `--host` or `--context`",
+        cause.as_ref().map(|it| format!(" ({it})")).unwrap_or_default()
+    )]
+    NotActive { state: String, cause: Option<String> },
     #[error("its swarm is locked; run `docker swarm unlock` there first")]
     Locked,
     #[error("access to GET {path} is forbidden; allow it, or choose a different manager")]

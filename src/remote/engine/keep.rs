@@ -26,6 +26,7 @@ pub(super) static INFO: JsonSelection = Of(&[
             ("NodeID", All),
             ("LocalNodeState", All),
             ("ControlAvailable", All),
+            ("Error", All),
             (
                 "Cluster",
                 Of(&[

@@ -189,12 +189,20 @@ impl EngineClient<'_> {
             },
         };
 
+        // The error is only needed here, and does not belong in a snapshot.
+        let cause = info.get_mut("Swarm").and_then(|it| it.as_object_mut()?.remove("Error"));
+        let cause = cause.as_ref().and_then(Value::as_str).filter(|it| !it.is_empty());
+
         let swarm = info.get("Swarm");
         let state = swarm.and_then(|it| it.get("LocalNodeState")).and_then(Value::as_str);
         let is_manager = swarm.and_then(|it| it.get("ControlAvailable")).and_then(Value::as_bool);
         let kind = match (state, is_manager) {
             (Some("inactive"), _) => Some(error::EngineErrorKind::NoSwarm),
             (Some("locked"), _) => Some(error::EngineErrorKind::Locked),
+            (Some(state @ ("error" | "pending")), Some(false)) => {
+                let cause = cause.map(|it| error::quoted(&self.http.mask(it)));
+                Some(error::EngineErrorKind::NotActive { state: state.to_owned(), cause })
+            }
             (Some(_), Some(false)) => Some(error::EngineErrorKind::NoManager),
             _ => None,
         };

@@ -1,0 +1,17 @@
+"""An active node without control is a worker."""
+from mocks import Engine, Reply, attempt, put
+
+SWARM = {"LocalNodeState": "active", "ControlAvailable": False, "Error": ""}
+
+
+class Node(Engine):
+    def _route(self, request, kind, name):
+        if kind == "info":
+            return Reply(200, {"ServerVersion": "28.2.2", "Swarm": SWARM})
+        return super()._route(request, kind, name)
+
+
+put("deploy.sh", "docker stack deploy -c stack.yml shop\n")
+put("stack.yml", "services: {web: {image: 'example/web:1.4'}}\n")
+Node()
+attempt("check --live").exits(2).says("worker")
