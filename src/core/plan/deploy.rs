@@ -5,6 +5,7 @@
 //! depends on which old tasks still hold their resources at that moment. This module therefore
 //! runs the whole deploy through [`rollout`] and reads the final tasks from the timeline.
 
+use crate::cluster::running::activity::is_desired;
 use crate::cluster::{self, Cluster, TaskState};
 use crate::plan::assumptions::TaskConditions;
 use crate::plan::existing::{self, ExistingService};
@@ -283,6 +284,10 @@ fn tasks_per_node(service: &Service) -> BTreeMap<Option<u32>, usize> {
 /// Replaces the tasks of each service with those that it has at the end of `timeline`.
 pub(super) fn apply_timeline(services: &mut [Service], timeline: &Timeline, cluster: &Cluster) {
     let initial_tasks = initial_tasks(timeline);
+    let mut discarded: FxHashMap<&str, Vec<&cluster::Task>> = FxHashMap::default();
+    for task in cluster.tasks.iter().flatten().filter(|it| !is_desired(it.desired)) {
+        discarded.entry(&task.service.value).or_default().push(task);
+    }
     // Reversed, so that the first of several services with the same name wins.
     let summaries: FxHashMap<&str, (u32, &RolloutSummary)> =
         (timeline.services.iter().enumerate().rev())
@@ -292,7 +297,8 @@ pub(super) fn apply_timeline(services: &mut [Service], timeline: &Timeline, clus
     for service in services {
         let Some((index, summary)) = summaries.get(service.name) else { continue };
         let initial = initial_tasks.get(index).map_or(&[][..], Vec::as_slice);
-        service.tasks = final_tasks(summary, timeline, initial, cluster);
+        let discarded = discarded.remove(service.name).unwrap_or_default();
+        service.tasks = final_tasks(summary, timeline, initial, discarded, cluster);
         let unbound = summary.left.iter().find(|task| is_unassigned(task) && task.node.is_none());
         service.set_message(unbound.map(Left::sentence));
         if let Some(change) = &mut service.change {
@@ -308,6 +314,17 @@ struct InitialTask {
     index: u32,
     node: u32,
     state: TaskState,
+}
+
+impl InitialTask {
+    /// Whether an entry of the cluster's task list can describe this task, which has the given `place`.
+    fn is_listed_as(&self, listed: &cluster::Task, place: SlotOrNode) -> bool {
+        let has_same_slot = match place {
+            SlotOrNode::Slot(slot) => listed.slot.is_none_or(|it| it == slot),
+            SlotOrNode::Node(_) => true,
+        };
+        has_same_slot && listed.state == self.state && listed.node_index == Some(self.node as usize)
+    }
 }
 
 /// Returns the tasks that existed before the deploy, by index into [`Timeline::services`].
@@ -337,11 +354,12 @@ fn constraints_of(spec: &ServiceSpec) -> Vec<constraint::Constraint> {
 ///
 /// `summary` is the service's part of the timeline, whose `left` has the tasks that remain at the end. `initial`
 /// has its tasks from before the deploy. The states of a task are ordered by its life, so one after `Running` means
-/// that it has ended.
+/// that it has ended. `discarded` has the tasks that Swarm had already told to stop, which the deploy does not replace.
 fn final_tasks(
     summary: &RolloutSummary,
     timeline: &Timeline,
     initial: &[InitialTask],
+    mut discarded: Vec<&cluster::Task>,
     cluster: &Cluster,
 ) -> Vec<Task> {
     let new_task = |place, node, fate| {
@@ -378,6 +396,9 @@ fn final_tasks(
             TaskDisposition::Ended
         } else if cluster.nodes[task.node as usize].is_lost() {
             TaskDisposition::Leaving
+        } else if let Some(at) = discarded.iter().position(|it| task.is_listed_as(it, place)) {
+            discarded.swap_remove(at);
+            TaskDisposition::Ended
         } else if occupied_places.contains(&place) {
             TaskDisposition::Replaced
         } else {
