@@ -44,7 +44,8 @@
 //! you pass `--images`.
 //!
 //! The finding is a warning if swarm-plan knows which ports the application uses. You also get a warning if you change
-//! the port in the service's command, variables or health check, but forget to update its route.
+//! the port in the service's command, variables or health check, but forget to update its route, or if you change only
+//! the route.
 //!
 //! ## Source
 //!
@@ -52,6 +53,7 @@
 
 mod exposed;
 mod moved;
+mod rerouted;
 mod served;
 
 use swarm_plan_core::source::{Named, ValueLocation};
@@ -73,6 +75,7 @@ pub(crate) const RULE: Rule = Rule {
         Check::Service(served::check_calls),
         Check::Service(served::check_dashboard),
         Check::Change(moved::check),
+        Check::Change(rerouted::check),
     ]),
     can_rise_to: Some(Severity::Warning),
     needs_registry: true,
@@ -85,11 +88,12 @@ fn routed_ports(service: &Named<Service>, stack: &Stack) -> Vec<(ValueLocation, 
         return Vec::new();
     }
 
-    let labels = labels_of(service, stack);
-    let balancers = labels
-        .into_iter()
-        .flat_map(TraefikLabels::balancers)
-        .filter(|it| it.protocol != TraefikProtocol::Udp);
+    labels_of(service, stack).map(ports_in_labels).unwrap_or_default()
+}
+
+/// Like [`routed_ports`], for any set of labels.
+fn ports_in_labels(labels: &TraefikLabels) -> Vec<(ValueLocation, u32)> {
+    let balancers = labels.balancers().filter(|it| it.protocol != TraefikProtocol::Udp);
     let ports = balancers.filter_map(|it| it.node.get("loadbalancer.server.port"));
     ports
         .filter_map(|it| Some((it.value_at.place, it.text()?.parse::<u16>().ok()?.into())))

@@ -73,7 +73,7 @@ pub(super) fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut Rule
 }
 
 /// Returns the ports that the command, the variables and the health check name as those of the program.
-fn own_ports(spec: &ServiceSpec) -> BTreeSet<u32> {
+pub(super) fn own_ports(spec: &ServiceSpec) -> BTreeSet<u32> {
     let container = &spec.task_template.container_spec;
     let test = container.healthcheck.iter().flat_map(|it| &it.test);
     let variables = container.env.iter().filter(|it| !it.contains("://") || it.contains("0.0.0.0"));

@@ -20,7 +20,7 @@ use crate::rules::shared::listening::{lacks_port, may_name_port, may_use_tls};
 const DASHBOARD: u32 = 8080;
 
 /// Returns the program of a service if it runs a public image.
-fn stock<'a>(service: &'a Service, stack: &Stack) -> Option<RecognizedImage<'a>> {
+pub(super) fn stock<'a>(service: &'a Service, stack: &Stack) -> Option<RecognizedImage<'a>> {
     recognized_image(service)
         .filter(|it| !it.is_copy() && !it.program().ports.is_empty() && !is_built(service, stack))
 }
