@@ -163,6 +163,7 @@ pub(super) fn remarks(
         notes.push(WatchNote::Forgotten { service: name.clone(), restart });
     }
 
+    notes.extend(paused_nodes(evidence));
     notes.extend(dead_nodes(end, evidence));
     if !manager.lost_managers().is_empty() {
         notes.push(WatchNote::LostManagers(manager.lost_managers().to_vec()));
@@ -174,6 +175,21 @@ pub(super) fn remarks(
         notes.extend(owners(&scope.unattributed).map(WatchNote::Unattributed));
     }
     notes
+}
+
+/// Returns a note for each paused node that keeps an old task, which Swarm's update status does not show.
+fn paused_nodes(evidence: &WatchEvidence) -> Vec<WatchNote> {
+    let mut services_by_node: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for (service, details) in &evidence.details {
+        for node in &details.skipped_nodes {
+            services_by_node.entry(node.clone()).or_default().push(service.clone());
+        }
+    }
+
+    let activate = SuggestedCommand::docker(&evidence.swarm, "node update --availability active");
+    let note =
+        |(node, services)| WatchNote::PausedNode { node, services, activate: activate.clone() };
+    services_by_node.into_iter().map(note).collect()
 }
 
 /// Returns a note for each node whose failure may explain why a service has not converged.

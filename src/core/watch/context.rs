@@ -31,6 +31,7 @@ const SAME_DEPLOY: u64 = 10 * 60_000;
 pub struct WatchContext {
     down_nodes: BTreeSet<String>,
     drained_nodes: BTreeSet<String>,
+    paused_nodes: BTreeSet<String>,
     /// The delays of each service, by its id.
     delays: BTreeMap<String, AllowedDelays>,
     /// The previous spec of each service, by its id.
@@ -76,6 +77,7 @@ impl WatchContext {
     pub fn set_nodes(&mut self, nodes: &[Value]) {
         self.down_nodes = activity::down_nodes(nodes);
         self.drained_nodes = activity::nodes_with(nodes, "/Spec/Availability", "drain");
+        self.paused_nodes = activity::nodes_with(nodes, "/Spec/Availability", "pause");
         self.lost_managers = activity::lost_managers(nodes);
     }
 
@@ -166,6 +168,10 @@ impl WatchContext {
 
     pub(super) fn is_down(&self, node: &str) -> bool {
         self.down_nodes.contains(node)
+    }
+
+    pub(super) fn is_paused(&self, node: &str) -> bool {
+        self.paused_nodes.contains(node)
     }
 
     /// Whether the node with this id is down or drained.

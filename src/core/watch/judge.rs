@@ -159,6 +159,8 @@ struct ServiceView<'a> {
     fresh: Vec<&'a Task>,
     /// The starting and running tasks of other versions.
     old: Vec<&'a Task>,
+    /// Like `old`, for the tasks of a global service on paused nodes. No update waits for them.
+    skipped: Vec<&'a Task>,
     /// The slots whose task has completed and needs no successor.
     completed: BTreeSet<WatchedSlot>,
     /// The tasks of a server that have completed, and get no successor although they need one.
@@ -198,6 +200,9 @@ impl<'a> ServiceView<'a> {
         let active = tasks.iter().copied().filter(|it| context.activity(it).is_active());
         let (fresh, old): (Vec<&Task>, Vec<&Task>) =
             active.partition(|it| answers.is_up_to_date(service, it));
+        let (skipped, old): (Vec<&Task>, Vec<&Task>) = old
+            .into_iter()
+            .partition(|it| service.kind == Kind::Global && context.is_paused(&it.node));
 
         let expectation = context.expectation(service);
         let mut ended = completed_tasks(service, &tasks, expectation);
@@ -229,6 +234,7 @@ impl<'a> ServiceView<'a> {
             tasks,
             fresh,
             old,
+            skipped,
             completed,
             ended,
             filled,
@@ -410,6 +416,7 @@ impl<'a> ServiceView<'a> {
 
         ProgressDetails {
             old_tasks: self.old.iter().filter(|it| it.state == TaskState::Running).count() as u64,
+            skipped_nodes: self.skipped.iter().map(|it| it.node.clone()).collect(),
             may_be_forgotten,
             images: self.images(),
             earlier,

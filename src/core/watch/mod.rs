@@ -119,6 +119,8 @@ pub struct ProgressDetails {
     pub spec: Arc<ServiceSpec>,
     /// The number of running tasks that were not created from the service's current spec.
     pub old_tasks: u64,
+    /// The ids of the paused nodes on which a global service keeps a task of an older version.
+    pub skipped_nodes: BTreeSet<String>,
     /// Set if the service is not ready and none of its tasks has changed for a while.
     pub stall: Option<Stall>,
     /// The id of the task that failed last, or made Swarm stop the update.

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::plan::moved::MovedTask;
 
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::text::join_abbreviated;
 
 /// A remark that does not change the exit code.
@@ -19,6 +20,12 @@ pub(crate) enum WatchNote {
     Forgotten {
         service: String,
         restart: String,
+    },
+    /// The paused node with this id keeps old tasks of these global services. `activate` is the command that ends that.
+    PausedNode {
+        node: String,
+        services: Vec<String>,
+        activate: SuggestedCommand,
     },
     /// The managers with these host names are down.
     LostManagers(Vec<String>),
@@ -36,7 +43,10 @@ pub(crate) enum WatchNote {
 impl WatchNote {
     /// Whether it says that the deploy has left a risk behind.
     pub(super) fn is_risk(&self) -> bool {
-        matches!(self, Self::Moved(_) | Self::Ended(..) | Self::LostManagers(_))
+        matches!(
+            self,
+            Self::Moved(_) | Self::Ended(..) | Self::LostManagers(_) | Self::PausedNode { .. }
+        )
     }
 
     /// Returns the note as sentences. `nodes` has the host names by id.
@@ -58,6 +68,15 @@ impl WatchNote {
                 "Swarm might have forgotten the pending task of {service}, and another deploy \
                  will not start it. Once a node can take it, {restart}."
             ),
+            Self::PausedNode { node, services, activate } => {
+                let name = nodes.get(node).unwrap_or(node);
+                format!(
+                    "The paused node {name} still runs an old version of {}. Swarm will update \
+                     it after you run `{}`.",
+                    join_abbreviated(services),
+                    activate.clone().argument(name)
+                )
+            }
             Self::LostManagers(names) => match names.as_slice() {
                 [name] => format!("The manager {name} is down."),
                 _ => format!("The managers {} are down.", join_abbreviated(names)),

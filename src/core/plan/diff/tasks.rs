@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cluster::running::{RunningTask, TaskActivity, Tasks, shortfall};
-use crate::cluster::{Cluster, Node, NodeStatus, Task};
+use crate::cluster::{Availability, Cluster, Node, NodeStatus, Task};
 use crate::plan::diff::normal;
 use crate::plan::diff::services::ServicePair;
 use crate::plan::diff::steps::DiffContext;
@@ -180,6 +180,10 @@ fn is_replaced(
         Effect::Keep => Some(false),
         // A task of a global service stops if its node no longer matches, and gets no successor.
         _ if is_global && !is_allowed(node, constraints) => Some(false),
+        // Swarm does not update a global service on a paused node.
+        _ if is_global && node.is_some_and(|it| it.availability.value == Availability::Pause) => {
+            Some(false)
+        }
         Effect::Replace => Some(true),
         Effect::KeepWhereAllowed if is_global => Some(false),
         Effect::KeepWhereAllowed if pair.cluster.is_some() => Some(!is_allowed(node, constraints)),
