@@ -187,10 +187,17 @@ impl Runner<'_> {
         let before = found.listed.len();
         self.run(rules::checking(Subjects::CLUSTER), deployment, view, found);
 
+        // In a comparison with Git, the service that holds a port can come from the earlier files.
+        let is_from_git = |finding: &Finding| {
+            finding.rule == rules::id::PORT_HELD_BY_ANOTHER_SERVICE
+                && deployment.cluster.running.is_some()
+        };
         // The findings of the group `Inventory` already point into that file.
         let lacks = found.listed.iter_mut().skip(before).filter(|finding| {
             let rule = rules::definition(finding.rule);
-            rule.group != Group::Inventory && rule.impact.stops() != FailureScope::Nothing
+            rule.group != Group::Inventory
+                && rule.impact.stops() != FailureScope::Nothing
+                && !is_from_git(finding)
         });
         super::inventory::name_file(lacks, &self.prepared.context);
 

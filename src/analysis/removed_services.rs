@@ -16,11 +16,14 @@ use crate::analysis::prepare::DeployContext;
 pub(super) fn removed_services(specs: &Specs, context: &DeployContext) -> BTreeSet<String> {
     let clearance = ServiceRemoval::of(context);
     let Some(cluster) = context.request.cluster else { return BTreeSet::new() };
-    if clearance == ServiceRemoval::Nothing {
-        return BTreeSet::new();
-    }
 
-    clearance.removed(services_of(context.request.stack_name, cluster), specs)
+    let of_other_stacks =
+        context.method.removed_stacks.iter().flat_map(|it| services_of(it, cluster));
+    let mut removed: BTreeSet<_> = of_other_stacks.map(str::to_owned).collect();
+    if clearance != ServiceRemoval::Nothing {
+        removed.extend(clearance.removed(services_of(context.request.stack_name, cluster), specs));
+    }
+    removed
 }
 
 /// Which of its running services a deploy removes first.

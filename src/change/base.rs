@@ -86,8 +86,18 @@ impl ChangeBase {
         // `missing` has the indexes of the old stacks in the requested directory that have no counterpart today.
         let mut missing = match &request.directory {
             Some(directory) => earlier.unmatched_below(directory),
-            // With `-c shop.yml`, only the named stack is compared.
-            None => Vec::new(),
+            // With `-c shop.yml`, only the named stack is compared, and the stack that it replaces under a new name.
+            None => {
+                let mut unmatched = earlier.unmatched_below(&earlier.project().root);
+                unmatched.retain(|index| {
+                    let mut stacks = predecessors.iter().zip(&today.chosen);
+                    stacks.any(|(past, new)| {
+                        *past == Predecessor::SharedFile(*index)
+                            && scripts_name_both(&old_deploys[*index], new, request)
+                    })
+                });
+                unmatched
+            }
         };
 
         let mut removed = Vec::new();
@@ -285,6 +295,9 @@ fn find_predecessors(
         // With `-c draft.yml`, the old version of that file counts even if discovery did not take it for a stack.
         if old_index.is_none()
             && has_explicit_files
+            && !earlier
+                .sharing_a_file(new)
+                .is_some_and(|it| scripts_name_both(&old_deploys[it], new, request))
             && let Some(old) = earlier.deploy_of_same_files(new)?
         {
             old_index = Some(old_deploys.len());
@@ -392,6 +405,16 @@ enum NameReuse {
 /// Whether the stack's name is stated, instead of guessed from a directory or hidden in a variable such as `$NAME`.
 fn has_known_name(deploy: &StackDeploy) -> bool {
     deploy.source.name.is_some() && !deploy.source.unknown.name
+}
+
+/// Whether scripts deploy two stacks under different names, so that neither is a version of the other.
+fn scripts_name_both(old: &StackDeploy, new: &StackDeploy, request: &ChangeRequest) -> bool {
+    // A name on the command line applies to both versions.
+    let mut old = old.clone();
+    (request.apply_options)(&mut old);
+
+    [&old, new].iter().all(|it| it.script().is_some() && has_known_name(it))
+        && old.stack_name() != new.stack_name()
 }
 
 /// Says whether one of `today`'s stacks has, or might have, the name of the `old` stack whose files are gone. We must

@@ -103,6 +103,11 @@ impl RepositoryChange {
         // Each deploy is later simulated on its own, and needs to know what its neighbors ran before.
         base.give_old_specs_to_simulations(today, relations);
         self.departed = base.services_leaving_neighbors(&old_report, report, today);
+        for index in 0..today.chosen.len() {
+            if let Some(former) = base.former_stack(index, &today.chosen) {
+                difference.facts.entry(index).or_default().former_stack = Some(former);
+            }
+        }
 
         for (index, routes) in base.compare_routes(&old_report, today, report, relations) {
             difference.facts.entry(index).or_default().routes = routes;

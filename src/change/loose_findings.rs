@@ -12,6 +12,7 @@ use crate::analysis::{DeployContext, PreparationDepth, prepare};
 use crate::change::indirect_inputs::deploy_start;
 use crate::change::lost_inputs::BrokenCommand;
 use crate::change::read::{self, OrLog};
+use crate::change::renamed_stack::is_removed_by;
 use crate::change::{ChangeRequest, RepositoryChange};
 use crate::deploy::report::{StackReport, StacksToCheck};
 use crate::deploy::{StackDeploy, full_path, relativize_path};
@@ -74,6 +75,10 @@ impl RepositoryChange {
             // The finding is about the whole stack, so it goes on the first line of its last file.
             let Some(reported_file) = removed.source.files.last() else { continue };
             if removed.source.files.iter().any(is_named_by_broken_command) {
+                continue;
+            }
+
+            if today.chosen.iter().any(|it| is_removed_by(removed, it)) {
                 continue;
             }
 
@@ -143,7 +148,7 @@ impl RepositoryChange {
 }
 
 /// Returns the specs of one of the `stacks`, or none if its files cannot be read.
-fn specs(deploy: &StackDeploy, stacks: &StacksToCheck) -> Specs {
+pub(super) fn specs(deploy: &StackDeploy, stacks: &StacksToCheck) -> Specs {
     let inputs = deploy.without_nodes().read_from(&stacks.workspace);
     let Some(inputs) = inputs.or_log("the advice about a removed stack omits some services") else {
         return Specs::default();

@@ -41,6 +41,7 @@ pub(crate) mod old_state;
 mod outside_git;
 mod paths;
 mod read;
+mod renamed_stack;
 mod repair;
 mod routes;
 pub(crate) mod settings;

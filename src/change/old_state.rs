@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::sync::{LazyLock, OnceLock};
 
 use swarm_plan_core::cluster::Cluster;
-use swarm_plan_core::cluster::running::DeployedState;
+use swarm_plan_core::cluster::running::{DeployedState, belongs_to_stack};
 use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::source::{Files, Sources};
 use swarm_plan_core::stack::derived::DerivedCache;
@@ -284,6 +284,16 @@ impl OldState {
         self.stack.as_ref().filter(|it| !it.is_refused).map_or(&NONE, |it| &it.specs)
     }
 
+    /// The specs of the same stack under its old name, if that keeps running.
+    fn former_specs(&self) -> Option<&Specs> {
+        Some(&self.impact.as_ref()?.facts.former_stack.as_ref()?.specs)
+    }
+
+    /// The specs whose tasks are on the nodes before the deploy. A renamed stack has none of its own yet.
+    fn placed_specs(&self) -> &Specs {
+        self.former_specs().unwrap_or_else(|| self.specs())
+    }
+
     /// Leaves the old tasks unplaced if the deploy of `inputs` has the same specs. Returns whether it has.
     pub(crate) fn skip_simulation(&mut self, inputs: &DeployInputs) -> bool {
         let in_swarm = inputs.deploy.swarm.in_swarm.as_ref();
@@ -295,7 +305,7 @@ impl OldState {
     fn earlier(&self, inputs: &DeployInputs) -> Option<&EarlierSwarm> {
         let nodes = self.stack.as_ref().and(inputs.cluster.as_ref())?;
         Some(self.earlier.get_or_init(|| {
-            EarlierSwarm::new(self.specs(), &inputs.sources, &inputs.context(), nodes)
+            EarlierSwarm::new(self.placed_specs(), &inputs.sources, &inputs.context(), nodes)
         }))
     }
 
@@ -311,7 +321,7 @@ impl OldState {
             let mut cluster = inputs.cluster.as_deref().cloned().unwrap_or_default();
             // Stack files do not say where their tasks run, so that comes from a simulation.
             if let Some(earlier) = self.earlier(inputs) {
-                cluster = earlier.part(self.specs(), cluster);
+                cluster = earlier.part(self.placed_specs(), cluster);
             }
 
             let mut running = self.running.clone();
@@ -325,15 +335,28 @@ impl OldState {
                     inputs.return_edited_objects(&mut running, name);
                 }
             }
-            // A service that moves here from another stack has left its data behind, so the rules must see it.
-            for service in self.change_context().departed.iter().flat_map(|it| it.services()) {
-                running
-                    .services
-                    .entry(service.spec.name.clone())
-                    .or_insert_with(|| service.clone());
-            }
+            self.adjust_other_stacks(&mut running, inputs);
             Cluster { running: Some(Box::new(running)), ..cluster }
         })
+    }
+
+    /// Gives `state` the services that other stacks leave behind, and frees the ports of the stacks that the deploy of
+    /// `inputs` removes first.
+    fn adjust_other_stacks(&self, state: &mut DeployedState, inputs: &DeployInputs) {
+        if let Some(specs) = self.former_specs() {
+            state.services.extend(running("", specs).services);
+        }
+        // A service that moves here from another stack has left its data behind, so the rules must see it.
+        for service in self.change_context().departed.iter().flat_map(|it| it.services()) {
+            state.services.entry(service.spec.name.clone()).or_insert_with(|| service.clone());
+        }
+
+        for stack in &inputs.deploy.source.method.removed_stacks {
+            let specs = state.services.values_mut().map(|it| &mut it.spec);
+            for spec in specs.filter(|it| belongs_to_stack(&it.labels, stack)) {
+                spec.endpoint_spec = None;
+            }
+        }
     }
 }
 

@@ -177,6 +177,8 @@ pub(crate) struct DeployMethod {
     pub(crate) keeps_names: bool,
     /// The removal of the stack that precedes every deploy.
     pub(crate) removal: Option<StackRemoval>,
+    /// The other stacks that are removed from the swarm before every deploy, such as this one under its old name.
+    pub(crate) removed_stacks: BTreeSet<String>,
     /// The directory in which relative paths start, if it is not that of the first stack file.
     pub(crate) working_dir: Option<String>,
     /// The variables that every deploy sets without passing them to Docker.
@@ -228,6 +230,7 @@ impl DeployMethod {
     /// removed first only if both remove it.
     pub(crate) fn merge(&mut self, mut other: Self) {
         let removals = self.removal.take().zip(other.removal.take());
+        let removed_stacks = &self.removed_stacks & &other.removed_stacks;
         let swarm = SwarmSelection::common(self.swarm.iter().chain(&other.swarm));
 
         // A tool that is set up for a stack deploys it routinely. A script next to it is for bootstrapping.
@@ -240,6 +243,7 @@ impl DeployMethod {
             std::mem::swap(self, &mut other);
         }
         self.swarm = swarm;
+        self.removed_stacks = removed_stacks;
         self.removal = removals.map(|(own, other)| if own.waits { other } else { own });
         if rank(other.tool) == rank(self.tool) {
             self.fresh_values.retain(|name, _| other.fresh_values.contains_key(name));

@@ -528,6 +528,14 @@ impl ScriptFacts {
         // Note whether a `docker stack rm` of the same stack came first. Documentation does not count for that.
         if !self.is_example {
             method.removal = method.removal.or_else(|| state.run_state.removal(name.as_deref()?));
+            // A stack that has been deployed since its removal is running again.
+            let is_gone = |removed: &&String| {
+                let mut deployed = self.deploys.iter().filter(|it| it.run == self.run);
+                name.as_ref() != Some(removed)
+                    && deployed.all(|it| it.name.as_ref() != Some(removed))
+            };
+            method.removed_stacks =
+                state.run_state.removed_stacks().filter(is_gone).cloned().collect();
         }
 
         let line = place.line(at);

@@ -1,9 +1,11 @@
 //! What a change does to a deploy beyond its specs. The rules that compare two states report it.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::VariableUse;
+use swarm_plan_core::swarm::spec::Specs;
 
 use crate::models::calls::route::RouteChange;
 use crate::models::manual_change::ServiceHistories;
@@ -31,6 +33,8 @@ pub(crate) struct ChangeFacts {
     pub fixes_rejection: bool,
     /// The name that the stack seemed to have before, if that or its new name is only inferred.
     pub earlier_name: Option<String>,
+    /// The same stack under its old name, if it was certainly renamed, and keeps running.
+    pub former_stack: Option<Arc<FormerStack>>,
     /// Whether the earlier deploy did not run `docker stack rm` first, so that doing so today is a change.
     pub would_removal_be_new: bool,
     /// Whether the inventory has a part that was not understood.
@@ -39,6 +43,14 @@ pub(crate) struct ChangeFacts {
     pub histories: ServiceHistories,
     /// A sentence that names the compared commit, if that is not the base of the change.
     pub base_note: Option<String>,
+}
+
+/// A stack under its old name. Docker cannot rename a stack, so its services keep their ports and their data.
+#[derive(Debug)]
+pub(crate) struct FormerStack {
+    pub name: String,
+    /// Its services, by their full names, so that none is taken for an earlier version of a new service.
+    pub specs: Specs,
 }
 
 /// A changed file whose effect on a deploy is not known.

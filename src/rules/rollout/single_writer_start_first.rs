@@ -47,11 +47,14 @@
 //! SwarmKit's updater (`manager/orchestrator/update/updater.go`): Swarm stops the old task when the
 //! new one runs. Reported in docker-library/postgres#171.
 
+use swarm_plan_core::cluster::running::belongs_to_stack;
 use swarm_plan_core::image;
 use swarm_plan_core::plan::diff::{Diff, Object};
+use swarm_plan_core::plan::moved::allowed_nodes;
 use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::{Mode, Mount, ServiceSpec};
 use swarm_plan_core::value::constraint::{Key, Operator};
 use swarm_plan_core::value::keyword::UpdateOrder;
@@ -129,11 +132,12 @@ fn has_mounted_sqlite(service: &Service) -> bool {
     !may_use_server && mount.is_some_and(|it| is_writable(it) && it.source.is_some())
 }
 
-/// Reports a service that takes the data of one that has left the file, but keeps running.
+/// Reports a service that takes the data of one that keeps running, after the service or its stack was renamed.
 fn check_renamed(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let left = diff.left.iter().filter(|it| it.object == Object::Service);
     let left = left.filter_map(|it| Some(&diff.running.services.get(&it.name)?.spec));
     let left: Vec<_> = left
+        .chain(under_former_name(diff, deployment, context))
         .filter(|spec| !matches!(&spec.mode, Mode::Replicated(spec) if spec.replicas == Some(0)))
         .collect();
     if left.is_empty() {
@@ -146,6 +150,34 @@ fn check_renamed(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleCon
             report_shared(service, &shared, diff, deployment, context);
         }
     }
+}
+
+/// Returns the services that keep running under an earlier name of the stack. A swarm does not record renames, so there
+/// it is any service that has the key of a new one, and can share a node with it.
+fn under_former_name<'a>(
+    diff: &Diff,
+    deployment: &StackOnCluster<'a>,
+    context: &RuleContext,
+) -> Vec<&'a ServiceSpec> {
+    let cluster = deployment.cluster;
+    let Some(running) = &cluster.running else { return Vec::new() };
+    let specs = running.services.values().map(|it| &it.spec);
+    if let Some(former) = &context.change_facts().former_stack {
+        return specs.filter(|it| belongs_to_stack(&it.labels, &former.name)).collect();
+    }
+    if !running.is_whole {
+        return Vec::new();
+    }
+
+    let successor = |old: &ServiceSpec| {
+        let stack = old.labels.get(NAMESPACE_LABEL)?;
+        let key = old.name.strip_prefix(stack.as_str())?.strip_prefix('_')?;
+        diff.specs.services.get(key).filter(|it| !diff.running.services.contains_key(&it.name))
+    };
+    let can_meet = |old: &ServiceSpec, new: &ServiceSpec| {
+        !allowed_nodes(old, cluster).is_disjoint(&allowed_nodes(new, cluster))
+    };
+    specs.filter(|old| successor(old).is_some_and(|new| can_meet(old, new))).collect()
 }
 
 /// A mount to which both a service and one that has left the file write.
@@ -199,8 +231,13 @@ fn report_shared(
     let removal =
         SuggestedAction::RemoveOrphan { spec: old, others: deployment.all, diff, context };
     let guessed = unconfirmed_stack_name(diff, deployment.stack);
+    let condition = if belongs_to_stack(&old.labels, diff.name) {
+        ""
+    } else {
+        "if the new service replaces it, "
+    };
     let help = removal.help_with_caveats(format!(
-        "run `{}` before the deploy{}",
+        "{condition}run `{}` before the deploy{}",
         SuggestedCommand::remove_service(&context.swarm_selection(), &old.name, guessed),
         stack_placeholder_hint(guessed)
     ));

@@ -82,6 +82,11 @@ impl RunState {
         found.map(|it| it.removal.clone())
     }
 
+    /// Returns the names of the stacks that were removed from the current target.
+    pub(in crate::repository::discovery) fn removed_stacks(&self) -> impl Iterator<Item = &String> {
+        self.removed.iter().filter(|it| it.target == self.target()).map(|it| &it.name)
+    }
+
     pub(super) fn has_removals(&self) -> bool {
         !self.removed.is_empty()
     }

@@ -2,6 +2,7 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::cluster;
+use swarm_plan_core::cluster::running::belongs_to_stack;
 use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::spec::PortConfig;
@@ -91,7 +92,21 @@ fn report(
             "run `{}` before the deploy, if that service was removed from the stack file",
             SuggestedCommand::remove_service(&swarm, name, None)
         ))
+    } else if is_of_former_stack(name, deployment) {
+        SuggestedAction::Remove(&other.spec, deployment.all).help_with_caveats(format!(
+            "run `{}` before the deploy",
+            SuggestedCommand::remove_service(&swarm, name, None)
+        ))
     } else {
         "publish a different port".into()
     });
+}
+
+/// Whether a service belongs to this stack under its old name. In a state from Git, no other stack has ports.
+fn is_of_former_stack(name: &str, deployment: &StackOnCluster) -> bool {
+    let from_files = deployment.cluster.running.as_ref().filter(|it| !it.is_whole);
+    let service = from_files.and_then(|it| it.services.get(name));
+    service.is_some_and(|it| {
+        it.spec.endpoint_spec.is_some() && !belongs_to_stack(&it.spec.labels, deployment.name)
+    })
 }

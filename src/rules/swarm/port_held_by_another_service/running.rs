@@ -1,6 +1,7 @@
 //! A port is still published by a running service.
 
-use swarm_plan_core::plan::diff::{Diff, Remark};
+use swarm_plan_core::plan::diff::{Change, Diff, Remark};
+use swarm_plan_core::swarm::spec::{PortConfig, ServiceSpec};
 
 use crate::models::message_format::backticked;
 use crate::rules::framework::assumption::Assumption;
@@ -27,7 +28,7 @@ pub(super) fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut Rule
             // If the inventory lists services, the `listed` check reports the conflict with the
             // service's name.
             None if change.is_port_taken && deployment.cluster.services.is_none() => {
-                "a published port is already used by a running service".to_owned()
+                taken_port_message(change, diff)
             }
             None => continue,
         };
@@ -52,4 +53,29 @@ pub(super) fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut Rule
             context.quote_docker(error);
         }
     }
+}
+
+/// Names the port that a running service keeps from the changed one, and that service.
+fn taken_port_message(change: &Change, diff: &Diff) -> String {
+    let new = change.key.as_ref().and_then(|it| diff.specs.services.get(it));
+    for port in new.into_iter().flat_map(published_ports) {
+        let number = (port.published_port, port.transport());
+        let conflicts = |held: &PortConfig| {
+            (held.published_port, held.transport()) == number
+                && (held.is_ingress() || port.is_ingress())
+        };
+        let mut others = diff.running.services.iter().filter(|(name, _)| **name != change.name);
+        if let Some((name, _)) = others.find(|(_, it)| published_ports(&it.spec).any(conflicts)) {
+            let (number, protocol) = number;
+            let name = backticked(name);
+            return format!(
+                "port {number}/{protocol} is already used by the running service {name}"
+            );
+        }
+    }
+    "a published port is already used by a running service".to_owned()
+}
+
+fn published_ports(spec: &ServiceSpec) -> impl Iterator<Item = &PortConfig> {
+    spec.endpoint_spec.iter().flat_map(|it| &it.ports).filter(|it| it.published_port > 0)
 }
