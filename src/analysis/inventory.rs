@@ -13,6 +13,7 @@ use swarm_plan_core::swarm::spec::{Mode, Specs};
 use swarm_plan_core::value::constraint::Role;
 
 use crate::analysis::DeployContext;
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
@@ -151,11 +152,15 @@ pub(super) fn name_file<'a>(
         return;
     }
 
+    let swarm = context.swarm.map_or(SwarmSelection::DEFAULT, |it| it);
     for finding in findings {
         let here = std::env::current_dir().unwrap_or_default();
-        let file = path.strip_prefix(here).unwrap_or(path).display();
+        let file = path.strip_prefix(here).unwrap_or(path).display().to_string();
+        let command = SuggestedCommand::update_inventory(swarm, &file);
+        let action =
+            command.map_or_else(|| "update that file".to_owned(), |it| format!("run `{it}`"));
         finding.essential_note(format!(
-            "This is according to {file}. After you change the swarm, edit that file too, or update it with `swarm-plan nodes export`."
+            "This is according to {file}. After you change the swarm, {action}."
         ));
     }
 }

@@ -75,6 +75,7 @@ const EXAMPLES: &[(&str, &[Example])] = &[
         "nodes export",
         &[
             ("Write the inventory of the running swarm", "nodes export -o nodes.yml"),
+            ("Refresh the inventory, and keep your additions", "nodes export --update"),
             ("Replace an existing inventory", "nodes export --force -o nodes.yml"),
         ],
     ),

@@ -27,6 +27,7 @@ mod log;
 mod lsp;
 mod maintenance;
 mod nodes;
+mod nodes_export;
 mod outcome;
 mod output_protection;
 mod page_origin;

@@ -1,8 +1,7 @@
-//! `swarm-plan nodes export` writes the inventory of a running swarm, and `swarm-plan nodes check`
-//! checks inventories.
+//! The subcommands of `swarm-plan nodes`. This file has `nodes check`, which checks inventories.
 
+use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::drift::drift;
-use swarm_plan_core::cluster::{Cluster, export};
 use swarm_plan_core::hidden::{self, Redactions};
 use swarm_plan_core::source::{SourceId, Sources};
 
@@ -12,11 +11,11 @@ use crate::cli::args::{FindingsFormat, GlobalArgs, PresetArg, SeverityArg};
 use crate::cli::error::Error;
 use crate::cli::error::path_for_display;
 use crate::cli::live;
+use crate::cli::nodes_export::{self, NodesExport};
 use crate::cli::outcome::Outcome;
 use crate::cli::project::OpenProjects;
-use crate::cli::swarm_args::{Compared, EngineArgs, Written};
+use crate::cli::swarm_args::Compared;
 use crate::cli::terminal::{self, Terminal};
-use crate::cli::write;
 use crate::deploy::{self, LiveSwarm, StackDeploy};
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::masking::mask::stream;
@@ -49,17 +48,6 @@ pub(super) enum NodesCommand {
 }
 
 #[derive(Debug, Args)]
-pub(super) struct NodesExport {
-    #[command(flatten)]
-    pub engine: EngineArgs,
-    #[command(flatten)]
-    pub written: Written,
-    /// Replace an existing file, including manual changes
-    #[arg(long, requires = "output")]
-    pub force: bool,
-}
-
-#[derive(Debug, Args)]
 pub(super) struct NodesCheck {
     /// Inventory file to check. Defaults to the inventories of all stacks
     pub file: Option<PathBuf>,
@@ -82,35 +70,9 @@ pub(super) fn run(
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     match &args.command {
-        NodesCommand::Export(args) => export(args, global, terminal),
+        NodesCommand::Export(args) => nodes_export::run(args, global, terminal),
         NodesCommand::Check(args) => check(args, global, terminal),
     }
-}
-
-fn export(
-    args: &NodesExport,
-    global: &GlobalArgs,
-    terminal: &mut Terminal,
-) -> Result<Outcome, Error> {
-    let output = args.written.output.as_deref();
-    if let Some(path) = output.filter(|it| !args.force && it.exists()) {
-        return Err(Error::usage(format!(
-            "{} already exists and might contain manual changes; choose a different file, or add \
-             `--force`",
-            path_for_display(path)
-        )));
-    }
-
-    let snapshot = live::snapshot(&args.engine, global)?;
-    // Node labels can contain secrets too.
-    let snapshot = if args.written.show_secrets { snapshot } else { snapshot.without_secrets() };
-    let text = export::inventory(&live::cluster(&snapshot)?, &snapshot.source);
-
-    match output {
-        Some(path) => write::private(path, &text)?,
-        None => terminal.out().write_all(text.as_bytes())?,
-    }
-    Ok(Outcome::Clean)
 }
 
 /// Returns the inventories to check: the one that the user names, or else those of `folder` and the stacks below it.

@@ -13,7 +13,9 @@ use crate::cli::project::OpenProjects;
 use crate::cli::swarm_args::LiveArgs;
 use crate::cli::{live, refusal};
 use crate::deploy::judged_swarm::{JudgedStack, SwarmDeploys};
-use crate::deploy::{ParseCache, StackDeploy, Workspace, neighbors, shared_simulation};
+use crate::deploy::{
+    DeployInputs, ParseCache, StackDeploy, Workspace, neighbors, shared_simulation,
+};
 use crate::output::Rejection;
 use crate::output::views::planned::PlannedSwarm;
 
@@ -60,7 +62,7 @@ pub(super) fn group(
     if live.live {
         for deploy in chosen.iter_mut().chain(&mut others) {
             // Only the inventory says which directories all nodes mount, so read that before it is replaced.
-            deploy.read_shared_paths(&workspace);
+            deploy.read_unknown_to_swarm(&workspace);
             // All stacks go to the one running swarm, so give them the same inventory. The empty path stands for that
             // swarm.
             deploy.swarm.nodes = Some(PathBuf::new());
@@ -132,7 +134,9 @@ pub(super) fn nodes(
         return Ok(with_assumed_nodes(Cluster::default(), deploys));
     }
 
-    let mut inputs = StackDeploy::of_nodes(path.clone(), live).read()?;
+    let mut nodes_only = StackDeploy::of_nodes(path.clone(), live);
+    nodes_only.swarm.firewalls = deploys.all.iter().find_map(|(it, _)| it.swarm.firewalls.clone());
+    let mut inputs = nodes_only.read()?;
     // `check_inventory` prints the mistakes, which `Told` says.
     if !refusal::check_inventory(&inputs) {
         return Err(Error::Told);
@@ -140,7 +144,7 @@ pub(super) fn nodes(
     let cluster = inputs.cluster.take().map(Arc::unwrap_or_clone).ok_or(Error::Told)?;
     // A mistake in the inventory can drop a value without making the file unusable. This `is_whole` says that no value
     // was lost. It is unrelated to `running.is_whole` below, which says that the services of all stacks are known.
-    let is_whole = !inputs.inventory.iter().any(|it| it.kind.loses_value());
+    let is_whole = !is_half_read(&inputs, deploys);
     let shared_paths = inputs.deploy.swarm.shared_paths.clone();
     deploys.inventory = Some(inputs);
 
@@ -160,6 +164,18 @@ pub(super) fn nodes(
         return Ok(with_assumed_nodes(cluster, deploys));
     }
     Ok((cluster, NodeSource::File { path, is_whole }))
+}
+
+/// Whether the `inventory` has lost a value, or is a table that lacks something which one of the `deploys` needs.
+fn is_half_read(inventory: &DeployInputs, deploys: &SwarmDeploys) -> bool {
+    let needs_more = |(deploy, _): &(StackDeploy, bool)| {
+        deploy
+            .without_nodes()
+            .read_from(&deploys.workspace)
+            .is_ok_and(|it| it.misses_details_in(inventory))
+    };
+    inventory.context().is_inventory_half_read
+        || inventory.has_node_table && deploys.all.iter().any(needs_more)
 }
 
 /// Whether an inventory leaves the nodes open, for example because it lists only secrets and networks.

@@ -232,10 +232,19 @@ impl MaskingClues {
         }
     }
 
-    /// Returns the source that is the inventory, if the deploy has one. It is read right after the stack files.
-    fn possible_inventory(&self, sources: &Sources) -> Option<SourceId> {
-        let (id, _) = sources.all().find(|(id, _)| self.files.iter().all(|it| it.source != *id))?;
-        (!self.files.is_empty() && !self.env_files.contains(&id)).then_some(id)
+    /// Returns the sources that can be an inventory. It is read right after the stack files. If a running swarm takes
+    /// that place, an inventory that describes firewalls comes next.
+    fn possible_inventories(&self, sources: &Sources) -> Vec<SourceId> {
+        let mut others =
+            sources.all().filter(|(id, _)| self.files.iter().all(|it| it.source != *id));
+        let first = others.next();
+        let second = others.next().filter(|(_, source)| {
+            let text = source.text.to_ascii_lowercase();
+            text.contains("firewall") || text.contains("open_ports")
+        });
+
+        let ids = first.into_iter().chain(second).map(|(id, _)| id);
+        ids.filter(|id| !self.files.is_empty() && !self.env_files.contains(id)).collect()
     }
 
     /// Returns the spans and values that reports about the stack must mask. This is more than the secrets
@@ -269,7 +278,7 @@ impl MaskingClues {
         }
 
         // Reports quote `nodes.yml` too, which can have secrets if it was copied from another tool.
-        if let Some(inventory) = self.possible_inventory(sources) {
+        for inventory in self.possible_inventories(sources) {
             spans.extend(in_inventory(inventory, sources).spans);
         }
         // Names stay readable: those of objects, and a value such as that of `DB_PASSWORD: DB_PASSWORD`.

@@ -61,6 +61,10 @@ pub(crate) struct DeployInputs {
     pub cluster: Option<Arc<Cluster>>,
     /// The mistakes in the inventory.
     pub inventory: Vec<cluster::Problem>,
+    /// Whether the nodes come from the output of `docker node ls`.
+    pub has_node_table: bool,
+    /// Whether the stack files mention a property of nodes that this table lacks, such as a label.
+    pub needs_node_details: bool,
     /// The networks, secrets and configs that exist when the deploy starts.
     pub existing: Existing,
     /// The lines of the deploy's env files that are not followed.
@@ -112,6 +116,13 @@ impl DeployInputs {
         self.files.iter().map(|it| self.sources.get(*it).text.len()).sum()
     }
 
+    /// Whether the nodes of `inventory` can have properties that were not read: because of a mistake in it, or because
+    /// this stack asks for something that `docker node ls` does not print.
+    pub(crate) fn misses_details_in(&self, inventory: &Self) -> bool {
+        inventory.inventory.iter().any(|it| it.kind.loses_value())
+            || inventory.has_node_table && self.needs_node_details
+    }
+
     /// The request that analyzes this deploy.
     pub(crate) fn request(&self) -> Request<'_> {
         Request {
@@ -152,8 +163,7 @@ impl DeployInputs {
             in_swarm: deploy.swarm.in_swarm.as_ref(),
             // This says that the nodes are those for which `in_swarm` was made. It does not hold for other nodes.
             can_reuse_simulation: true,
-            // Whether a mistake in `nodes.yml` made us lose one of its values.
-            is_inventory_half_read: self.inventory.iter().any(|it| it.kind.loses_value()),
+            is_inventory_half_read: self.misses_details_in(self),
             // With `--live`, the nodes come from the running swarm, and not from this file.
             inventory_path: deploy.swarm.nodes.as_deref().filter(|_| deploy.swarm.live.is_none()),
             node_signs: deploy.source.node_signs,

@@ -204,7 +204,10 @@ impl SwarmDeploys {
         let history = context.history.filter(|_| self.needs_history);
         let of_nodes = self.inventory.as_ref().map(DeployInputs::context);
         DeployContext {
-            is_inventory_half_read: of_nodes.as_ref().is_some_and(|it| it.is_inventory_half_read),
+            is_inventory_half_read: self
+                .inventory
+                .as_ref()
+                .is_some_and(|it| inputs.misses_details_in(it)),
             inventory_path: of_nodes.and_then(|it| it.inventory_path),
             history,
             ..context

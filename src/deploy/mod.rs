@@ -23,6 +23,7 @@ pub(crate) mod exposed_ports;
 pub(crate) mod fix_safety;
 pub(crate) mod footprint;
 mod inputs;
+pub(crate) mod inventory_update;
 pub(crate) mod judged_swarm;
 pub(crate) mod lookups;
 pub(crate) mod neighbors;

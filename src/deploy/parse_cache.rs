@@ -213,6 +213,7 @@ impl StackDeploy {
             && self.source.unknown.candidates.is_some() == other.source.unknown.candidates.is_some()
             && self.options.levels.object_names() == other.options.levels.object_names()
             && self.swarm.live.is_some() == other.swarm.live.is_some()
+            && (self.swarm.live.is_none() || self.swarm.firewalls == other.swarm.firewalls)
             && self.swarm.nodes == other.swarm.nodes
             && self.source.origin == other.source.origin
             && self.options.strict == other.options.strict

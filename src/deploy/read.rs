@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use swarm_plan_core::cluster::Cluster;
-use swarm_plan_core::cluster::inventory::read_with_shared_paths;
+use swarm_plan_core::cluster::inventory::{is_node_table, read_with_shared_paths};
 use swarm_plan_core::source::{Files, SourceId, Sources};
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::stack::environment::Environment;
@@ -15,6 +15,7 @@ use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::deploy::footprint::CreatedObjects;
 use crate::deploy::parse_cache::{ParseCache, ParsedNodes};
+use crate::deploy::swarm_context::FirewallFile;
 use crate::deploy::{DeployInputs, InputError, StackDeploy, variables};
 use crate::masking::mask::stream;
 use crate::remote::engine::may_hide_objects;
@@ -186,7 +187,12 @@ impl StackDeploy {
         // From here on, all output masks the secret variables of this stack.
         stream::add_stack(&name, &environment, &sources);
 
+        let inventory = sources.all().nth(files.len());
         let inputs = DeployInputs {
+            has_node_table: inventory.is_some_and(|(_, it)| is_node_table(&it.text)),
+            needs_node_details: files
+                .iter()
+                .any(|it| mentions_node_details(&sources.get(*it).text)),
             sources,
             files,
             name,
@@ -230,8 +236,8 @@ impl StackDeploy {
         sources: &mut Sources,
     ) -> Result<Option<Arc<ParsedNodes>>, InputError> {
         if let Some(swarm) = self.swarm.live.clone() {
-            self.read_shared_paths(workspace);
-            return Ok(Some(swarm.nodes(sources)));
+            self.read_unknown_to_swarm(workspace);
+            return Ok(Some(swarm.nodes(sources, self.swarm.firewalls.as_deref())));
         }
 
         let Some(path) = &self.swarm.nodes else { return Ok(None) };
@@ -262,18 +268,31 @@ impl StackDeploy {
         nodes
     }
 
-    /// Keeps the `shared-paths` of the inventory, before a swarm or a snapshot replaces it. Docker does
+    /// Keeps the `shared-paths` and the firewalls of the inventory, before a swarm or a snapshot replaces it. Docker does
     /// not know them. An inventory that cannot be read has none.
-    pub(crate) fn read_shared_paths(&mut self, workspace: &Workspace) {
+    pub(crate) fn read_unknown_to_swarm(&mut self, workspace: &Workspace) {
         // A stream can be read only once.
         let file =
             self.swarm.nodes.as_ref().filter(|it| !is_stdin(it) && !disk::is_handed_over(it));
         let Some(file) = file else { return };
+        let name = file.display().to_string();
         match read_from(file, &*workspace.inventories) {
-            Ok(text) => _ = self.parse_nodes(SourceId::default(), &text, workspace),
-            Err(error) => error.log("the inventory's `shared-paths` are unknown"),
+            Ok(text) => {
+                let listed = self.parse_nodes(SourceId::default(), &text, workspace);
+                if listed.cluster.nodes.iter().any(|it| it.firewall.is_some()) {
+                    self.swarm.firewalls = Some(Arc::new(FirewallFile { name, text }));
+                }
+            }
+            Err(error) => error.log("the inventory's `shared-paths` and firewalls are unknown"),
         }
     }
+}
+
+/// Whether a stack file might select nodes by a property that `docker node ls` does not print.
+fn mentions_node_details(text: &str) -> bool {
+    ["node.labels.", "engine.labels.", "node.platform.", "generic_resources"]
+        .iter()
+        .any(|it| text.contains(it))
 }
 
 /// Whether a path stands for standard input.

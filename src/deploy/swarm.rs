@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use swarm_plan_core::cluster::pairing::copy_firewalls;
 use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::cluster::{Cluster, Service, export, inventory};
@@ -11,6 +12,7 @@ use swarm_plan_core::value::constraint::Role;
 use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::deploy::parse_cache::{ParseCache, ParsedNodes};
+use crate::deploy::swarm_context::FirewallFile;
 use crate::deploy_tools::command::SwarmSelection;
 
 /// The state of a running swarm.
@@ -67,13 +69,30 @@ impl LiveSwarm {
 
     /// The swarm as a cluster. Adds its text to the sources.
     pub(crate) fn cluster(&self, sources: &mut Sources) -> Arc<Cluster> {
-        Arc::clone(&self.nodes(sources).cluster)
+        Arc::clone(&self.nodes(sources, None).cluster)
     }
 
-    /// Like [`Self::cluster`], with the problems of its description.
-    pub(super) fn nodes(&self, sources: &mut Sources) -> Arc<ParsedNodes> {
+    /// Like [`Self::cluster`], with the problems of its description, and with the `firewalls` of an inventory.
+    pub(super) fn nodes(
+        &self,
+        sources: &mut Sources,
+        firewalls: Option<&FirewallFile>,
+    ) -> Arc<ParsedNodes> {
         let source = sources.add(&self.name, self.text.as_str());
-        self.parsed.nodes("", source, "", || self.parse(source))
+        let Some(FirewallFile { name, text }) = firewalls else {
+            return self.parsed.nodes("", source, "", || self.parse(source));
+        };
+
+        // Nodes that are read without a stack are later used with each stack's sources, of which only the first is sure
+        // to exist.
+        let is_alone = source == SourceId::default();
+        let file = if is_alone { source } else { sources.add(name, text.as_str()) };
+        self.parsed.nodes(name, source, text, || {
+            let (listed, _) = inventory::read(file, text);
+            let mut nodes = self.parse(source);
+            copy_firewalls(&listed, Arc::make_mut(&mut nodes.cluster));
+            nodes
+        })
     }
 
     fn parse(&self, source: SourceId) -> ParsedNodes {

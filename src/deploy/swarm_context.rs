@@ -28,6 +28,8 @@ pub(crate) struct SwarmContext {
     pub skipped_nodes: Option<SkippedInventory>,
     /// The running swarm, which replaces the inventory.
     pub live: Option<Arc<LiveSwarm>>,
+    /// The inventory that the running swarm replaces, if it describes firewalls.
+    pub firewalls: Option<Arc<FirewallFile>>,
     /// The options that select the swarm, if the command has read it without setting `live`.
     pub selection: Option<Arc<SwarmSelection>>,
     /// The directories that all nodes mount. Reading the deploy adds those of the inventory.
@@ -40,6 +42,14 @@ pub(crate) struct SwarmContext {
     pub in_swarm: Option<StackInSwarm>,
     /// Whether a change gives it the port of a stack that it was planned with, or gives its port to one.
     pub has_disputed_port: bool,
+}
+
+/// An inventory that is only needed for its firewalls, which Docker does not know.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct FirewallFile {
+    /// Its path, as the user sees it.
+    pub name: String,
+    pub text: String,
 }
 
 impl SwarmContext {

@@ -144,6 +144,15 @@ impl SuggestedCommand {
         Self::own(swarm, words, "")
     }
 
+    /// Returns the command that refreshes an inventory from `swarm`, or `None` if the file is not one that it can edit.
+    pub(crate) fn update_inventory(swarm: &SwarmSelection, file: &str) -> Option<Self> {
+        let extension = std::path::Path::new(file).extension()?;
+        // The command reads the swarm even if this run does not.
+        let swarm = SwarmSelection { is_read: true, ..swarm.clone() };
+        (extension == "yml" || extension == "yaml")
+            .then(|| Self::reading_swarm(&swarm, "nodes export").text("--update").argument(file))
+    }
+
     fn own(swarm: &SwarmSelection, words: &'static str, flag: &'static str) -> Self {
         let swarm = if swarm.is_read { swarm } else { SwarmSelection::DEFAULT };
         let variable = swarm.config.as_ref().map(|it| format!("DOCKER_CONFIG={}", shell::word(it)));

@@ -69,11 +69,10 @@ fn labels_keep_their_spelling() {
 
 #[test]
 fn other_output_of_docker_node_gets_the_right_command() {
-    let table = "ID      HOSTNAME   STATUS    AVAILABILITY   MANAGER STATUS   ENGINE VERSION\n\
-                 x1 *    m1         Ready     Active         Leader           28.2.2\n";
+    let table = "HOSTNAME   STATUS\nm1         Ready\n";
     for text in [
         table,
-        &format!("$ docker node ls\n{table}"),
+        &format!("$ docker node ls --format \"$FORMAT\"\n{table}"),
         "{\"Availability\":\"Active\",\"Hostname\":\"m1\",\"ID\":\"x1\"}\n",
         "ID:\t\t\tx1\nHostname:              \tm1\nJoined at:             \t2026-03-01\n",
     ] {

@@ -45,5 +45,6 @@ mod trouble;
 mod unsettled;
 mod unused;
 mod update;
+mod upkeep;
 mod user;
 mod watched;

@@ -239,7 +239,7 @@ fn read_swarm_as_old_side(
         })?;
         for deploy in deploys {
             // Only the inventory says which directories all nodes mount, so read that before it is replaced.
-            deploy.read_shared_paths(&deploy::Workspace::disk());
+            deploy.read_unknown_to_swarm(&deploy::Workspace::disk());
             deploy.swarm.nodes = Some(args.stack.nodes.as_ref().unwrap_or(path).clone());
         }
         return Ok(OldSideSource::Snapshot(Arc::new(snapshot), path.clone()));

@@ -8,8 +8,8 @@ use crate::value::constraint::Role;
 use crate::yaml::{self, Value};
 use std::collections::BTreeMap;
 
-/// Returns a problem if the text is another output of `docker node`, which lacks labels and resources or is
-/// not machine-readable.
+/// Returns a problem if the text is another output of `docker node`, which can lack the roles or is not
+/// machine-readable.
 pub(super) fn unusable_output(source: SourceId, text: &str) -> Option<Problem> {
     let body = text.trim_start_matches(|c: char| c.is_whitespace() || c == '\u{feff}');
     let mut lines = body.lines().take(3);
@@ -18,7 +18,7 @@ pub(super) fn unusable_output(source: SourceId, text: &str) -> Option<Problem> {
     let is_json_row = first.trim_start_matches('[').starts_with("{\"Availability\":");
     // A copied table can begin with the prompt and the command.
     let command = if is_json_row || lines.any(is_table_header) {
-        "docker node ls"
+        "docker node ls --format"
     } else if is_pretty_output(first, body) {
         "docker node inspect --pretty"
     } else {

@@ -14,6 +14,8 @@ pub mod inspect;
 pub mod inventory;
 mod node;
 mod object;
+#[doc(hidden)]
+pub mod pairing;
 mod problem;
 pub mod quorum;
 pub mod running;

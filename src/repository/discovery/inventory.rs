@@ -10,7 +10,7 @@ use swarm_plan_core::source::{Files, SourceId};
 
 use crate::repository::discovery::settings::{SettingsFile, is_repository};
 use crate::repository::disk::decode::decode;
-use crate::repository::disk::{absolute, is_yaml};
+use crate::repository::disk::{absolute, is_handed_over, is_yaml};
 use crate::rules::near;
 
 /// The file names of an inventory.
@@ -38,6 +38,27 @@ const ASSUMED: &str = "# These nodes are assumed until you change them or remove
 /// Returns an inventory with the line that keeps its nodes assumed for as long as it is not changed.
 pub(crate) fn mark_as_assumed(inventory: &str) -> String {
     format!("{ASSUMED} {}\n{inventory}", checksum(inventory))
+}
+
+/// Whether the `cluster` that was read from `text` has only made-up nodes: those of a generated file that nobody has
+/// edited, as its checksum shows, or those of the example.
+pub(crate) fn has_assumed_nodes(text: &str, cluster: &Cluster) -> bool {
+    let saved_checksum =
+        text.lines().find_map(|it| it.trim_start_matches('\u{feff}').strip_prefix(ASSUMED));
+    let nodes = cluster.nodes.iter().map(|it| (it.name.value.as_str(), it.address.value.as_str()));
+    saved_checksum.is_some_and(|it| it.trim() == checksum(text)) || nodes.eq(EXAMPLE)
+}
+
+/// Returns an inventory without the comments in which `init` says that its nodes are not real.
+pub(crate) fn without_assumed_mark(text: &str) -> String {
+    let starts =
+        [ASSUMED, "# This is the smallest swarm", "# swarm-plan treats every node in this file"];
+    let is_mark =
+        |line: &str| starts.iter().any(|it| line.trim_start_matches('\u{feff}').starts_with(it));
+    text.split_inclusive('\n')
+        .filter(|it| !is_mark(it))
+        .skip_while(|it| is_mark(text) && it.trim() == "#")
+        .collect()
 }
 
 /// Returns the 32-bit FNV-1a hash of a file without its comment lines, white space and quotes, in brackets.
@@ -83,7 +104,7 @@ impl Inventories {
         let mut inventories = Vec::new();
         for word in words {
             let is_data = is_yaml(word) || word.extension().is_some_and(|it| it == "json");
-            let path = if is_data { absolute(word).ok() } else { None };
+            let path = absolute(word).ok().filter(|it| is_data || has_node_table(it, files));
             match path.and_then(|it| among_stacks(&it, files)) {
                 None => stacks.push(word.clone()),
                 Some(found) => inventories.extend(found.is_ok().then(|| word.clone())),
@@ -149,6 +170,17 @@ fn inspect_output_in(folder: &Path, files: &dyn Files) -> Option<PathBuf> {
     docker_fields.iter().all(|it| text.contains(it)).then_some(path)
 }
 
+/// Whether a file has the output of `docker node ls`.
+fn has_node_table(path: &Path, files: &dyn Files) -> bool {
+    // A stream can be read only once.
+    if is_handed_over(path) {
+        return false;
+    }
+
+    let bytes = files.size(path).and_then(|_| files.read(path));
+    bytes.is_ok_and(|it| decode(it).is_ok_and(|text| inventory::is_node_table(&text)))
+}
+
 /// Like [`classify`], for a file that the user passes where stack files are expected. Returns `None` if it may be one.
 fn among_stacks(path: &Path, files: &dyn Files) -> Nearest {
     let bytes = files.read(path).ok()?;
@@ -156,6 +188,7 @@ fn among_stacks(path: &Path, files: &dyn Files) -> Nearest {
         |key: &str| bytes.split(|it| *it == b'\n').any(|it| it.starts_with(key.as_bytes()));
     // An exported inventory lists services too.
     if memchr::memmem::find(&bytes, b"services").is_some()
+        && !inventory::is_node_table(&String::from_utf8_lossy(&bytes))
         && !(has_key("nodes:") && (has_key("tasks:") || is_named_inventory(path)))
     {
         return None;
@@ -176,14 +209,12 @@ fn classify(path: PathBuf, files: &dyn Files) -> Nearest {
     let readable_part = |_| String::from_utf8_lossy(&bytes).replace('\0', "");
     let mut text = decode(bytes.clone()).unwrap_or_else(readable_part);
 
-    // A generated file has a comment with its checksum. If nobody has edited it, it describes no real nodes, and
-    // neither does a copy of the example.
-    let saved_checksum =
-        text.lines().find_map(|it| it.trim_start_matches('\u{feff}').strip_prefix(ASSUMED));
-    let is_unchanged = saved_checksum.is_some_and(|it| it.trim() == checksum(&text));
+    if inventory::is_node_table(&text) {
+        return Some(Ok(path));
+    }
+
     let (mut cluster, mut problems) = inventory::read(SourceId::default(), &text);
-    let nodes = cluster.nodes.iter().map(|it| (it.name.value.as_str(), it.address.value.as_str()));
-    if is_unchanged || nodes.eq(EXAMPLE) {
+    if has_assumed_nodes(&text, &cluster) {
         return Some(Err(SkippedInventory::Assumed(path)));
     }
 

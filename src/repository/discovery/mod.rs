@@ -81,7 +81,9 @@ pub(crate) use evidence::DeployEvidence;
 pub(crate) use facts::DeployFacts;
 pub(crate) use file_matching::{is_specific, path_matcher};
 pub use inventory::{Inventories, is_named_inventory};
-pub(crate) use inventory::{SkippedInventory, mark_as_assumed};
+pub(crate) use inventory::{
+    SkippedInventory, has_assumed_nodes, mark_as_assumed, without_assumed_mark,
+};
 pub(crate) use label::{DeployId, Qualifier, is_in_label, label};
 pub(crate) use marks::{looks_like_mark, template_marks};
 pub(crate) use missing_files::AbsentFile;

@@ -24,8 +24,8 @@
 //!
 //! ## Fix
 //!
-//! Record the new availability of `w1` in the inventory, or generate a new inventory with
-//! `swarm-plan nodes export`:
+//! Record the new availability of `w1` in the inventory, by hand or with
+//! `swarm-plan nodes export --update`:
 //!
 //! ```yaml nodes.yml good
 //! nodes:
@@ -45,7 +45,7 @@
 use swarm_plan_core::cluster::drift::{Drift, Property};
 use swarm_plan_core::cluster::{Kind, Problem};
 
-use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -61,7 +61,10 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(problem: &Problem, context: &mut RuleContext) {
     let Kind::Drift(drift) = &problem.kind else { return };
-    let help = help(&context.swarm_selection(), drift);
+    // The swarm may have changed for a good reason, so the help changes only the file.
+    let file = &context.sources().get(problem.span.source).name;
+    let command = SuggestedCommand::update_inventory(&context.swarm_selection(), file);
+    let help = command.map_or_else(|| "update this file".to_owned(), |it| format!("run `{it}`"));
     let finding = context
         .draft()
         .downgrade_if(!affects_placement(drift), Severity::Warning)
@@ -75,18 +78,5 @@ fn affects_placement(drift: &Drift) -> bool {
         Drift::Node { what: Property::Address | Property::State, .. } | Drift::New { .. } => false,
         Drift::Gone { what, .. } => *what != "service",
         _ => true,
-    }
-}
-
-/// The swarm may have changed for a good reason, so the help changes only the file.
-fn help(swarm: &SwarmSelection, drift: &Drift) -> String {
-    let export = SuggestedCommand::reading_swarm(swarm, "nodes export");
-    match drift {
-        Drift::NodeGone { .. } | Drift::Gone { .. } => "remove it from this file".to_owned(),
-        Drift::NodeNew { .. } => format!("add the node; `{export}` writes all nodes"),
-        Drift::Node { .. } | Drift::Label { .. } => {
-            format!("update this file; `{export}` writes all nodes")
-        }
-        Drift::New { what, .. } => format!("add it under `{what}s`"),
     }
 }

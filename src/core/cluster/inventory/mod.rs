@@ -1,5 +1,5 @@
 //! Reads an inventory: a `nodes.yml` that was written by hand or by `nodes export`. Also accepts a
-//! snapshot or the output of `docker node inspect`.
+//! snapshot, or the output of `docker node inspect` or `docker node ls`.
 //!
 //! Start with `read`. `documents` parses the file into one tree, and `node`, `object`, `service` and `task`
 //! read its sections through `reader`. `keys` lists the valid keys, for both the reader and the `schema`.
@@ -15,6 +15,7 @@ mod schema;
 mod service;
 mod snapshot;
 mod spelling;
+mod table;
 mod task;
 #[cfg(test)]
 mod tests;
@@ -23,7 +24,9 @@ mod tests;
 pub use misplaced::proper_location;
 pub use schema::json_schema;
 #[doc(hidden)]
-pub use spelling::reported_architecture;
+pub use spelling::{is_key, reported_architecture};
+#[doc(hidden)]
+pub use table::is_node_table;
 
 use crate::cluster::inventory::documents::InventoryDocuments;
 use crate::cluster::inventory::reader::{InventoryReader, InventoryRecord};
@@ -54,7 +57,9 @@ pub fn read_with_shared_paths(
     text: &str,
     shared: &mut SharedPaths,
 ) -> (Cluster, Vec<Problem>) {
-    // Recognize output such as that of `docker node ls`, which lacks labels and resources.
+    if is_node_table(text) {
+        return table::read(source, text);
+    }
     if let Some(problem) = inspect::unusable_output(source, text) {
         return (Cluster::default(), vec![problem]);
     }
@@ -140,7 +145,8 @@ fn is_section(key: &str) -> bool {
 }
 
 /// Whether a file has what belongs under `nodes`, without that key.
-fn has_only_nodes(root: &yaml::Node) -> bool {
+#[doc(hidden)]
+pub fn has_only_nodes(root: &yaml::Node) -> bool {
     let is_inspected =
         |item: &yaml::Node| ["ID", "Spec", "Description"].iter().any(|it| item.get(it).is_some());
     let is_top_level = |key: &str| key.starts_with("x-") || is_section(key);

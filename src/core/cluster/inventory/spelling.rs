@@ -34,7 +34,7 @@ const ARCHITECTURES: [(&str, &str); 4] =
 const CPUS: [&str; 6] = ["vcpus", "vcpu", "cpus", "cpu", "cores", "core"];
 
 /// Whether `written` is `name` or one of its aliases, ignoring case.
-pub(super) fn is_key(written: &str, name: &str) -> bool {
+pub fn is_key(written: &str, name: &str) -> bool {
     let means = |&(alias, key): &(&str, &str)| key == name && alias.eq_ignore_ascii_case(written);
     written.eq_ignore_ascii_case(name) || KEYS.iter().any(means)
 }

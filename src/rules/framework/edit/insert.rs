@@ -149,7 +149,7 @@ impl YamlCursor<'_> {
 
     /// Adds `key: value` at the end of this mapping, in the mapping's own style. Returns `None` for an alias, whose
     /// text is elsewhere, and for a value that is neither a mapping nor empty.
-    fn insert_entry(&self, key: &str, value: YamlFragment) -> Option<Patch> {
+    pub(crate) fn insert_entry(&self, key: &str, value: YamlFragment) -> Option<Patch> {
         let node = self.node();
         if node.place.via.is_some() {
             return None;

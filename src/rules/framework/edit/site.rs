@@ -90,6 +90,22 @@ impl<'a> YamlCursor<'a> {
         Some(site)
     }
 
+    /// Returns the entries or items that are written in this mapping or list. An alias has none.
+    pub(crate) fn children(&self) -> Vec<Self> {
+        let node = self.node();
+        if node.place.via.is_some() {
+            return Vec::new();
+        }
+
+        let count = node.as_list().map_or_else(|| own_entries(node).len(), <[Node]>::len);
+        let child = |at| {
+            let mut site = self.clone();
+            site.steps.push((node, at));
+            site
+        };
+        (0..count).map(child).collect()
+    }
+
     /// Returns the root node of the file.
     pub(super) fn root(&self) -> &'a Node {
         self.top

@@ -1,0 +1,256 @@
+//! Edits the text of an inventory so that it describes a running swarm, for `nodes export --update`.
+//!
+//! Both the file and the swarm are exported, which removes differences of spelling such as `ram: 8Gi`. Only the values
+//! whose exports differ are edited, so all else stays as its owner wrote it. One edit can require another, as when a
+//! node inherits from an anchor, so this repeats until nothing differs.
+//!
+//! `nodes` and `objects` choose the edits of a round, `editor` applies them, and `changes` describes the result.
+
+mod changes;
+mod editor;
+mod nodes;
+mod objects;
+
+use swarm_plan_core::cluster::pairing::pair_nodes;
+use swarm_plan_core::cluster::{Cluster, Kind, Node, export, inventory};
+use swarm_plan_core::source::{Source, SourceId, Span};
+use swarm_plan_core::yaml;
+use thiserror::Error;
+
+use crate::deploy::inventory_update::editor::Editor;
+use crate::repository::discovery::{has_assumed_nodes, without_assumed_mark};
+use crate::rules::framework::edit::YamlCursor;
+
+/// The number of rounds after which the edits are taken to undo each other.
+const MAX_ROUNDS: usize = 16;
+
+/// An inventory after its update.
+pub(crate) struct UpdatedInventory {
+    pub text: String,
+    /// One line for each change, such as `+ secret api_key`.
+    pub changes: Vec<String>,
+}
+
+/// Why an inventory cannot be updated.
+#[derive(Debug, Error)]
+pub(crate) enum UpdateRefusal {
+    #[error("line {0} has a mistake")]
+    Mistake(usize),
+    #[error("it is JSON or a table, and only YAML can be edited")]
+    NotYaml,
+    #[error("it has several YAML documents")]
+    SeveralDocuments,
+    #[error("none of its nodes is in this swarm")]
+    OtherSwarm,
+    #[error("it is not an inventory")]
+    NoInventory,
+    #[error("an anchor, a comment or the layout of `{0}` prevents a safe edit")]
+    Layout(String),
+    #[error("the edits would also change other values, or make the file invalid")]
+    WrongResult,
+}
+
+/// A swarm in the form that `nodes export` writes.
+struct Export {
+    text: String,
+    root: yaml::Node,
+}
+
+impl Export {
+    fn of(cluster: &Cluster) -> Self {
+        let mut cluster = cluster.clone();
+        // Docker lists the plugins in any order.
+        for plugins in cluster.nodes.iter_mut().filter_map(|it| it.value.plugins.as_mut()) {
+            plugins.sort_by(|a, b| (&a.kind, &a.name).cmp(&(&b.kind, &b.name)));
+        }
+
+        let text = export::inventory(&cluster, "");
+        Self { root: yaml::parse(SourceId::default(), &text).root, text }
+    }
+
+    /// Returns the text of one of its values.
+    fn written(&self, value: &yaml::Node) -> &str {
+        &self.text[value.span().range()]
+    }
+
+    /// Returns the entries of its nodes, in the order of the cluster.
+    fn nodes(&self) -> &[yaml::Entry] {
+        entries(self.root.get("nodes"))
+    }
+}
+
+/// A version of the inventory next to the swarm.
+struct Comparison {
+    file: Cluster,
+    /// The swarm, whose nodes have the names that the file gives them.
+    live: Cluster,
+    /// For each node of the file, its index in the swarm.
+    pairs: Vec<Option<usize>>,
+    old: Export,
+    new: Export,
+}
+
+impl Comparison {
+    fn of(text: &str, live: &Cluster) -> Self {
+        let (file, _) = inventory::read(SourceId::default(), text);
+        let pairs = pair_nodes(&file, live);
+
+        let mut live = live.clone();
+        for (index, node) in live.nodes.iter_mut().enumerate() {
+            if let Some(entry) = pairs.iter().position(|it| *it == Some(index)) {
+                node.name = file.nodes[entry].name.clone();
+            } else if file.nodes.iter().any(|it| it.name.value == node.name.value) {
+                node.name.value = format!("{}-{}", node.name.value, node.id.value);
+            }
+        }
+        Self { old: Export::of(&file), new: Export::of(&live), file, live, pairs }
+    }
+
+    /// Whether each remaining node still has what only its owner knows. An alias can tie that to an edited value.
+    fn keeps_manual_settings_of(&self, earlier: &Self) -> bool {
+        let settings = |node: &Node| {
+            let places = [&node.zone, &node.host].map(|it| it.as_deref().cloned());
+            let reserves = [&node.reserved_nano_cpus, &node.reserved_memory_bytes]
+                .map(|it| it.as_deref().copied());
+            (places, reserves, node.mtu.as_deref().copied(), node.firewall.is_some())
+        };
+        self.file.nodes.iter().zip(&self.pairs).all(|(node, pair)| {
+            let index = earlier.pairs.iter().position(|it| it == pair);
+            index.is_none_or(|it| settings(&earlier.file.nodes[it]) == settings(node))
+        })
+    }
+
+    /// Returns the indexes of the swarm's nodes that the file lacks.
+    fn added_nodes(&self) -> impl Iterator<Item = usize> {
+        (0..self.live.nodes.len()).filter(|it| !self.pairs.contains(&Some(*it)))
+    }
+}
+
+/// Updates the `text` of an inventory to the `live` swarm. `unmasked` is the same swarm before its secrets were hashed.
+///
+/// # Errors
+///
+/// If the file describes another swarm, or cannot be edited safely.
+pub(crate) fn update(
+    text: &str,
+    mut live: Cluster,
+    unmasked: &Cluster,
+) -> Result<UpdatedInventory, UpdateRefusal> {
+    let file = read_editable(text)?;
+    keep_plain_labels(&file, &mut live, unmasked);
+
+    let before = Comparison::of(text, &live);
+    let is_assumed = has_assumed_nodes(text, &file);
+    if !is_assumed && !file.nodes.is_empty() && before.pairs.iter().all(Option::is_none) {
+        return Err(UpdateRefusal::OtherSwarm);
+    }
+
+    let mut text = without_assumed_mark(text);
+    // Without a final line break, an edit of the last value and a new line below it would have the same position.
+    if !text.ends_with('\n') {
+        text.push_str(if text.contains("\r\n") { "\r\n" } else { "\n" });
+    }
+    for _ in 0..MAX_ROUNDS {
+        let current = Comparison::of(&text, &live);
+        let Some(edited) = edit_once(&text, &current)? else {
+            read_editable(&text).map_err(|_| UpdateRefusal::WrongResult)?;
+            if !current.keeps_manual_settings_of(&before) {
+                return Err(UpdateRefusal::WrongResult);
+            }
+            return Ok(UpdatedInventory { text, changes: changes::between(&before, &current) });
+        };
+        text = edited;
+    }
+    Err(UpdateRefusal::WrongResult)
+}
+
+/// Reads an inventory, and fails unless it is one YAML document without a mistake that an update could make worse.
+fn read_editable(text: &str) -> Result<Cluster, UpdateRefusal> {
+    let json = serde_json::Deserializer::from_str(text.trim_start_matches('\u{feff}'));
+    let first_value = json.into_iter::<serde_json::Value>().next().and_then(Result::ok);
+    if first_value.is_some_and(|it| it.is_object() || it.is_array())
+        || inventory::is_node_table(text)
+    {
+        return Err(UpdateRefusal::NotYaml);
+    }
+    if yaml::parse(SourceId::default(), text).second_document.is_some() {
+        return Err(UpdateRefusal::SeveralDocuments);
+    }
+
+    let (cluster, problems) = inventory::read(SourceId::default(), text);
+    let is_mistake = |kind: &Kind| {
+        kind.loses_value() || matches!(kind, Kind::DuplicateKey { .. } | Kind::DuplicateNode { .. })
+    };
+    if let Some(problem) = problems.iter().find(|it| is_mistake(&it.kind)) {
+        return Err(UpdateRefusal::Mistake(line_number(text, problem.span)));
+    }
+    // A short stack file is also a valid list of services.
+    if cluster.nodes.is_empty() && (cluster.services.is_some() || !inventory::has_section(text)) {
+        return Err(UpdateRefusal::NoInventory);
+    }
+    Ok(cluster)
+}
+
+fn line_number(text: &str, span: Span) -> usize {
+    Source::new("", text).line_of(span.start()) + 1
+}
+
+/// Undoes the hashing of each label whose real value is already in the file.
+fn keep_plain_labels(file: &Cluster, live: &mut Cluster, unmasked: &Cluster) {
+    for (entry, index) in file.nodes.iter().zip(pair_nodes(file, unmasked)) {
+        let Some(index) = index else { continue };
+        let node = &mut live.nodes[index].value;
+        let real = &unmasked.nodes[index];
+        for (labels, listed, real) in [
+            (&mut node.labels, &entry.labels, &real.labels),
+            (&mut node.engine_labels, &entry.engine_labels, &real.engine_labels),
+        ] {
+            labels.extend(
+                listed.clone().into_iter().filter(|(name, value)| real.get(name) == Some(value)),
+            );
+        }
+    }
+}
+
+/// Makes one round of edits. Returns `None` if the text needs none.
+fn edit_once(text: &str, comparison: &Comparison) -> Result<Option<String>, UpdateRefusal> {
+    let document = yaml::parse(SourceId::default(), text);
+    if !document.errors.is_empty() {
+        return Err(UpdateRefusal::WrongResult);
+    }
+
+    let top = YamlCursor::top(SourceId::default(), text, &document.root);
+    let mut editor = Editor::new(text, &document);
+    nodes::update(&top, comparison, &mut editor)?;
+    // A file without the key `nodes` has no place for other sections.
+    if !inventory::has_only_nodes(&document.root) {
+        objects::update(&top, comparison, &mut editor)?;
+    }
+    Ok(editor.finish())
+}
+
+fn entries(mapping: Option<&yaml::Node>) -> &[yaml::Entry] {
+    mapping.and_then(yaml::Node::as_map).map_or(&[], |it| &it.entries)
+}
+
+fn items(list: Option<&yaml::Node>) -> &[yaml::Node] {
+    list.and_then(yaml::Node::as_list).unwrap_or_default()
+}
+
+/// Returns the keys whose values differ between two mappings, including those that only one of them has.
+fn differing_keys<'a>(old: &'a yaml::Node, new: &'a yaml::Node) -> Vec<&'a str> {
+    let changed = entries(Some(new)).iter().filter(|it| old.get(&it.key.text) != Some(&it.node));
+    let removed = entries(Some(old)).iter().filter(|it| new.get(&it.key.text).is_none());
+    changed.chain(removed).map(|it| it.key.text.as_str()).collect()
+}
+
+/// Returns the spelling that a mapping uses for `key`, such as `ip` for `address`.
+fn spelling<'a>(mapping: &YamlCursor<'a>, key: &str) -> Option<&'a str> {
+    let mut keys = entries(Some(mapping.node())).iter().map(|it| it.key.text.as_str());
+    keys.find(|it| inventory::is_key(it, key))
+}
+
+/// Returns the entry that is written in a mapping under any spelling of `key`.
+fn child<'a>(mapping: &YamlCursor<'a>, key: &str) -> Option<YamlCursor<'a>> {
+    mapping.child(spelling(mapping, key)?)
+}
