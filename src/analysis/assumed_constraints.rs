@@ -10,6 +10,7 @@ use std::sync::Arc;
 use swarm_plan_core::cluster::{Cluster, Node, TaskState};
 use swarm_plan_core::plan::{can_compete, node_local_storage};
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
+use swarm_plan_core::swarm::unknown::ServiceUnknowns;
 use swarm_plan_core::swarm::unknown::is_key_of_one_node;
 use swarm_plan_core::value::constraint;
 
@@ -102,7 +103,8 @@ fn open_constraints(stacks: &[SimulatedStack], cluster: &Cluster) -> Vec<OpenCon
     for (stack, SimulatedStack { member, .. }) in stacks.iter().enumerate() {
         let mut users: BTreeMap<(&str, &str), Vec<String>> = BTreeMap::new();
         for (key, spec) in &member.specs.services {
-            let unknown = member.facts.of(spec).unknown.iter().flat_map(|it| it.equalities());
+            let unknown =
+                member.facts.of(spec).unknown.iter().flat_map(ServiceUnknowns::equalities);
             let applicable = unknown.filter(|(it, _)| {
                 is_key_of_one_node(it)
                     || it.starts_with("node.labels.") && !member.has_assumed_nodes

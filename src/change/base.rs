@@ -84,20 +84,19 @@ impl ChangeBase {
         earlier.pair(&today.others);
 
         // `missing` has the indexes of the old stacks in the requested directory that have no counterpart today.
-        let mut missing = match &request.directory {
-            Some(directory) => earlier.unmatched_below(directory),
+        let mut missing = if let Some(directory) = &request.directory {
+            earlier.unmatched_below(directory)
+        } else {
             // With `-c shop.yml`, only the named stack is compared, and the stack that it replaces under a new name.
-            None => {
-                let mut unmatched = earlier.unmatched_below(&earlier.project().root);
-                unmatched.retain(|index| {
-                    let mut stacks = predecessors.iter().zip(&today.chosen);
-                    stacks.any(|(past, new)| {
-                        *past == Predecessor::SharedFile(*index)
-                            && scripts_name_both(&old_deploys[*index], new, request)
-                    })
-                });
-                unmatched
-            }
+            let mut unmatched = earlier.unmatched_below(&earlier.project().root);
+            unmatched.retain(|index| {
+                let mut stacks = predecessors.iter().zip(&today.chosen);
+                stacks.any(|(past, new)| {
+                    *past == Predecessor::SharedFile(*index)
+                        && scripts_name_both(&old_deploys[*index], new, request)
+                })
+            });
+            unmatched
         };
 
         let mut removed = Vec::new();

@@ -210,7 +210,7 @@ impl FailureModel {
     /// routes without what it calls itself, such as the Docker API.
     pub fn with_needs(&self, services: &BTreeSet<usize>) -> BTreeSet<usize> {
         let mut needed = services.clone();
-        let mut open = Vec::from_iter(services.iter().copied());
+        let mut open = services.iter().copied().collect::<Vec<_>>();
         while let Some(service) = open.pop() {
             let callees = self.links.get(service).into_iter().flat_map(|it| &it.callees);
             open.extend(callees.filter(|it| needed.insert(**it)));

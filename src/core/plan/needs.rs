@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use rustc_hash::FxHashMap;
 
-use crate::image::{Role, has_role};
+use crate::image::has_role;
+use crate::image::program::Role;
 use crate::plan::Service;
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::lifetime::{has_host, has_route};

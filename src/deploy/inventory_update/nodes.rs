@@ -182,7 +182,7 @@ fn update_labels(
         match new.get(name) {
             None => editor.remove(&label)?,
             Some(value) if old.get(name) != Some(value) => {
-                editor.replace(&label, &written(name, value))?
+                editor.replace(&label, &written(name, value))?;
             }
             Some(_) => {}
         }

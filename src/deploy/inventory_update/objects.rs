@@ -108,7 +108,7 @@ fn update_named(
     for name in differing_keys(old, new) {
         match (section.child(name).zip(old.get(name)), new.get(name)) {
             (Some((entry, _)), Some(new)) if is_in_api_format(entry.node()) => {
-                editor.replace(&entry, export.written(new))?
+                editor.replace(&entry, export.written(new))?;
             }
             (Some((entry, old)), Some(new)) => update_settings(&entry, old, new, export, editor)?,
             (Some((entry, _)), None) if is_local_network(&entry) => {}

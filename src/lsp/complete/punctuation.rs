@@ -32,7 +32,7 @@ impl Insertion {
 
         match before.chars().next_back() {
             Some(quote) if place.quoted && QUOTES.contains(&quote) => {
-                self.close_quote(file, quote)?
+                self.close_quote(file, quote)?;
             }
             _ if place.quoted => {}
             last => {

@@ -13,7 +13,6 @@ use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::outcome::{self, DeployStatus};
 use crate::analysis::requests::InboundRoutes;
 use crate::deploy_tools::command::SwarmSelection;
-use crate::output::plan::wording;
 use crate::output::reported_finding::DisprovedPart;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::{Connections, ReportedFinding};

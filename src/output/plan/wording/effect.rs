@@ -148,7 +148,7 @@ impl<'a> FailureText<'a> {
     }
 
     fn routes_clause(&self) -> Option<String> {
-        let proxies = Vec::from_iter(self.effect.stopped_proxies.iter().copied());
+        let proxies: Vec<_> = self.effect.stopped_proxies.iter().copied().collect();
         let share = if self.effect.stops_all_routes { "all" } else { "some" };
         let condition = if self.planned.failures.guessed(*proxies.first()?).is_some() {
             ", if here"

@@ -88,8 +88,8 @@ pub(in crate::output) fn order_sentence(
 pub(in crate::output::plan) fn total_duration(planned: &SwarmPlan) -> Option<String> {
     let plan = planned.plan;
     let updated = updated_services(planned);
-    let updates = plan.updates.iter().map(|it| (it.service, it.course.done_at));
-    let named = updates
+    let ends = plan.updates.iter().map(|it| (it.service, it.course.done_at));
+    let named = ends
         .chain(plan.jobs.iter().map(|it| (it.service, it.done_at)))
         .map(|(it, end)| (plan.services[it].name, end));
     let lengths: BTreeMap<_, _> = named
