@@ -1,6 +1,6 @@
 //! Decides the verdict on all swarms, and prints their plans or the steps of `--maintenance`.
 
-use termcolor::WriteColor;
+use termcolor::{NoColor, WriteColor};
 
 use crate::analysis::verdict::{Entry, Policy, Verdict};
 use crate::cli::args::GlobalArgs;
@@ -87,10 +87,17 @@ pub(super) fn report(
         if format == PlanFormat::Human { terminal.text() } else { terminal.out() };
     if args.maintenance {
         MaintenanceReport { swarms: Swarms(maintenances), status, width }.write(format, out)?;
+    } else if format == PlanFormat::Html {
+        let origin = Some(page_origin::describe("planned", &Checkout::WorkTree));
+        let mut page = NoColor::new(Vec::new());
+        PlanReport { swarms: Swarms(plans), status, sections, width, origin }
+            .write(format, &mut page)?;
+        out.write_all(
+            page_origin::with_relative_paths(&String::from_utf8_lossy(page.get_ref())).as_bytes(),
+        )?;
     } else {
-        let origin = (format == PlanFormat::Html)
-            .then(|| page_origin::describe("planned", &Checkout::WorkTree));
-        PlanReport { swarms: Swarms(plans), status, sections, width, origin }.write(format, out)?;
+        PlanReport { swarms: Swarms(plans), status, sections, width, origin: None }
+            .write(format, out)?;
     }
     Ok(verdict)
 }

@@ -11,7 +11,9 @@ function buildNodes(view, choose) {
   const result = make("div", { "aria-live": "polite" });
   const keyed = new Map(failures.map((it) => [`${it.kind}\n${it.lost}`, it]));
   const failureOf = (kind, name) => keyed.get(`${kind}\n${name}`);
-  const here = grouped(plan.placement.filter((it) => it.message === null), (it) => it.node);
+  // Without an inventory, nobody knows where a task runs.
+  const placed = answer.hides_nodes ? [] : plan.placement.filter((it) => it.message === null);
+  const here = grouped(placed, (it) => it.node);
   let lost = null;
   let wanted = "";
   const toggle = (failure) => choose(lost === failure ? null : failure);
@@ -19,7 +21,7 @@ function buildNodes(view, choose) {
   /** Shows how much of a resource is reserved, with `more` for the tasks that move here. A bar needs both a size and a reservation. */
   function meter(label, { total, reserved }, more, words) {
     const sum = reserved + more;
-    if (total === null && sum === 0) return null;
+    if (answer.hides_nodes || (total === null && sum === 0)) return null;
     const part = (value) => Math.max(0, Math.min(100, (value / total) * 100));
     return [make("span", { class: "amount" }, make("span", null, `${label} reserved`), make("span", null, words(sum, total ?? sum), total === null ? "" : ` of ${words(total, sum)}`)),
       total > 0 && sum > 0 ? make("span", { class: "meter" }, make("i", { class: reserved >= total && "full", style: `width:${part(reserved)}%` }),

@@ -110,9 +110,10 @@ function servicesSection({ answer, stack, isLarge, includes, named }, lost) {
 }
 
 /** The terminal's table of nodes, which is about the whole swarm. */
-function loadSection({ answer: { nodes }, stack, isLarge }) {
+function loadSection({ answer: { nodes }, stack }) {
+  const MANY_ROWS = 30;
   if (!nodes || stack !== null) return null;
-  return section({ id: "load", title: "Load and risks", hint: "how full each node is, and what happens if it fails", isOpen: !isLarge },
+  return section({ id: "load", title: "Load and risks", hint: "how full each node is, and what happens if it fails", isOpen: nodes.rows.length <= MANY_ROWS },
     card(table(nodes.heads.map((it) => it.toLowerCase()), nodes.rows.map((row) => row.map(reportCell)))));
 }
 
