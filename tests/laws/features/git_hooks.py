@@ -7,13 +7,25 @@ from support.cross_file_changes import MOVES
 from support.faults import EDITS, HABITS
 from support.scenes import bare, commit_before_break, several
 from support.trial import Broken, Redraw, Trial
-from support.world import SHOWN, Files, World, commands, script
+from support.world import SHOWN, Files, Tree, World, commands, script
 
 # Ways in which the value of COUNT reaches `deploy.sh` from another file.
 CALLERS: dict[str, Callable[[str], Files]] = {
     "make": lambda count: {"Makefile": f"deploy:\n\tCOUNT={count} sh deploy.sh\n"},
     "workflow": lambda count: SHOWN["workflow"]({"COUNT": count}, ["sh deploy.sh"]),
     "sourced": lambda count: {"release.sh": "set -a; . ./size.env\nsh deploy.sh\n", "size.env": f"COUNT={count}\n"},
+}
+
+# Mistakes that also occur in Compose files and in overrides, so they could pass for a sign that the file is no stack.
+DISGUISING: dict[str, Callable[[Tree], Tree]] = {
+    "no-image": lambda keys: {key: value for key, value in keys.items() if key != "image"},
+    "only-build": lambda keys: {key: value for key, value in keys.items() if key != "image"} | {"build": "."},
+    "mem-limit": lambda keys: keys | {"mem_limit": "512m"},
+    "profiles": lambda keys: keys | {"profiles": ["tools"]},
+    "condition": lambda keys: keys | {"depends_on": {"web": {"condition": "service_healthy"}}},
+    "undefined-network": lambda keys: keys | {"networks": ["ledger"]},
+    "undefined-secret": lambda keys: keys | {"secrets": ["ledger"]},
+    "undefined-volume": lambda keys: keys | {"volumes": ["ledger:/ledger"]},
 }
 
 
@@ -63,6 +75,22 @@ def secret_is_known_by_value(trial: Trial) -> None:
     trial.hook(int(is_replaced))
 
 
+def mistake_earns_no_excuse(trial: Trial) -> None:
+    world, mistake = bare(trial), trial.rng.choice(sorted(DISGUISING))
+    world.has_script = trial.rng.random() < 0.5
+    world.traits += [mistake, "script" if world.has_script else "no-script"]
+    if world.has_script:
+        world.others |= script(commands(world))
+    services = world.documents[trial.rng.choice(trial.rng.choice(world.stacks).files)]["services"]
+    services["ledger"] = {"image": "registry.example.org/ledger:1.4.2", "deploy": {"replicas": 2}}
+    trial.commit(world)
+    trial.expect(0, "check")
+
+    services["ledger"] = DISGUISING[mistake](services["ledger"])
+    trial.show(world)
+    trial.hook(1)
+
+
 def commit_habit(trial: Trial, world: World) -> str:
     """Commits a service with an error or a warning, and returns the path of its file."""
     world.traits.append(habit := trial.rng.choice(sorted(HABITS)))
@@ -76,4 +104,5 @@ LAWS = [
     new_error_stops_the_commit,
     green_stays_green,
     secret_is_known_by_value,
+    mistake_earns_no_excuse,
 ]

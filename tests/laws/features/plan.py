@@ -1,14 +1,15 @@
 """Laws about placement, on which `plan` and the other commands must agree."""
 from __future__ import annotations
 
+import json
 import re
 from copy import deepcopy
 
 from support.full_swarms import release, tight
 from support.helps import follow
 from support.scenes import bare
-from support.trial import Broken, Redraw, Trial, rules_in
-from support.world import MIXED, NODES, Tree, commands, draw, merged
+from support.trial import Broken, Redraw, Trial, rules_in, verdict_line
+from support.world import MIXED, NODES, Tree, commands, draw, merged, script
 
 
 def check_knows_what_plan_knows(trial: Trial) -> None:
@@ -114,10 +115,45 @@ def first_help_works(trial: Trial) -> None:
             raise Broken(f"{error['rule']} remains for {error['service']} after its first help: {action}")
 
 
+def cell_agrees_with_down(trial: Trial) -> None:
+    """A proxy, a database and their client are in three stacks. Three managers keep the quorum in every failure."""
+    rng, nodes = trial.rng, ["m1", "m2", "m3", "w1"]
+    services: dict[str, Tree] = {
+        "edge": {"image": "traefik:v3.7", "command": ["--providers.swarm"], "ports": ["80:80"],
+                 "volumes": ["/var/run/docker.sock:/var/run/docker.sock:ro"]},
+        "data": {"image": "redis:8.2", "volumes": rng.choice([[], ["data:/data"]])},
+        "shop": {"image": "registry.example.org/shop:1.4.2", "environment": rng.choice([[], ["REDIS_URL=redis://data_main:6379"]])},
+    }
+    route = ["traefik.enable=true", "traefik.http.routers.shop.rule=Host(`shop.example.org`)",
+             "traefik.http.services.shop.loadbalancer.server.port=80"]
+    for stack, keys in services.items():
+        constraint = rng.choice(["node.role == manager", f"node.hostname == {rng.choice(nodes[:3])}"])
+        deploy = {"replicas": 1 if stack == "data" else rng.randint(1, 2), "placement": {"constraints": [constraint]},
+                  "labels": rng.choice([route, []]) if stack == "shop" else []}
+        document = {"services": {"main": keys | {"networks": ["shared"], "deploy": deploy}},
+                    "networks": {"shared": {"external": True}}, "volumes": {"data": {}}}
+        trial.write({f"{stack}.yml": json.dumps(document)})
+    trial.write(script([f"docker stack deploy -c {it}.yml {it}" for it in services]))
+    trial.write({"nodes.yml": "nodes:\n" + "".join(f"  {it}: {{role: {'worker' if it == 'w1' else 'manager'}}}\n" for it in nodes)})
+
+    for command in ("plan", f"plan {rng.choice(sorted(services))}"):
+        table = trial.expect(0, command).partition("IF IT FAILS")[2].partition("\n\n")[0]
+        rows = [" ".join(it.split()) for it in re.split(r"\n(?= {0,2}\S)", table)]
+        for node in nodes:
+            row = next((it for it in rows if node in it.split(" manager ")[0]), None)
+            if row is None:
+                raise Broken(f"`{command}` has no row for {node}")
+            is_lasting = re.search("until the node returns|without (its|their) data|fewer tasks", row) is not None
+            verdict = verdict_line(trial.expect(int(is_lasting), f"{command} --down {node}"))
+            if not is_lasting and verdict.startswith("✓") == ("might be here" in row):
+                raise Broken(f"`{command}` says '{row}', but with `--down {node}` it says '{verdict}'")
+
+
 LAWS = [
     check_knows_what_plan_knows,
     commands_agree,
     first_run_answers,
     errors_are_certain,
     first_help_works,
+    cell_agrees_with_down,
 ]
