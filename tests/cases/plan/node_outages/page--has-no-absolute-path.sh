@@ -3,5 +3,5 @@
 echo 'services: {db: {image: "postgres:16", volumes: ["./data:/var/lib/postgresql/data"]}}' > stack.yml
 echo 'nodes: {m1: {role: manager}, w1: {}}' > nodes.yml
 run plan --format html
-has '"left_behind": ."./data"'
+says '"left_behind": ."./data"'
 lacks "$PWD"
