@@ -165,7 +165,7 @@ impl<'a> SwarmPlan<'a> {
         let names = self.unknown_placement.values().flat_map(ServiceUnknowns::names_of_placement);
         let mut names = Vec::from_iter(names.collect::<BTreeSet<_>>());
         names.extend(
-            self.half_read_inventory.map(|_| "the unknown keys of the inventory".to_owned()),
+            self.half_read_inventory.map(|_| "the unknown parts of the inventory".to_owned()),
         );
         names
     }

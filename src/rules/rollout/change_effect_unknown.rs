@@ -179,7 +179,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, context: &mut R
         context
             .draft()
             .of_every_restart_if(true)
-            .report(fallback_span, "task placement was not checked, because a part of the inventory was not understood")
+            .report(fallback_span, "task placement was not checked, because a part of the inventory is missing or was not understood")
             .help("correct the inventory; `swarm-plan check` shows where");
     }
 }

@@ -7,7 +7,7 @@ services:
     deploy: {placement: {constraints: [node.labels.db == true]}}
 END
 echo 'nodes: {a: {role: manager, tags: [db]}}' > nodes.yml
-run plan; exits 0; lacks '✗|✓'; says '! .* cannot run .*, unless the unknown keys of nodes.yml change that'
+run plan; exits 0; lacks '✗|✓'; says '! .* cannot run .*, unless the unknown parts of nodes.yml change that'
 run plan --format json; holds 'report["summary"]["verdict"] == "doubtful"'
 sed -i 's/tags/x-tags/' nodes.yml
 run plan; exits 1; says ✗; lacks unless
@@ -20,7 +20,7 @@ services:
   app: {image: example.org/app:1, volumes: ["data:/data"]}
 volumes: {data: {}}
 END
-run plan --maintenance; exits 0; lacks '✗|✓'; says 'unknown keys of the inventory'
+run plan --maintenance; exits 0; lacks '✗|✓'; says 'unknown parts of the inventory'
 run plan --maintenance --format markdown; lacks '❌|✅'
 sed -i 's/tags/x-tags/' nodes.yml
 run plan --maintenance; exits 1

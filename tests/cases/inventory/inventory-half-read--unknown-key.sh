@@ -19,5 +19,5 @@ tail -4 <<< "$out" > nodes.yml
 run plan; exits 0
 # A key that resembles no known one costs the tick, but not the answer.
 echo '{owner: me, nodes: {a: {role: manager, labels: [db=true]}}}' > nodes.yml
-run plan; exits 0; says '! .* unknown keys of the inventory'
+run plan; exits 0; says '! .* unknown parts of the inventory'
 run ports; exits 0

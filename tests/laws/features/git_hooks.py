@@ -81,7 +81,9 @@ def mistake_earns_no_excuse(trial: Trial) -> None:
     world.traits += [mistake, "script" if world.has_script else "no-script"]
     if world.has_script:
         world.others |= script(commands(world))
-    services = world.documents[trial.rng.choice(trial.rng.choice(world.stacks).files)]["services"]
+    # Without a script, nothing shows the base of an override, so it is not checked even before the mistake.
+    files = trial.rng.choice(world.stacks).files
+    services = world.documents[trial.rng.choice(files) if world.has_script else files[0]]["services"]
     services["ledger"] = {"image": "registry.example.org/ledger:1.4.2", "deploy": {"replicas": 2}}
     trial.commit(world)
     trial.expect(0, "check")

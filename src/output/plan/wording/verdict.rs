@@ -159,7 +159,7 @@ fn headline(planned: &SwarmPlan, causes: &[(Cause, String)]) -> String {
         // `OrderMatters` also stands for a failure that rests on a guess, such as an inventory with keys that were not
         // understood. The result is uncertain, so don't claim that anything works.
         match planned.half_read_inventory {
-            Some(path) => format!("{text}, unless the unknown keys of {path} change that"),
+            Some(path) => format!("{text}, unless the unknown parts of {path} change that"),
             None => text.clone(),
         }
     } else if status == DeployStatus::Fails {
