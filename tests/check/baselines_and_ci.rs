@@ -16,7 +16,7 @@ fn a_baseline_accepts_only_existing_findings() {
     fs::write(path.join("base.json"), &saved.stdout).unwrap();
     let check = ["check", "--baseline", "base.json", "--format", "human"];
     let output = run(path, &check);
-    let expected = "2 findings are already in the baseline.\nNot checked: images (use --images).\n✓ no problems found in 2 stacks\n";
+    let expected = "2 findings are already in the baseline.\n✓ no problems found in 2 stacks\n";
     assert_eq!((code(&output), out(&output)), (0, expected), "{}", err(&output));
 
     let more = format!("# moved\n{latest}    imaeeg: y\n");

@@ -18,9 +18,9 @@ fn topics(report: &str) -> Vec<&str> {
 }
 
 #[test]
-fn usual_gaps_take_one_line() {
+fn gaps_of_every_stack_take_no_line() {
     let folder = repository(&[("stack.yml", PLAIN)]);
-    let verdict = "Not checked: images (use --images).\n✓ no problems found in stack.yml\n";
+    let verdict = "✓ no problems found in stack.yml\n";
     assert_eq!(folder.run("check").out, verdict);
     let gaps = folder.json("check")["not_checked"].clone();
     assert_eq!((&gaps[0]["kind"], &gaps[1]["kind"]), (&"images".into(), &"stack-name".into()));
@@ -49,7 +49,7 @@ fn unread_files_are_kept_apart_from_the_limits() {
     let report = folder.run("check").out;
     let expected = [
         "Could not read: the skipped file live.yml (an override file, but no deploy command shows its base file).",
-        "Not checked: your swarm's external secrets (use --live), images (--images) and 50 variables (--env-file).",
+        "Not checked: your swarm's external secrets (use --live) and 50 variables (--env-file).",
         "✓ no problems found in stack.yml",
     ];
     assert_eq!(report.lines().collect::<Vec<_>>(), expected);

@@ -107,7 +107,7 @@ const SHOP: &[&str] = &["-s", "shop", "-c", "stack.yml", "-n", "nodes.yml"];
 const LINES: &[(&str, &str, &[&str], usize)] = &[
     ("output/logs", "check", &["stack.yml"], 41),
     ("output/many", "check", &[], 45),
-    ("plan/healthy", "plan", SHOP, 13),
+    ("plan/healthy", "plan", SHOP, 16),
     ("plan/blocked", "plan", SHOP, 27),
     ("diff/same", "diff", &["-s", "shop", "old.yml", "new.yml"], 3),
     ("ports/published", "ports", SHOP, 14),

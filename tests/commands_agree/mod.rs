@@ -213,14 +213,10 @@ fn stacks_of_one_name_are_alternatives() {
     let folder = repository(&files);
     let output = folder.run("plan -s shop");
     assert_eq!(output.code, 0, "{output:?}");
-    for word in ["live", "test"] {
-        assert!(
-            output.out.contains(&format!(
-                "For the swarm that runs shop ({word}), deployed from {word}.yml:"
-            )),
-            "{output:?}"
-        );
-    }
+    assert!(
+        output.out.contains("The plan is the same for shop (live) and shop (test)"),
+        "{output:?}"
+    );
     assert_eq!(folder.json("plan . live.yml")["summary"]["tasks"], 1);
 }
 

@@ -303,7 +303,7 @@ fn pending_task_has_swarms_message_and_all_reasons() {
         remedies,
         [
             "docker node update --availability active w3",
-            "correct the constraint, or else change the label: docker node update --label-add storage=ssd w1"
+            "correct the constraint, or else change the label: docker node update --label-add storage=ssd NODE"
         ]
     );
 }
@@ -771,7 +771,12 @@ fn headline_answers_down() {
     let on_worker = "deploy: {placement: {constraints: [node.role == worker]}}";
     for (service, node, headline) in [
         (on_worker, "w1", "✓ shop: all tasks will recover if w1 fails"),
-        (on_worker, "w2", "✓ shop: no task will be affected if w2 fails"),
+        (on_worker, "w2", "✓ shop: all tasks will recover if w2 fails"),
+        (
+            "deploy: {placement: {constraints: [node.hostname == w1]}}",
+            "w2",
+            "✓ shop: no task will be affected if w2 fails",
+        ),
         (on_worker, "m1", "✗ shop: the managers will lose their quorum if m1 fails"),
         (
             "deploy: {mode: global}",

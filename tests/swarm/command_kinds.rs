@@ -77,6 +77,7 @@ const FOR_ONE_ENGINE: &[&str] = &["plugin install"];
 /// Whole texts that name a command to describe it, and tell nobody to run it.
 const ONLY_NAMED: &[&str] = &[
     "network create",
+    "network create --subnet",
     "service scale",
     "service scale shop_web=5",
     "service update",

@@ -34,7 +34,7 @@ fn an_update_moves_an_unpinned_host_port() {
     eventually("the port opens", || answers(&swarm, "n3") || answers(&swarm, "n4"));
     let [old, new] = if answers(&swarm, "n3") { ["n3", "n4"] } else { ["n4", "n3"] };
 
-    repository.write("stack.yml", &STACK.replace("first", "second"));
+    repository.write("stack.yml", STACK.replace("first", "second"));
     let report =
         repository.run("diff --live --new --fail-on warning --images=false -c stack.yml shop");
     assert!(report.code == 0 && verdict(&report.out).starts_with('!'), "{}", report.text());

@@ -68,6 +68,8 @@ fn an_undeclared_network_fails_unless_another_file_may_declare_it() {
     let repository = tracked(&[("stack.yml", &stack("    networks: [back]\n"))]);
     assert_eq!(repository.errors(), ["undefined-network"]);
     repository.write("db/stack.yml", stack("networks:\n  back:\n"));
+    assert_eq!(repository.errors(), ["undefined-network"]);
+    repository.write("stack.base.yml", stack("networks:\n  back:\n"));
     assert!(repository.errors().is_empty());
     assert!(!repository.rules("check", "warning").contains(&"undefined-network".to_owned()));
     assert!(repository.list("check", "not_checked").iter().any(|it| it["kind"] == "partial-stack"));
