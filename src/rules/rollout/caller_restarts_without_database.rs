@@ -93,8 +93,8 @@ use crate::models::services::{
     start_first_setting, update_config_of,
 };
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::PartialRelease;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
-use crate::rules::rollout::partial_release::PartialRelease;
 use crate::rules::rollout::prospect::{callees_in_other_stacks, changes_tasks};
 use crate::rules::rollout::restarts::{RestartedService, SEE_STEPS};
 use crate::rules::shared::clusters::store;

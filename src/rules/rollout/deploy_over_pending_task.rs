@@ -79,8 +79,9 @@ use crate::models::message_format::backticked;
 use crate::models::services::{backticked_name, known_replica_count, may_be_job};
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::PartialRelease;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
-use crate::rules::rollout::partial_release::{PartialRelease, keeps_version};
+use crate::rules::rollout::partial_release::keeps_version;
 
 pub(crate) const RULE: Rule = Rule {
     id: "deploy-over-pending-task",

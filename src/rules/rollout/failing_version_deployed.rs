@@ -99,8 +99,9 @@ use crate::models::message_format::{backticked, backticked_snippet};
 use crate::models::services::known_replica_count;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::PartialRelease;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
-use crate::rules::rollout::partial_release::{PartialRelease, keeps_version};
+use crate::rules::rollout::partial_release::keeps_version;
 use crate::rules::rollout::prospect::{IF_FIXED, RecoveryProspect, help_for_down_callee};
 
 pub(crate) const RULE: Rule = Rule {

@@ -11,22 +11,9 @@ use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::deploy_tools::{DeployFlags, ResolveImage};
 use crate::models::message_format::{backticked, backticked_sorted_list};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, JudgedFinding};
+use crate::rules::framework::finding::{Finding, JudgedFinding, PartialRelease};
 use crate::rules::framework::rule::{FailureScope, RuleContext};
 use crate::rules::rollout::prospect::down_callee;
-
-/// A deploy of only the changed services that an outage does not affect.
-///
-/// A rule attaches it to a finding. [`offer_all`] puts it into words once the errors of all rules are known.
-#[derive(Clone, Debug)]
-pub(crate) struct PartialRelease {
-    /// The keys of the services to deploy.
-    keys: Vec<String>,
-    /// A clause that says why a changed service is not among them.
-    obstacle: Option<String>,
-    stack_name: String,
-    deploy: SuggestedCommand,
-}
 
 impl PartialRelease {
     /// Works out which changed services can be deployed, for a stack whose full deploy would harm a failing one.

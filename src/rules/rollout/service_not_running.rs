@@ -75,8 +75,8 @@ use crate::models::message_format::backticked;
 use crate::rules::advice::force_restart_advice;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::PartialRelease;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
-use crate::rules::rollout::partial_release::PartialRelease;
 use crate::rules::rollout::prospect::{IF_FIXED, RecoveryProspect, help_for_down_callee};
 
 pub(crate) const RULE: Rule = Rule {

@@ -72,7 +72,7 @@ fn is_in_use(recreated: &RecreatedObject, diff: &Diff) -> bool {
 fn explain(finding: &mut Finding, removal: &RefusedRemoval) {
     let kind = removal.recreated.kind;
     finding.essential_note(format!(
-        "Swarm rejects `docker {kind} rm` at {} while the {kind} is used by {}. The script then stops, or \
+        "Swarm refuses to remove the {kind} at {} while it is used by {}. The script then stops, or \
          deploys the old content.",
         backticked_path(&removal.recreated.location),
         backticked_short_list(removal.users.iter().copied())

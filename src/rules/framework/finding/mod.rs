@@ -21,6 +21,7 @@ use std::ops::{Deref, DerefMut};
 
 use swarm_plan_core::source::Span;
 
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::calls::route::RouteFault;
 use crate::models::subject::FindingSubject;
 use crate::rules::framework::assumption::Assumption;
@@ -28,7 +29,6 @@ use crate::rules::framework::change::ChangeDoubt;
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::rule::FailureScope;
 use crate::rules::framework::shared_cause::SharedCause;
-use crate::rules::rollout::partial_release::PartialRelease;
 
 /// What a rule states about a problem, before assumptions and settings adjust its severity.
 ///
@@ -148,4 +148,17 @@ impl DerefMut for Finding {
     fn deref_mut(&mut self) -> &mut Diagnostic {
         &mut self.diagnostic
     }
+}
+
+/// A deploy of only the changed services that an outage does not affect.
+///
+/// A rule attaches it to a finding. `partial_release::offer_all` puts it into words once the errors of all rules are known.
+#[derive(Clone, Debug)]
+pub(crate) struct PartialRelease {
+    /// The keys of the services to deploy.
+    pub(in crate::rules) keys: Vec<String>,
+    /// A clause that says why a changed service is not among them.
+    pub(in crate::rules) obstacle: Option<String>,
+    pub(in crate::rules) stack_name: String,
+    pub(in crate::rules) deploy: SuggestedCommand,
 }
