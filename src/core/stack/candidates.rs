@@ -169,7 +169,8 @@ impl FileOutline {
         let extends_other =
             other_words.is_subset(&own_words) && !self.services.is_disjoint(&other.services);
         let is_extended = own_words.is_subset(&other_words) && other.overrides(self);
-        has_base_word || extends_other || is_extended
+        let is_named_for_objects = OBJECT_SECTIONS.iter().any(|it| other_words.contains(it));
+        has_base_word || is_named_for_objects || extends_other || is_extended
     }
 
     /// Returns the words of its name that not every stack file could have.
