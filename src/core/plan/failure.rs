@@ -353,10 +353,6 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
         let Some(&(index, _)) = tasks.first() else { return };
         let service = &self.services[index];
         let LossFacts { running: before, left_behind } = &self.facts[index];
-        // A global job that has run on all its nodes is not down without them.
-        if matches!(service.spec.mode, Mode::GlobalJob(_)) && tasks.len() == *before {
-            return;
-        }
         let mut moved_count = 0;
         let mut lost_count = 0;
 
@@ -394,7 +390,9 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
 
         // Sum up how many tasks run right after the loss, and how many once the others have moved. `back_after` is the
         // time until then, in milliseconds.
-        if lost_count > 0 {
+        // A global job that has run on all its nodes is not down without them.
+        let is_finished = matches!(service.spec.mode, Mode::GlobalJob(_)) && lost_count == *before;
+        if lost_count > 0 && !is_finished {
             let at_once = before - lost_count;
             let back_after =
                 (moved_count > 0).then(|| self.back_after(service.spec, !down.is_empty()));

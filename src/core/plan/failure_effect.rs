@@ -212,11 +212,15 @@ impl FailureModel {
         let mut needed = services.clone();
         let mut open = services.iter().copied().collect::<Vec<_>>();
         while let Some(service) = open.pop() {
-            let callees = self.links.get(service).into_iter().flat_map(|it| &it.callees);
-            open.extend(callees.filter(|it| needed.insert(**it)));
+            open.extend(self.callees_of(service).filter(|it| needed.insert(*it)));
         }
         needed.extend(services.iter().flat_map(|it| self.proxies_of(*it)));
         needed
+    }
+
+    /// Returns the services that a service calls itself.
+    pub fn callees_of(&self, service: usize) -> impl Iterator<Item = usize> {
+        self.links.get(service).into_iter().flat_map(|it| &it.callees).copied()
     }
 
     /// Returns the services that call a service themselves.

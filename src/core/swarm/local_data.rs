@@ -66,8 +66,11 @@ fn is_bound_data(mount: &Mount, spec: &ServiceSpec) -> bool {
     if has_extension(target) {
         return DATA_FILES.iter().any(|it| target.ends_with(it));
     }
+    // A program's own directory has its data, as in `/pulsar/data/bookkeeper`. `/data/movies` is often a shared library.
+    let is_below_own_data = target.split('/').skip(2).any(|it| it == "data");
     // The images of LinuxServer.io keep their databases in `/config`.
-    path_contains("/var/lib", target)
+    is_below_own_data
+        || path_contains("/var/lib", target)
         || target == "/config"
         || is_data_directory(&mount.source, &[])
 }

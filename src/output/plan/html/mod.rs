@@ -248,13 +248,15 @@ fn failure_effects(planned: &SwarmPlan) -> Value {
     effects.collect()
 }
 
-/// Returns the services that each service needs, by their names. The page uses them to show one stack.
+/// Returns the names of the callees and proxies of each service. The page follows them to show one stack.
 fn needs(planned: &SwarmPlan) -> Value {
     let services = &planned.plan.services;
     let needs = services.iter().enumerate().map(|(index, service)| {
-        let needed =
-            planned.failures.with_needs(&[index].into()).into_iter().filter(|it| *it != index);
-        (service.name, needed.map(|it| services[it].name).collect::<Value>())
+        let callees: Value =
+            planned.failures.callees_of(index).map(|it| services[it].name).collect();
+        let proxies: Value =
+            planned.failures.proxies_of(index).iter().map(|it| services[*it].name).collect();
+        (service.name, json!({ "callees": callees, "proxies": proxies }))
     });
     needs.collect()
 }

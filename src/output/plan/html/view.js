@@ -12,7 +12,9 @@ function viewOf(plan, answer, stack) {
   const includes = (name) => stack === null || service(name).stack === stack;
   const services = [...all.values()].filter((it) => includes(it.name));
   const isLarge = services.filter((it) => it.key !== null).length > MANY_SERVICES;
-  const needed = new Set(services.flatMap((it) => answer.needs[it.name] ?? []));
+  const needed = new Set(services.map((it) => it.name));
+  for (const name of needed) for (const it of answer.needs[name]?.callees ?? []) needed.add(it);
+  for (const { name } of services) for (const it of answer.needs[name]?.proxies ?? []) needed.add(it);
   const onlyStack = plan.stacks ? stack : plan.stack;
   const isOneAssumedNode = Boolean(plan.assumed_nodes) && plan.nodes.length === 1;
   const FAULT = SIGNS[answer.fault];

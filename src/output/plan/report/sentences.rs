@@ -38,7 +38,7 @@ pub(super) fn about_services(planned: &SwarmPlan, services: &ServiceTable) -> Ve
     }
     if services.has_order {
         sentences.push(
-            format!("Swarm updates all services at once. If several change, deploy them by ORDER with the commands of `{}`.", SuggestedCommand::swarm_plan(planned.selection, "diff").text("--show steps").with_same_stack()),
+            format!("Swarm updates all services at once. If several change, deploy them by ORDER. See `{}`.", SuggestedCommand::swarm_plan(planned.selection, "diff").text("--show steps").with_same_stack()),
         );
     }
     sentences.extend(order_of_stacks(planned, services));

@@ -132,8 +132,10 @@ impl<'a> FailureText<'a> {
 
     /// Names the other services and the routes that notice an outage, as in `, which affects api`.
     fn clients(&self, services: &[usize], dependents: &Dependents) -> Option<String> {
+        let stays_down =
+            |it: &usize| self.effect.outages.get(it) == Some(&Outage::UntilNodeReturns);
         let callers = services.iter().flat_map(|it| self.planned.failures.callers_of(*it));
-        let callers = self.names(callers.filter(|it| !services.contains(it)));
+        let callers = self.names(callers.filter(|it| !services.contains(it) && !stays_down(it)));
         let mut clients: IndexSet<_> = callers.into_iter().map(str::to_owned).collect();
         if !self.effect.stops_all_routes {
             clients.extend(

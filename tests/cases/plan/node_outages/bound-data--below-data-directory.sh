@@ -1,0 +1,7 @@
+# A bind mount below a program's own data directory has data. One below `/data` can be a shared library.
+. "$LIB/lib.sh"
+echo 'nodes: {m1: {role: manager, availability: drain}, w1: {}, w2: {}}' > nodes.yml
+echo 'services: {log: {image: "example/log:4", volumes: ["/srv/bookkeeper:/pulsar/data/bookkeeper"]}}' > stack.yml
+run plan; says 'log moves without its data'
+echo 'services: {log: {image: "example/log:4", volumes: ["/srv/movies:/data/movies"]}}' > stack.yml
+run plan; says 'log is down for'; lacks 'without its data'
