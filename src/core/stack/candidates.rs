@@ -152,12 +152,19 @@ impl FileOutline {
         images.any(|it| !self.declared.contains(&it) && base.declared.contains(&it))
     }
 
-    /// Whether the names of two files suggest a base and its override, as `stack.yml` and `stack.prod.yml` do.
+    /// Whether the names of two files suggest a base and its override, as `stack.yml` and `stack.prod.yml` do, or two
+    /// fragments of one stack.
     fn is_named_as_partner_of(&self, other: &Self) -> bool {
         const OF_BASE: [&str; 4] = ["base", "common", "core", "shared"];
+        const OF_FRAGMENTS: [&str; 4] = ["fragments", "includes", "partials", "parts"];
 
         let [own_folder, other_folder] =
             [self, other].map(|it| Path::new(&it.path).parent().unwrap_or(Path::new("")));
+        let mut shared_folders =
+            own_folder.iter().zip(other_folder).take_while(|(own, other)| own == other);
+        if shared_folders.any(|(folder, _)| OF_FRAGMENTS.iter().any(|it| folder == *it)) {
+            return true;
+        }
         if !own_folder.starts_with(other_folder) {
             return false;
         }

@@ -163,7 +163,9 @@ impl DiscoveryResults<'_, '_> {
         }
 
         let has_deploy_key = match self.world.stack_files.get(file) {
-            Some(summary) if !summary.is_template && !summary.is_unreadable => summary.has_deploy,
+            Some(summary) if !summary.is_template && !summary.is_unreadable => {
+                summary.has_deploy_settings
+            }
             _ => self.world.stack_text(file).contains(" deploy:"),
         };
         has_deploy_key

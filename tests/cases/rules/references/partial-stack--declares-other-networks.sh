@@ -1,6 +1,6 @@
 # A file that declares its other networks has probably forgotten this one, even if another file has it.
 . "$LIB/lib.sh"
-printf 'services: {db: {image: "example/db:1", networks: [back]}}\nnetworks: {back: {}}\n' | put db/stack.yml
+printf 'services: {db: {image: "example/db:1", networks: [back]}}\nnetworks: {back: {}}\n' | put stack.base.yml
 put stack.yml <<< 'services: {web: {image: "example/web:1.4", networks: [back]}}'
 commit
 run check; lacks undefined-network; says 'Could not read:.*stack\.yml'
