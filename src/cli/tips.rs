@@ -122,8 +122,8 @@ const FOR_OPTIONS: &[(&[&str], &[&str], &str)] = &[
     ),
     (
         &["plan"],
-        &["--scale", "--replicas"],
-        "change `deploy.replicas` in the file, or see how many more tasks fit with `--show capacity`",
+        &["--replicas"],
+        "use `--scale SERVICE=N`, or see how many more tasks fit with `--show capacity`",
     ),
     (
         &["config"],

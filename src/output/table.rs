@@ -14,7 +14,7 @@ use crate::output::style::Style;
 const GAP: usize = 2;
 
 /// The width of a table in a file or a pipe.
-const PIPED_WIDTH: usize = 100;
+pub(in crate::output) const PIPED_WIDTH: usize = 100;
 
 /// A column of sentences is hard to read if it is narrower than this.
 const NARROWEST_PROSE: usize = 18;

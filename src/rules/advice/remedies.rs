@@ -32,7 +32,9 @@ impl RemedyWriter<'_> {
 
         let actions =
             working.iter().take(MAX_OFFERED).map(|remedy| match self.command(&remedy.fix) {
-                Some(command) => format!("run `{command}`"),
+                Some(command) => {
+                    format!("run `{command}`{}", self.room_for_placeholder(&remedy.fix))
+                }
                 None => self.action(&remedy.fix),
             });
         actions.reduce(|all, next| format!("{all}\nor {next}"))
@@ -90,6 +92,18 @@ impl RemedyWriter<'_> {
     /// choice to the user, because only they know which machine has the SSD or the GPU that a label stands for.
     fn label_commands(self, nodes: &[u32], labels: &[(String, String)]) -> String {
         let update = label_command(self.swarm, labels);
+        match nodes.len() {
+            _ if !self.has_choice(nodes, labels) => self.for_each_node(nodes, &update),
+            1 => format!("{update} NODE"),
+            several => (1..=several)
+                .map(|it| format!("{update} NODE{it}"))
+                .collect::<Vec<_>>()
+                .join(" && "),
+        }
+    }
+
+    /// Whether other nodes than the `tried` ones would match the constraints if they had these `labels`.
+    fn has_choice(self, tried: &[u32], labels: &[(String, String)]) -> bool {
         let constraints = constraints(self.service.spec);
         let can_work = |node: &Node| {
             let mut labeled = node.clone();
@@ -99,15 +113,17 @@ impl RemedyWriter<'_> {
                 && constraints.iter().all(|it| it.matches(&labeled.facts()))
         };
 
-        match nodes.len() {
-            tried if self.plan.cluster.nodes.iter().filter(|it| can_work(it)).count() <= tried => {
-                self.for_each_node(nodes, &update)
+        self.plan.cluster.nodes.iter().filter(|it| can_work(it)).count() > tried.len()
+    }
+
+    /// Names the nodes that were tried, if the command of a `fix` leaves the choice open. Others might lack the room.
+    fn room_for_placeholder(self, fix: &Fix) -> String {
+        match fix {
+            Fix::Label { nodes, labels } if self.has_choice(nodes, labels) => {
+                let names: Vec<_> = nodes.iter().map(|it| self.plan.node(*it)).collect();
+                format!(" (there is room on {})", names.join(", "))
             }
-            1 => format!("{update} NODE"),
-            several => (1..=several)
-                .map(|it| format!("{update} NODE{it}"))
-                .collect::<Vec<_>>()
-                .join(" && "),
+            _ => String::new(),
         }
     }
 

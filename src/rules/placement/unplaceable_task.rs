@@ -63,7 +63,7 @@ use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact,
 use crate::rules::placement::placing::first_obstacle;
 use crate::rules::placement::tried_help::tried_help;
 use crate::rules::placement::unknown::{
-    disturbs_others, has_unknown_count, has_unknown_generic_resource,
+    disturbs_others, has_unknown_count, has_unknown_generic_resource, has_unknown_placement,
 };
 use crate::rules::shared::amounts::{format_count, format_node_list};
 use std::collections::{BTreeMap, BTreeSet};
@@ -75,7 +75,10 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::of(Cause::Pending),
     impact: RuleImpact::StopsTasks,
     check: Check::Placement(check),
-    covered_by: &[super::reservation_exceeds_node::RULE.id],
+    covered_by: &[
+        super::reservation_exceeds_node::RULE.id,
+        super::replicas_exceed_capacity::RULE.id,
+    ],
     can_be_info: true,
     is_of_pending: true,
     depends_on_capacity: true,
@@ -165,6 +168,11 @@ fn report(
         .report(blame.place, format!("{tasks}{common_reason}"));
     if only_waits {
         finding.note("They can start when other tasks of the job have ended.");
+    }
+    if has_unknown_placement(service) {
+        finding.essential_note(
+            "Its placement depends on a variable. The reasons below are for one possible value.",
+        );
     }
     note_reasons(finding, &verdicts, deployment);
 

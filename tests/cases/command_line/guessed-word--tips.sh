@@ -20,7 +20,7 @@ diff --since main|diff main
 diff --stat|first line
 diff --name-only|--format json
 diff --dry-run|omit this option
-plan --scale web=3|--show capacity
+plan --replicas web=3|--scale
 plan --nodes 3|--add 2x4cpu8GiB
 config --services|swarm-plan plan
 config --images|grep image:

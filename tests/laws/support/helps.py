@@ -41,8 +41,10 @@ def follow(world: World, action: str, service: str) -> None:
     elif found := re.match(r"add (\d+) nodes? like (\w+)", action):
         model = nodes.partition(f"  {found[2]}: ")[2].partition("\n")[0]
         nodes += "".join(f"  added{it}: {model}\n" for it in range(int(found[1])))
-    elif labels := re.findall(r"docker node update --label-add (\w+)=(\w+) (\w+)", action.replace("NODE", "m1")):
-        for name, value, node in labels:
+    elif labels := re.findall(r"docker node update --label-add (\w+)=(\w+) (\w+)", action):
+        with_room = iter(re.findall(r"\w+", action.partition("there is room on")[2]))
+        for name, value, written in labels:
+            node = next(with_room, "m1") if written.startswith("NODE") else written
             nodes = re.sub(rf"(  {node}: .*labels: {{)", rf"\1{name}: {value}, ", nodes)
     elif action == "publish a different port":
         keys_of(world, service)["ports"][0]["published"] = 7900

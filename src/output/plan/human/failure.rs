@@ -14,7 +14,7 @@ use crate::output::plan::SwarmPlan;
 use crate::output::plan::page::TerminalPage;
 use crate::output::plan::wording::{self, FailureRow};
 use crate::output::status_symbols::StatusSymbol;
-use crate::output::table::{ColumnTable, TableCell};
+use crate::output::table::{ColumnTable, PIPED_WIDTH, TableCell};
 use crate::output::text::{join_abbreviated, join_abbreviated_with_or};
 use crate::rules::advice::SuggestedAction;
 
@@ -112,11 +112,8 @@ pub(super) fn write(
     let services = &matrix.services[..matrix.services.len().min(MOST)];
     let wide = wide_table(plan, &rows, services);
     page.blank()?;
-    page.table(&if wide.width() <= page.width {
-        wide
-    } else {
-        narrow_table(plan, &rows, services)
-    })?;
+    let width = if page.width == usize::MAX { PIPED_WIDTH } else { page.width };
+    page.table(&if wide.width() <= width { wide } else { narrow_table(plan, &rows, services) })?;
 
     let omitted_services = matrix.services.len().saturating_sub(MOST);
     if omitted_services > 0 {

@@ -264,7 +264,7 @@ fn actions(
     for service in &step.spread_first {
         let name = plan.services[*service].name;
         actions.push(MaintenanceAction::Wait(format!(
-            "All tasks of {name} are on this node by now, so spread them first:"
+            "All tasks of {name} are on this node by now, so spread them first."
         )));
         actions.push(MaintenanceAction::Run(SuggestedCommand::restart_service(swarm, name).into()));
     }

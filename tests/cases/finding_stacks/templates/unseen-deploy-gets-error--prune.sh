@@ -21,4 +21,4 @@ git rm -q stack.yml.in
 git add Makefile
 git -c user.name=test -c user.email=test@example.org commit -q -m 'Deploy the file as it is'
 run diff HEAD
-exits 1; says 'error: a published port'
+exits 1; says 'error: port 8080/tcp is already used'

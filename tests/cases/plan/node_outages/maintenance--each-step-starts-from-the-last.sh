@@ -20,13 +20,13 @@ volumes: {data: {}}
 END
 run plan --maintenance -n nodes.yml -c stack.yml shop --format json; exits 0
 holds '[[(it["service"], it["at_once"], it["drained"], it["restored"]) for it in step["services"]] for step in report["steps"]] == [
-    [("shop_agent", 1, 1, 2), ("shop_store", 0, 0, 1), ("shop_web", 1, 2, 2)], [("shop_agent", 1, 1, 2), ("shop_web", 0, 2, 2)]]'
+    [("shop_agent", 1, 1, 2), ("shop_store", 0, 0, 1), ("shop_web", 1, 2, 2)], [("shop_agent", 1, 1, 2), ("shop_web", 1, 2, 2)]]'
 holds 'report["steps"][0]["services"][1]["affects"] == ["shop_web"]'
 holds '[it["has_quorum"] for it in report["steps"]] == [True, False]'
 holds 'report["moved"] == [{"service": "shop_web", "before": {"alder": 1, "birch": 1}, "after": {"birch": 2}}]'
 holds 'report["spread"] == ["docker service update --force shop_web"]'
 run plan --maintenance -n nodes.yml -c stack.yml shop --format markdown; exits 0
-says '^### ⚠️.*- \[ \] `docker node update --availability drain birch`.*To avoid this, run `docker service update --force shop_web` first'
+says '^### ⚠️.*- \[ \] `docker node update --availability drain birch`.*- \[ \] `docker service update --force shop_web`.*drain alder'
 attempt plan --maintenance -n nodes.yml -c stack.yml shop --format html; exits 2
 
 sed 's/placement: .*/replicas: 1/' stack.yml > loose.yml

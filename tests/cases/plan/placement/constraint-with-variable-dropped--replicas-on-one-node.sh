@@ -15,4 +15,4 @@ run check --format json
 holds '[it["rule"] for it in errors] == ["replicas-exceed-capacity"]'
 echo 'nodes: {m1: {role: manager}, w1: {}}' | put nodes.yml
 run plan
-says 'search \?/2'
+exits 1; says 'search 1/2'; once 'error:'

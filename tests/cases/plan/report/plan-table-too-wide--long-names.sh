@@ -18,5 +18,5 @@ COLUMNS=80 run plan -c stack.yml -n nodes.yml monitoring; exits 0
 says 'SERVICE TASKS NODES ROLLING UPDATE'
 says 'node-exporter 3/3 every node 2 of 3 stay up'
 says 'prometheus 1/1 swarm-01 down for 15s'
-says 'dashboard 2/2 swarm-01, swarm-02 no downtime if the image has a health check'
+says 'dashboard 2/2 swarm-01, swarm-02 no downtime if health-checked'
 [ "$(grep -c '.\{81\}' <<< "${out//✓/v}")" = 0 ] || fail 'a line is wider than 80 columns'

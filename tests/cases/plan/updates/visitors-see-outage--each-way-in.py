@@ -44,7 +44,7 @@ put("site.conf", "server { location / { proxy_pass http://tasks.api; } }\n")
 put("traefik.yml", "providers: {swarm: {exposedByDefault: false}}\n")
 slow = plan({"one": (13, 13), "two": (13, 26), "virtual": (0, 0), "mesh": (15, 15),
              "host": (15, 30), "api": (None, None)})
-slow.says("no downtime if the image has a health check").says("down for 15s on each node").says("down until shop_front restarts")
+slow.says("no downtime if health-checked").says("down for 15s on each node").says("down until shop_front restarts")
 DIFF = "diff -n nodes.yml -s shop stack.yml new.yml"
 for report in (slow, run(DIFF + " --show all")):
     report.says("down for up to 13s.* while Traefik switches tasks")

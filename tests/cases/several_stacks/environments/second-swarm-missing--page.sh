@@ -5,4 +5,4 @@ for name in blog wiki; do
     echo "docker --context $name stack deploy -c $name.yml $name" >> deploy.sh
 done
 run plan --format html; exits 0; says '"blog_web"'; says '"wiki_web"'; says '<title>Plan: 2 swarms'; lacks '<html.*<html|shows one swarm'
-run plan; says 'swarm that runs blog.*swarm that runs wiki.*nodes are not known'; once 'nodes are not known'
+run plan; says 'the same for blog and wiki.*nodes are not known'; once 'nodes are not known'
