@@ -8,7 +8,7 @@ use crate::deploy::full_path;
 use crate::deploy::report::{SavedFinding, StackReport};
 use crate::output::{self, CheckView, FindingMetadata, StackDiagnostics, place};
 use crate::rules;
-use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 
 /// The fields that must be equal for a saved finding to match a current one.
 #[derive(Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -153,5 +153,16 @@ impl SavedFinding {
 
     fn key(&self) -> &str {
         self.key.as_deref().unwrap_or_default()
+    }
+}
+
+impl SavedFinding {
+    /// Returns the severity that this finding has today. A finding that is more severe than that counts as new.
+    pub(crate) fn current_severity(&self) -> Severity {
+        match Severity::ALL.into_iter().find(|it| Some(it.word()) == self.severity.as_deref()) {
+            // Up to 1b318cc3, a port that is closed on only some nodes was info.
+            Some(Severity::Info) if self.rule == "required-port-closed" => Severity::Warning,
+            saved => saved.unwrap_or(Severity::Error),
+        }
     }
 }

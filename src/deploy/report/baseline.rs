@@ -13,7 +13,6 @@ use crate::models::subject::step;
 use crate::repository::disk::decode::decode;
 use crate::repository::disk::path_for_display;
 use crate::rules;
-use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::identity::SavedSubject;
 
 /// The fields of a saved report that a baseline needs.
@@ -177,8 +176,7 @@ impl Baseline {
             .collect();
 
         let entries = self.with_subjects.iter().flat_map(|saved| {
-            let level =
-                Severity::ALL.into_iter().find(|it| Some(it.word()) == saved.severity.as_deref());
+            let severity = saved.current_severity();
             let can_leave =
                 checked.contains(&saved.path) || self.missing_files.contains(&saved.path);
             let identities = saved.subjects.iter().flatten().filter_map(SavedSubject::identity);
@@ -186,7 +184,7 @@ impl Baseline {
                 rule: rules::current(&saved.rule),
                 home: home(&saved.path, saved.conflict.is_some()),
                 identity,
-                severity: level.unwrap_or(Severity::Error),
+                severity,
                 can_leave,
             })
         });

@@ -171,7 +171,8 @@ fn report(
     }
     if has_unknown_placement(service) {
         finding.essential_note(
-            "Its placement depends on a variable. The reasons below are for one possible value.",
+            "Its placement depends on a variable. The reasons below are for one possible value."
+                .to_owned(),
         );
     }
     note_reasons(finding, &verdicts, deployment);
