@@ -30,13 +30,10 @@ impl RemedyWriter<'_> {
             remedies.iter().filter(|it| it.leaves == 0 && self.is_safe(&it.fix)).collect();
         working.sort_by_key(|it| is_drastic(&it.fix));
 
-        let actions =
-            working.iter().take(MAX_OFFERED).map(|remedy| match self.command(&remedy.fix) {
-                Some(command) => {
-                    format!("run `{command}`{}", self.room_for_placeholder(&remedy.fix))
-                }
-                None => self.action(&remedy.fix),
-            });
+        let actions = working
+            .iter()
+            .take(MAX_OFFERED)
+            .map(|it| self.instruction(&it.fix).unwrap_or_else(|| self.action(&it.fix)));
         actions.reduce(|all, next| format!("{all}\nor {next}"))
     }
 
@@ -72,6 +69,11 @@ impl RemedyWriter<'_> {
             Fix::Nodes { .. } => !has_data || workload.has_several_nodes,
             _ => true,
         }
+    }
+
+    /// Tells the user to run the [`command`](Self::command) of a fix.
+    pub(crate) fn instruction(self, fix: &Fix) -> Option<String> {
+        Some(format!("run `{}`{}", self.command(fix)?, self.room_for_placeholder(fix)))
     }
 
     /// Returns the command line that applies a fix, if it changes nodes and can be run as it is.

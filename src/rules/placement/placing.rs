@@ -16,6 +16,7 @@ use swarm_plan_core::value::constraint::{Key, Operator};
 
 use crate::models::constraints::{ParsedConstraint, parsed_constraints};
 use crate::models::message_format::backticked;
+use crate::models::services::has_one_node;
 use crate::rules::framework::rule::StackOnCluster;
 use crate::rules::image::image_platform_unsupported::excludes_all_nodes;
 use crate::rules::placement::constraint_unsatisfiable::has_static_error;
@@ -325,8 +326,10 @@ pub(super) fn replica_limit(
     let spec = deployment.spec(service)?;
     let per_node = spec.task_template.placement.as_ref()?.max_replicas;
     let Mode::Replicated(mode) = &spec.mode else { return None };
+    // `node.hostname == ${NODE}` leaves one of the nodes, whichever it is.
+    let count = if has_one_node(service) { nodes.len().min(1) } else { nodes.len() };
     (per_node > 0 && !has_unknown_count(service)).then_some(ReplicaLimit {
-        allowed: per_node.saturating_mul(nodes.len() as u64),
+        allowed: per_node.saturating_mul(count as u64),
         desired: mode.replicas.unwrap_or(1),
     })
 }

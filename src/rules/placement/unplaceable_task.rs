@@ -75,10 +75,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::of(Cause::Pending),
     impact: RuleImpact::StopsTasks,
     check: Check::Placement(check),
-    covered_by: &[
-        super::reservation_exceeds_node::RULE.id,
-        super::replicas_exceed_capacity::RULE.id,
-    ],
+    covered_by: &[super::reservation_exceeds_node::RULE.id],
     can_be_info: true,
     is_of_pending: true,
     depends_on_capacity: true,

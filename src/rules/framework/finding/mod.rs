@@ -156,9 +156,9 @@ impl DerefMut for Finding {
 #[derive(Clone, Debug)]
 pub(crate) struct PartialRelease {
     /// The keys of the services to deploy.
-    pub(in crate::rules) keys: Vec<String>,
+    pub keys: Vec<String>,
     /// A clause that says why a changed service is not among them.
-    pub(in crate::rules) obstacle: Option<String>,
-    pub(in crate::rules) stack_name: String,
-    pub(in crate::rules) deploy: SuggestedCommand,
+    pub obstacle: Option<String>,
+    pub stack_name: String,
+    pub deploy: SuggestedCommand,
 }

@@ -342,10 +342,10 @@ fn labeling(
         )
         .into();
     }
-    tried_labeling(label, context).map_or(general, |it| format!("run `{it}`")).into()
+    tried_labeling(label, context).unwrap_or(general).into()
 }
 
-/// Returns the command that gives a `label` to enough nodes for the service that needs the most.
+/// Returns the help that gives a `label` to enough nodes for the service that needs the most.
 fn tried_labeling(label: &(String, String), context: &RuleContext) -> Option<String> {
     let plan = &context.simulation?.remedies(Shortage::Now)?;
     let remedies = plan
@@ -360,7 +360,7 @@ fn tried_labeling(label: &(String, String), context: &RuleContext) -> Option<Str
     });
     let (_, service, fix) = labelings.max_by_key(|(nodes, ..)| *nodes)?;
     RemedyWriter { plan, swarm: &context.swarm_selection(), service: &plan.services[service] }
-        .command(fix)
+        .instruction(fix)
 }
 
 /// Returns the values that the nodes have for the key of a constraint.
