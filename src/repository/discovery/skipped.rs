@@ -2,6 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::yaml::{self, Node};
+
 use crate::analysis::not_checked::GapWeight;
 use crate::repository::discovery::declared::StackDeclarations;
 use crate::repository::discovery::facts::DiscoveredStack;
@@ -163,14 +166,13 @@ impl DiscoveryResults<'_, '_> {
         }
 
         let has_deploy_key = match self.world.stack_files.get(file) {
-            Some(summary) if !summary.is_template && !summary.is_unreadable => {
-                summary.has_deploy_settings
-            }
+            Some(summary) if !summary.is_template && !summary.is_unreadable => summary.has_deploy,
             _ => self.world.stack_text(file).contains(" deploy:"),
         };
         has_deploy_key
             && !self.is_local_or_unused(file)
             && (is_named_for_swarm(file) || self.is_placed_like_stacks(file))
+            && !only_reserves_devices(&self.world.stack_text(file))
     }
 
     /// Whether something other than the content of a file shows that no swarm runs it.
@@ -232,6 +234,21 @@ impl DiscoveryResults<'_, '_> {
         };
         left_out.iter().filter(has_swarm_keys).map(|it| it.path.clone()).collect()
     }
+}
+
+/// Whether a file has `deploy` keys only to reserve devices, which is how Compose gives a container a GPU.
+fn only_reserves_devices(text: &str) -> bool {
+    let is_for_devices = |deploy: &Node| {
+        let devices = ["resources", "reservations", "devices"]
+            .into_iter()
+            .try_fold(deploy, |node, key| node.get(key));
+        devices.is_some() && deploy.as_map().is_some_and(|it| it.entries.len() == 1)
+    };
+    let document = yaml::parse(SourceId::default(), text);
+    let services =
+        document.root.get("services").and_then(Node::as_map).into_iter().flat_map(|it| &it.entries);
+    let deploys: Vec<_> = services.filter_map(|it| it.node.get("deploy")).collect();
+    !deploys.is_empty() && deploys.into_iter().all(is_for_devices)
 }
 
 fn is_named_local(file: &str) -> bool {

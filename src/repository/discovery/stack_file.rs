@@ -38,8 +38,6 @@ pub(super) struct StackFile {
     pub(super) lacks_images: bool,
     /// Whether any service has a `deploy` key.
     pub(super) has_deploy: bool,
-    /// Whether a `deploy` key does more than reserve devices, which is how Compose gives a container a GPU.
-    pub(super) has_deploy_settings: bool,
     /// Whether it is a template that cannot be read.
     pub(super) is_template: bool,
     /// Whether it is a template that is valid YAML only if its placeholders are taken for words.
@@ -284,7 +282,6 @@ impl StackFile {
 
         let deploy = service.get("deploy");
         self.has_deploy |= deploy.is_some();
-        self.has_deploy_settings |= deploy.is_some_and(|it| !only_reserves_devices(it));
         self.signs += signs(service);
         for (key, value) in SWARM.iter().filter_map(|key| Some((key, deploy?.get(key)?))) {
             let is_shared = is_default_mode(key, value.as_text().unwrap_or_default());
@@ -407,11 +404,4 @@ fn texts(node: &Node, found: &mut Vec<String>) {
         }
         _ => {}
     }
-}
-
-fn only_reserves_devices(deploy: &Node) -> bool {
-    let devices = ["resources", "reservations", "devices"]
-        .into_iter()
-        .try_fold(deploy, |node, key| node.get(key));
-    devices.is_some() && deploy.as_map().is_some_and(|it| it.entries.len() == 1)
 }
