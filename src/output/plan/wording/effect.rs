@@ -177,9 +177,17 @@ impl<'a> FailureText<'a> {
     }
 
     fn possible_clause(&self) -> Option<String> {
+        const MAX_POSSIBLE: usize = 6;
+
         let at_risk: Vec<_> =
             self.effect.possible.iter().filter(|(_, it)| it.is_at_risk()).collect();
-        let names = join_abbreviated(&self.names(at_risk.iter().map(|(service, _)| **service)));
+        let names = self.names(at_risk.iter().map(|(service, _)| **service));
+        // A long list would be repeated in every row. The row of each service's planned node has its name.
+        let names = if names.len() > MAX_POSSIBLE {
+            format_count(names.len(), "service")
+        } else {
+            join_abbreviated(&names)
+        };
         match at_risk[..] {
             [] => None,
             _ if at_risk.iter().all(|(_, it)| it.has_data) => {
