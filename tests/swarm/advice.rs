@@ -99,7 +99,7 @@ fn the_commands_for_nodes_do_what_they_promise() {
 
     user.write(&[("gold", "deploy: {placement: {constraints: [node.labels.tier == gold]}}")], "");
     user.deploy();
-    user.follow_on("n1", &user.ask_live("plan"), "node update --label-add", &[("NODE", "n1")]);
+    user.follow(&user.ask_live("plan").replace(" NODE`", " n1`"), "node update --label-add");
     user.sees("shop_gold", 1, ONE);
 
     // The node loses its label. `explain` then helps the next task to a node.
