@@ -73,6 +73,15 @@ fn a_maintenance_goes_as_planned() {
     let mut downtimes = Vec::new();
     for step in list(&report["steps"]) {
         let node = text(&step["node"]);
+        let commands: Vec<&str> =
+            list(&step["actions"]).filter_map(|it| it["run"].as_str()).collect();
+        let run =
+            |command: &str| swarm.docker(&command.split(' ').skip(1).collect::<Vec<_>>()).unwrap();
+        let [spreading @ .., drain, activate] = &commands[..] else { panic!("{commands:?}") };
+        for command in spreading {
+            run(command);
+            swarm.settled();
+        }
         let mut down = Vec::new();
         for service in ["shop_agent", "shop_pair", "shop_store", "shop_web"] {
             if placement(&swarm, service).keys().all(|it| *it == node) {
@@ -82,16 +91,12 @@ fn a_maintenance_goes_as_planned() {
         let predicted = list(&step["services"]).filter(|it| it["at_once"] == 0);
         assert_eq!(down, predicted.map(|it| text(&it["service"])).collect::<Vec<_>>(), "{node}");
         downtimes.extend(down);
-        let commands: Vec<&str> =
-            list(&step["actions"]).filter_map(|it| it["run"].as_str()).collect();
-        let run =
-            |command: &str| swarm.docker(&command.split(' ').skip(1).collect::<Vec<_>>()).unwrap();
-        run(commands[0]);
+        run(drain);
         wait_for(&swarm, step, "drained", &node);
-        run(commands[1]);
+        run(activate);
         wait_for(&swarm, step, "restored", "");
     }
-    assert_eq!(downtimes.len(), 2, "{downtimes:?}");
+    assert_eq!(downtimes, ["shop_store"]);
     for moved in list(&report["moved"]) {
         let mut real: Vec<u64> =
             placement(&swarm, &text(&moved["service"])).into_values().collect();
