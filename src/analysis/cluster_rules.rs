@@ -359,7 +359,7 @@ impl SimulationView for View<'_> {
         self.simulation
             .excess()
             .is_none()
-            .then(|| self.in_swarm.rows(self.simulation.plan(), self.simulation))
+            .then(|| self.in_swarm.rows(self.simulation.plan(), self.simulation, &[]))
     }
 
     fn remedies(&self, shortage: Shortage) -> Option<Plan<'_>> {

@@ -177,7 +177,10 @@ impl PreparedDeploy<'_> {
         } else {
             simulation.plan_with(None, assumptions, &|_| {})
         };
-        Some(in_swarm.rows(plan, simulation))
+        // The JSON of `diff` also says what happens to the services that already run.
+        let running: Vec<_> =
+            plan.services.iter().filter(|it| it.key.is_none()).map(|it| it.name).collect();
+        Some(in_swarm.rows(plan, simulation, &running))
     }
 }
 

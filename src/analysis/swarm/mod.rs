@@ -452,14 +452,20 @@ impl StackInSwarm {
         !services.is_empty() && self.swarm.certain().schedule().services.iter().any(lacks_room)
     }
 
-    /// Returns the rows of this stack in a plan of the `simulation` of its swarm.
-    pub(super) fn rows<'a>(&'a self, mut plan: Plan<'a>, simulation: &Simulation) -> Plan<'a> {
-        let names = self.member().names().collect();
+    /// Returns the rows of this stack in a plan of the `simulation` of its swarm. Its failures also have the services
+    /// that the stack needs, and the `others`.
+    pub(super) fn rows<'a>(
+        &'a self,
+        mut plan: Plan<'a>,
+        simulation: &Simulation,
+        others: &[&'a str],
+    ) -> Plan<'a> {
         plan.stack = &self.member().name;
         if !plan.failures.is_empty() {
-            simulation.failure_model(&plan).clone().select(&mut plan, &names);
+            let selected = self.member().names().chain(others.iter().copied()).collect();
+            simulation.failure_model(&plan).clone().select(&mut plan, &selected);
         }
-        plan.keep(&names);
+        plan.keep(&self.member().names().collect());
         plan
     }
 }
