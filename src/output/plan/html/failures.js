@@ -49,7 +49,7 @@ function failureCard(view, failure, restore) {
       make("h3", { class: verdict }, `${survived ? "✓" : FAULT} ${failure.kind === "asked" ? "If" : "Without"} ${failure.lost}`, view.stack && prose(`, for ${view.stack} and what it needs`)),
       make("button", { class: "small", type: "button", onclick: restore }, "bring it back (Esc)")),
     make("p", null, withCode(text)),
-    view.stack === null ? make("p", { class: "effect" }, `Effect: ${view.answer.effects[failure.lost].text}`) : null,
+    view.stack === null ? make("p", { class: "effect" }, withCode(`Effect: ${view.answer.effects[failure.lost].text}`)) : null,
     list && view.isLarge ? make("details", null, make("summary", null, plural(services.length, "service")), list) : list,
     make("p", { class: "legend" }, "Swarm notices the failure after about 15s. It does not move tasks back when the node returns."));
 }
