@@ -65,7 +65,7 @@ pub(crate) fn unexcused_rejections(
     new: &DeployInputs,
     stack: &Stack,
 ) -> Vec<TrackedFinding> {
-    // A program that the settings name is no guess.
+    // If `rewritten-by` names a program, the user has confirmed that it changes the files.
     let has_declared_step = new.deploy.source.rendering.rewritten_by.is_some();
     if !stack.unknown.has_excuse()
         || has_declared_step

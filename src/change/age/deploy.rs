@@ -65,7 +65,7 @@ pub(in crate::change) fn set_ages(
 }
 
 /// Whether a finding of `check` takes the room of a service whose tasks the deploy leaves alone, so that the
-/// `deploy_findings` lack it. `check` places all tasks anew, but Swarm never evicts a running task.
+/// `deploy_findings` lack it. `check` schedules all tasks from scratch, but Swarm never evicts a running task.
 fn evicts_running_task(
     finding: &TrackedFinding,
     deploy_findings: &[TrackedFinding],

@@ -178,7 +178,7 @@ struct Swarm<'a> {
 type Slot = (usize, Option<u64>);
 
 impl Swarm<'_> {
-    /// Places all tasks of these services anew, as `docker service update --force` does.
+    /// Schedules all tasks of these services again, as `docker service update --force` does.
     fn spread(&mut self, services: &[usize]) {
         for service in services {
             self.services[*service].tasks.clear();
