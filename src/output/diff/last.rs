@@ -271,7 +271,7 @@ fn older_errors(commits: &[CommitVerdict]) -> Vec<String> {
         for problem in &commit.inherited_failures {
             let message = &problem.block.message;
             let mut introduced = commits[at..].iter().flat_map(|it| &it.own_failures);
-            if introduced.any(|it| it.block.message.ends_with(message)) {
+            if introduced.any(|it| it.cause_message() == problem.cause_message()) {
                 continue;
             }
 

@@ -7,6 +7,7 @@ use swarm_plan_core::plural::format_count;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
 use crate::analysis::requests::RequestPath;
+use crate::output::diff::report::subject::ExistsIn;
 use crate::output::diff::restart::{RestartImpact, parallelism};
 use crate::output::diff::{ReviewedComparison, words};
 use crate::output::forecast::{Downtime, UpdateEffect, UpdateForecast};
@@ -92,11 +93,11 @@ impl Effect {
     }
 
     /// Returns the effect for an object whose deploy we cannot predict.
-    pub(super) fn without_claim(is_in_old: bool, is_in_new: bool) -> Self {
-        match (is_in_old, is_in_new) {
-            (false, _) => Self::new(EffectKind::New, "{is} new"),
-            (true, false) => Self::new(EffectKind::Dropped, "{is} no longer in the stack file"),
-            (true, true) => Self::new(EffectKind::Changed, "{has} changed"),
+    pub(super) fn without_claim(sides: ExistsIn) -> Self {
+        match sides {
+            ExistsIn::New => Self::new(EffectKind::New, "{is} new"),
+            ExistsIn::Old => Self::new(EffectKind::Dropped, "{is} no longer in the stack file"),
+            ExistsIn::Both => Self::new(EffectKind::Changed, "{has} changed"),
         }
     }
 
@@ -137,12 +138,14 @@ impl ReviewedComparison<'_> {
     /// The texts are templates: `{will}`, `{has}` and `{it}` are filled in later, since a row can stand for several
     /// services, or for a deploy that is only hypothetical.
     pub(super) fn effect(&self, change: &Change) -> Effect {
-        // Whether the object is there before the deploy. A rejected change can be a creation or an update.
-        let exists = change.outcome != Outcome::Create
-            && (change.outcome != Outcome::Fails || self.exists(change));
         // The deploy may not happen, so only say that the object is new, changed or gone from the file.
         if self.might_be_rejected() && change.outcome != Outcome::None {
-            return Effect::without_claim(exists, change.outcome != Outcome::Delete);
+            return Effect::without_claim(match change.outcome {
+                Outcome::Create => ExistsIn::New,
+                Outcome::Fails if !self.exists(change) => ExistsIn::New,
+                Outcome::Delete => ExistsIn::Old,
+                _ => ExistsIn::Both,
+            });
         }
 
         let is_service = change.object == Object::Service;

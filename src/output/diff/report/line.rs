@@ -5,6 +5,7 @@ use std::ops::Range;
 use rustc_hash::FxHashSet;
 use similar::{DiffOp, DiffTag};
 
+use crate::output::diff::report::subject::ExistsIn;
 use crate::rules::framework::edit::lines::steps;
 
 /// An old and a new value with up to this many characters together share a line.
@@ -55,12 +56,12 @@ impl Mark {
         }
     }
 
-    /// Returns the mark of a setting that is missing on one side, or on neither.
-    pub(super) fn of(has_old: bool, has_new: bool) -> Self {
-        match (has_old, has_new) {
-            (false, true) => Self::Added,
-            (true, false) => Self::Removed,
-            _ => Self::Changed,
+    /// Returns the mark of an edited setting.
+    pub(super) fn of(sides: ExistsIn) -> Self {
+        match sides {
+            ExistsIn::New => Self::Added,
+            ExistsIn::Old => Self::Removed,
+            ExistsIn::Both => Self::Changed,
         }
     }
 }

@@ -15,6 +15,7 @@ mod resolved;
 mod rows;
 mod sections;
 mod stack;
+mod subject;
 mod unedited;
 mod verdict;
 mod written;

@@ -43,6 +43,11 @@ impl Problem {
         Self { weight, finding: None, block }
     }
 
+    /// Returns the message without the routes that the problem takes down, which only a new finding names.
+    pub(crate) fn cause_message(&self) -> &str {
+        self.finding.as_ref().map_or(&self.block.message, |it| &it.message)
+    }
+
     /// Returns the problem of the stack with this label, for a verdict.
     pub(crate) fn entry(&self, stack: &str) -> Entry {
         Entry { stack: stack.to_owned(), rule: self.block.rule, weight: self.weight }

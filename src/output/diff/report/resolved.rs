@@ -8,6 +8,7 @@ use crate::change::settings::has_named_entries;
 use crate::deploy::relativize_path;
 use crate::output::diff::document::FieldChangeJson;
 use crate::output::diff::report::line::{EditLine, Mark, Slot};
+use crate::output::diff::report::subject::ExistsIn;
 use crate::output::diff::value::{SAVED_AS_HASH, written};
 
 /// The start of the stand-in for a value that the deploy computes anew, as in `${new HASH}`.
@@ -76,7 +77,7 @@ pub(super) fn lines(field: &FieldChangeJson) -> Vec<EditLine> {
         }
         // A whole item, such as a port or a mount, is added or removed.
         (Some(only), None, Some(item)) | (None, Some(only), Some(item)) if !is_assignment => {
-            let mark = Mark::of(old.is_some(), new.is_some());
+            let mark = Mark::of(ExistsIn::of(old.as_ref(), new.as_ref()));
             vec![without_prefix.line(mark, &whole_item(item, only, &text(field, only)))]
         }
         // `old` and `new` are short texts, which omit some members of an object such as a port. If they look the same,

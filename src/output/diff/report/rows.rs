@@ -15,14 +15,12 @@ use crate::output::diff::report::ReportOptions;
 use crate::output::diff::report::edits::{self, EditWriter};
 use crate::output::diff::report::effect::{Effect, EffectKind};
 use crate::output::diff::report::line::{EditLine, Mark};
+use crate::output::diff::report::subject::{ExistsIn, ObjectKind};
 use crate::output::diff::report::{unedited, written};
 use crate::output::diff::{ReviewedComparison, words};
 use crate::output::text::join_abbreviated;
 use crate::rules::advice::dependents::Dependents;
 use crate::rules::framework::change::WrittenEdit;
-
-/// The noun of the objects that need none in a row.
-pub(super) const SERVICE: &str = "service";
 
 /// The keys of a service that need not replace its tasks.
 const KEYS_WITHOUT_RESTART: [&str; 6] = [
@@ -41,8 +39,7 @@ const IGNORED_KEYS: [&str; 6] =
 /// What happens to one or more objects of a kind.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Row {
-    /// The kind of the objects, such as `service` or `config`.
-    pub(super) noun: &'static str,
+    pub(super) kind: ObjectKind,
     /// Their keys in the stack file.
     pub(super) names: Vec<String>,
     pub effect: Effect,
@@ -54,9 +51,9 @@ pub(crate) struct Row {
 }
 
 impl Row {
-    pub(super) fn new(noun: &'static str, name: String, effect: Effect) -> Self {
+    pub(super) fn new(kind: ObjectKind, name: String, effect: Effect) -> Self {
         let (affected, edits, notes) = Default::default();
-        Self { noun, names: vec![name], effect, affected, edits, notes }
+        Self { kind, names: vec![name], effect, affected, edits, notes }
     }
 
     /// Claims the usual effect of the edits for a file that Docker rejects on its own, such as one that a script merges
@@ -66,7 +63,7 @@ impl Row {
             |keys: &[&str], edit: &EditLine| keys.iter().any(|it| edit.key.starts_with(it));
         let mut effective = self.edits.iter().filter(|it| !has_key(&IGNORED_KEYS, it)).peekable();
         self.effect = match self.effect.kind {
-            _ if self.noun != SERVICE => return,
+            _ if self.kind != ObjectKind::Service => return,
             EffectKind::New => Effect::new(EffectKind::Created, "{will} be created"),
             EffectKind::Changed if effective.peek().is_none() => return,
             EffectKind::Changed if effective.all(|it| has_key(&KEYS_WITHOUT_RESTART, it)) => {
@@ -79,7 +76,7 @@ impl Row {
 
     /// Whether it is about the service with this key.
     pub(super) fn is_of_service(&self, key: &str) -> bool {
-        self.noun == SERVICE && self.names.iter().any(|it| it == key)
+        self.kind == ObjectKind::Service && self.names.iter().any(|it| it == key)
     }
 }
 
@@ -124,8 +121,9 @@ pub(super) fn of_comparison(
     // With guessed old specs, only the rows of services are kept. Those of networks and other declarations come from
     // the files instead.
     if review.is_old_guessed {
-        let declarations = as_written(writer).into_iter().filter(|it| it.noun != SERVICE);
-        rows.retain(|it| it.noun == SERVICE);
+        let declarations =
+            as_written(writer).into_iter().filter(|it| it.kind != ObjectKind::Service);
+        rows.retain(|it| it.kind == ObjectKind::Service);
         rows.extend(declarations);
     }
     if !reviewed.diff.succeeds() {
@@ -134,10 +132,10 @@ pub(super) fn of_comparison(
         let has_lost_declaration =
             reviewed.diff.changes().any(|it| writer.only_lacks_declaration(it));
         edited.retain(|it| {
-            let has_row = rows.iter().any(|row| row.noun == it.noun && row.names == it.names);
+            let has_row = rows.iter().any(|row| row.kind == it.kind && row.names == it.names);
             // Of the services, add those that were edited. A declaration is added only if a service fails because, say,
             // its network is no longer declared. That service gets no row, so the network's has to show the edit.
-            let is_needed = if it.noun == SERVICE {
+            let is_needed = if it.kind == ObjectKind::Service {
                 it.effect.kind == EffectKind::Changed
             } else {
                 has_lost_declaration
@@ -170,8 +168,8 @@ pub(super) fn as_written(writer: EditWriter) -> Vec<Row> {
     for (section, key) in objects {
         let [before, after] = [old, new].map(|it| it.get(section, key));
         let is_part_of_new_stack = section != "services" && old.keys().next().is_none();
-        let effect = Effect::without_claim(before.is_some(), after.is_some());
-        let mut row = Row::new(section.trim_end_matches('s'), writer.mask.redact(key), effect);
+        let effect = Effect::without_claim(ExistsIn::of(before, after));
+        let mut row = Row::new(ObjectKind::of_section(section), writer.mask.redact(key), effect);
         row.edits = writer.as_written(section, key);
 
         if !is_part_of_new_stack && (before.is_none() || after.is_none() || !row.edits.is_empty()) {
@@ -184,10 +182,10 @@ pub(super) fn as_written(writer: EditWriter) -> Vec<Row> {
 /// Gives the `rows` of a stack that Docker no longer rejects their effect. What runs before it is not known.
 fn of_repair(mut rows: Vec<Row>) -> Vec<Row> {
     // The edits of the services name the objects that they get or lose.
-    if rows.iter().any(|it| it.noun == SERVICE) {
-        rows.retain(|it| it.noun == SERVICE || it.effect.kind == EffectKind::Changed);
+    if rows.iter().any(|it| it.kind == ObjectKind::Service) {
+        rows.retain(|it| it.kind == ObjectKind::Service || it.effect.kind == EffectKind::Changed);
     }
-    for row in rows.iter_mut().filter(|it| it.noun == SERVICE) {
+    for row in rows.iter_mut().filter(|it| it.kind == ObjectKind::Service) {
         match row.effect.kind {
             EffectKind::New => row.effect = Effect::new(EffectKind::Created, "{will} be created"),
             EffectKind::Changed => {
@@ -205,23 +203,24 @@ fn of_repair(mut rows: Vec<Row>) -> Vec<Row> {
 /// `edit.keys` are the YAML keys above the edited lines, such as `services`, `web` and `image`. If the object has no
 /// row yet, a service gets one with this `effect`, and anything else one that only says that it has changed.
 fn add_text_edit(rows: &mut Vec<Row>, edit: &WrittenEdit, effect: Effect, mask: &Mask) {
-    let (noun, name, keys) = match &edit.keys[..] {
+    let (kind, name, keys) = match &edit.keys[..] {
         [section, service, keys @ ..] if section == "services" => {
-            (SERVICE, mask.redact(service), keys)
+            (ObjectKind::Service, mask.redact(service), keys)
         }
         [section, key, keys @ ..] if !keys.is_empty() && SECTIONS.contains(&section.as_str()) => {
-            // Take the name from the constant, because a row's noun must outlive the edit.
-            let known = SECTIONS.into_iter().find(|it| it == section).unwrap_or_default();
-            // The section `networks` gives the noun `network`.
-            (known.trim_end_matches('s'), mask.redact(key), keys)
+            (ObjectKind::of_section(section), mask.redact(key), keys)
         }
-        keys => ("", "the rest of the file".to_owned(), keys),
+        keys => (ObjectKind::Other, "the rest of the file".to_owned(), keys),
     };
 
-    let known = rows.iter().position(|it| it.noun == noun && it.names == [name.clone()]);
+    let known = rows.iter().position(|it| it.kind == kind && it.names == [name.clone()]);
     let index = known.unwrap_or_else(|| {
-        let effect = if noun == SERVICE { effect } else { Effect::without_claim(true, true) };
-        rows.push(Row::new(noun, name, effect));
+        let effect = if kind == ObjectKind::Service {
+            effect
+        } else {
+            Effect::without_claim(ExistsIn::Both)
+        };
+        rows.push(Row::new(kind, name, effect));
         rows.len() - 1
     });
 
@@ -251,7 +250,7 @@ impl RowBuilder<'_> {
         }
 
         let mut row =
-            Row::new(change.object.word(), self.name_of(change), self.reviewed.effect(change));
+            Row::new(change.object.into(), self.name_of(change), self.reviewed.effect(change));
         // `told` has those notes on the object that belong in a text report.
         row.notes.clone_from(&shown.told);
         if self.reviewed.diff.succeeds() {
@@ -390,7 +389,7 @@ impl RowBuilder<'_> {
         left.filter(move |it| !reported.contains(&&it.name)).map(|service| {
             let text = "{is} no longer in the stack file, but {will} keep running";
             let name = self.namespace().strip(&service.name).to_owned();
-            Row::new(SERVICE, name, Effect::new(EffectKind::Dropped, text))
+            Row::new(ObjectKind::Service, name, Effect::new(EffectKind::Dropped, text))
         })
     }
 
@@ -414,7 +413,10 @@ impl RowBuilder<'_> {
             if !rows.iter().any(|it| it.is_of_service(service)) {
                 let effect = Effect::if_variables(&Vec::from_iter(names), "is set");
                 let edits = self.writer.as_written("services", service);
-                rows.push(Row { edits, ..Row::new(SERVICE, mask.redact(service), effect) });
+                rows.push(Row {
+                    edits,
+                    ..Row::new(ObjectKind::Service, mask.redact(service), effect)
+                });
             }
         }
     }
@@ -433,7 +435,7 @@ impl RowBuilder<'_> {
             let name = self.writer.mask.redact(service);
             if !written.is_empty() {
                 if !rows.iter().any(|it| it.is_of_service(&name)) {
-                    rows.push(Row::new(SERVICE, name.clone(), effect));
+                    rows.push(Row::new(ObjectKind::Service, name.clone(), effect));
                 }
                 for row in rows.iter_mut().filter(|it| it.is_of_service(&name)) {
                     row.edits.retain(|it| it.key != *key);

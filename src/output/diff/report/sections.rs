@@ -7,8 +7,9 @@ use swarm_plan_core::plural::{format_count, plural};
 use crate::output::diff::View;
 use crate::output::diff::report::edits::NO_EFFECT;
 use crate::output::diff::report::line::EditLine;
-use crate::output::diff::report::rows::{Row, SERVICE};
+use crate::output::diff::report::rows::Row;
 use crate::output::diff::report::stack::ComparedStack;
+use crate::output::diff::report::subject::ObjectKind;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::text::{join_abbreviated, join_at_most, join_with_and};
 
@@ -116,9 +117,9 @@ fn omitted_stacks(stacks: &[&ComparedStack]) -> Option<Section> {
 fn merged(rows: &[Row]) -> Vec<Row> {
     let mut merged: IndexMap<_, Row> = IndexMap::new();
     for row in rows {
-        // A row without a noun has a sentence that fits only one subject.
-        let own = row.noun.is_empty().then_some(&row.names);
-        let key = (row.noun, own, &row.effect, &row.edits, &row.notes);
+        // A row about something other than an object has a sentence that fits only one subject.
+        let own = (row.kind == ObjectKind::Other).then_some(&row.names);
+        let key = (row.kind, own, &row.effect, &row.edits, &row.notes);
         if let Some(same) = merged.get_mut(&key) {
             same.names.extend_from_slice(&row.names);
             same.affected.extend_from_slice(&row.affected);
@@ -128,7 +129,7 @@ fn merged(rows: &[Row]) -> Vec<Row> {
     }
 
     let mut merged: Vec<_> = merged.into_values().collect();
-    merged.sort_by_key(|it| (it.noun != SERVICE, it.effect.kind));
+    merged.sort_by_key(|it| (it.kind != ObjectKind::Service, it.effect.kind));
     merged
 }
 
@@ -241,9 +242,9 @@ impl<'a> RowFolder<'a> {
         } else {
             join_at_most(&row.names, MAX_NAMES, "and")
         };
-        match row.noun {
-            SERVICE | "" => names,
-            noun => format!("{} {names}", plural(row.names.len(), noun)),
+        match row.kind.noun() {
+            None => names,
+            Some(noun) => format!("{} {names}", plural(row.names.len(), noun)),
         }
     }
 

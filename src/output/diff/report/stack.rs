@@ -17,7 +17,8 @@ use crate::output::diff::html::PlanData;
 use crate::output::diff::report::edits::EditWriter;
 use crate::output::diff::report::effect::{Effect, EffectKind};
 use crate::output::diff::report::problems::{self, Problem};
-use crate::output::diff::report::rows::{self, Row, SERVICE};
+use crate::output::diff::report::rows::{self, Row};
+use crate::output::diff::report::subject::{ExistsIn, ObjectKind};
 use crate::output::diff::report::{ReportOptions, unedited, verdict};
 use crate::output::diff::{RejectedComparison, ReviewedComparison, View, leftover_objects, words};
 use crate::output::needs;
@@ -224,10 +225,9 @@ impl ComparedStack {
             .flat_map(|it| &it.cause.removed_service)
             .map(|it| Namespace(&about.name).strip(it))
             .collect();
-        rows.extend(
-            keys.into_iter()
-                .map(|it| Row::new(SERVICE, it.to_owned(), Effect::without_claim(true, false))),
-        );
+        rows.extend(keys.into_iter().map(|it| {
+            Row::new(ObjectKind::Service, it.to_owned(), Effect::without_claim(ExistsIn::Old))
+        }));
 
         let notes = Vec::from_iter(notes);
         Self {
@@ -250,7 +250,7 @@ impl ComparedStack {
         } else {
             name + ":"
         };
-        self.rows.push(Row::new("", name, Effect::new(EffectKind::Noted, text)));
+        self.rows.push(Row::new(ObjectKind::Other, name, Effect::new(EffectKind::Noted, text)));
     }
 
     /// Removes the row that only describes the state of the service with this key.
@@ -287,7 +287,7 @@ impl ComparedStack {
 
     /// Returns the effect on each of its services.
     pub(super) fn service_effects(&self) -> impl Iterator<Item = EffectKind> {
-        self.rows.iter().filter(|it| it.noun == SERVICE).map(|it| it.effect.kind)
+        self.rows.iter().filter(|it| it.kind == ObjectKind::Service).map(|it| it.effect.kind)
     }
 
     /// Gives a document the verdict on this deploy alone.

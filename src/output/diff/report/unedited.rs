@@ -9,7 +9,8 @@ use crate::deploy::outside_values::ReleaseVariable;
 use crate::deploy_tools::fresh_value::FreshValue;
 use crate::masking::mask::Mask;
 use crate::output::diff::report::effect::{Effect, EffectKind};
-use crate::output::diff::report::rows::{Row, SERVICE};
+use crate::output::diff::report::rows::Row;
+use crate::output::diff::report::subject::ObjectKind;
 use crate::output::diff::{ReviewedComparison, words};
 use crate::output::text::join_at_most;
 
@@ -36,7 +37,9 @@ pub(super) fn add_fresh_restarts(rows: &mut Vec<Row>, reviewed: &ReviewedCompari
                 row.effect = Effect::both(&row.effect, &effect);
             }
             Some(row) => row.effect = effect,
-            None => rows.push(Row::new(SERVICE, mask.redact(&variable.service), effect)),
+            None => {
+                rows.push(Row::new(ObjectKind::Service, mask.redact(&variable.service), effect))
+            }
         }
     }
 }

@@ -7,6 +7,7 @@ use swarm_plan_core::secret::with_joined_lines;
 use crate::change::settings::{self, Setting, SettingEdit, SettingValue};
 use crate::masking::mask::Mask;
 use crate::output::diff::report::line::{EditLine, Mark, Slot};
+use crate::output::diff::report::subject::ExistsIn;
 use crate::rules::framework::change::{WrittenEdit, WrittenLine};
 
 /// The keys that a mask knows how to search, each with a path of the Engine API that has such values.
@@ -43,10 +44,7 @@ pub(super) fn lines(edit: &SettingEdit, mask: &Mask) -> Vec<EditLine> {
     let key = mask.redact(&edit.key);
     if !settings::is_harmless(&edit.key) && engine_path(&edit.key).is_none() {
         // The value could be a secret, and the mask doesn't know how to search this key, so show only the key.
-        return vec![EditLine::without_value(
-            Mark::of(edit.old.is_some(), edit.new.is_some()),
-            &key,
-        )];
+        return vec![EditLine::without_value(Mark::of(ExistsIn::of(edit.old, edit.new)), &key)];
     }
 
     let shown = |setting: &Setting| masked(setting, &edit.key, edit.name.unwrap_or_default(), mask);
