@@ -206,6 +206,7 @@ fn row(row: &ShownRow, page: &mut String) -> fmt::Result {
     };
     let (symbol, subject, predicate) =
         (row.symbol.sign(), shown(&row.subject), prose(&row.predicate));
+    let predicate = if row.fails { format!("<b class=\"bad\">{predicate}</b>") } else { predicate };
     writeln!(
         page,
         "<div class=\"card change\"><p><b class=\"{class}\">{symbol}</b> <b>{subject}</b> {predicate}</p>"

@@ -50,6 +50,8 @@ pub(crate) enum EffectKind {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Effect {
     pub kind: EffectKind,
+    /// Whether tasks will not run, or the update will not finish. A created or scaled service can fail too.
+    pub fails: bool,
     /// The words after the names. `{will}`, `{has}`, `{is}` and `{it}` stand for the words that depend on the subject.
     template: String,
 }
@@ -77,10 +79,6 @@ impl EffectKind {
         }
     }
 
-    pub(super) fn is_failure(self) -> bool {
-        matches!(self, Self::Fails | Self::Stalls)
-    }
-
     /// Whether the clients of a service notice it.
     pub(super) fn is_noticed(self) -> bool {
         matches!(self, Self::Fails | Self::Downtime | Self::FailedRequests | Self::Stops)
@@ -89,7 +87,8 @@ impl EffectKind {
 
 impl Effect {
     pub(super) fn new(kind: EffectKind, template: impl Into<String>) -> Self {
-        Self { kind, template: template.into() }
+        let fails = matches!(kind, EffectKind::Fails | EffectKind::Stalls);
+        Self { kind, fails, template: template.into() }
     }
 
     /// Returns the effect for an object whose deploy we cannot predict.
@@ -120,7 +119,8 @@ impl Effect {
 
     /// Joins two effects on one service. The verdict counts the `main` one.
     pub(super) fn both(first: &Self, main: &Self) -> Self {
-        Self::new(main.kind, format!("{}, and {}", first.template, main.template))
+        let template = format!("{}, and {}", first.template, main.template);
+        Self { kind: main.kind, fails: first.fails || main.fails, template }
     }
 
     pub(super) fn followed_by(self, text: &str) -> Self {
@@ -234,13 +234,12 @@ impl ReviewedComparison<'_> {
 
     /// Adds that the tasks which a change starts will not run.
     fn with_failure(&self, change: &Change, effect: Effect) -> Effect {
-        match self.planned(change).map(Service::missing) {
-            Some(pending @ 1..) => {
-                effect.followed_by(&format!(", but {} cannot run", format_count(pending, "task")))
-            }
-            _ if self.fails(change) => effect.followed_by(", but {will} fail"),
-            _ => effect,
-        }
+        let failure = match self.planned(change).map(Service::missing) {
+            Some(pending @ 1..) => format!(", but {} cannot run", format_count(pending, "task")),
+            _ if self.fails(change) => ", but {will} fail".to_owned(),
+            _ => return effect,
+        };
+        Effect { fails: true, ..effect.followed_by(&failure) }
     }
 
     /// Returns the effect on a service whose tasks are replaced, such as "will restart with downtime".

@@ -228,7 +228,7 @@ impl<'a> RowFolder<'a> {
         let notes = omitted.into_iter().chain(row.notes.iter().cloned()).collect();
         ShownRow {
             symbol: row.effect.kind.symbol(),
-            fails: row.effect.kind.is_failure(),
+            fails: row.effect.fails,
             subject: self.subject(row),
             predicate,
             edits,
