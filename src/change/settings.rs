@@ -45,6 +45,8 @@ pub(crate) struct WrittenStack {
     objects: IndexMap<(&'static str, String), Setting>,
     /// Whether a file has lines that could not be parsed, and that are missing here.
     pub is_partial: bool,
+    /// The placeholders that the deploy fills in, such as `{{zone}}`. The values have stand-ins for them.
+    pub marks: Vec<String>,
 }
 
 /// One difference between two versions of an object.
@@ -67,7 +69,8 @@ impl PartialEq for Setting {
 impl WrittenStack {
     /// Merges the files of a stack.
     pub(crate) fn of(stack: &Stack, sources: &Sources) -> Self {
-        let mut written = Self::default();
+        let mut written =
+            Self { marks: stack.unknown.substitution_markers.clone(), ..Self::default() };
         for file in &stack.files {
             written.is_partial |= !file.document.errors.is_empty();
             for section in SECTIONS {

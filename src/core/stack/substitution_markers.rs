@@ -41,6 +41,16 @@ pub(super) fn masked(mark: &str) -> String {
     mark.replace(|it| "{}[]*&!|>%@`$,".contains(it), "_")
 }
 
+/// Puts the marks back into a text from a parsed file, which has `__zone__` where the user wrote `{{zone}}`.
+#[doc(hidden)]
+pub fn restored(text: &str, marks: &[String]) -> String {
+    // The stand-in for `{{a}}` is a part of that for `{{ a }}`, so the longer one goes first.
+    let mut expressions: Vec<_> =
+        marks.iter().filter(|it| !is_statement(it) && it.contains(char::is_alphanumeric)).collect();
+    expressions.sort_by_key(|it| std::cmp::Reverse(it.len()));
+    expressions.into_iter().fold(text.to_owned(), |text, mark| text.replace(&masked(mark), mark))
+}
+
 /// Returns the name under which reports refer to a mark: `TAG` for `{{ TAG }}`.
 pub(super) fn name(mark: &str) -> String {
     // The text between two statements can be a password.

@@ -4,6 +4,7 @@ use std::io;
 
 use termcolor::WriteColor;
 
+use crate::change::settings::has_named_entries;
 use crate::output::diff::View;
 use crate::output::diff::report::{ComparedStack, DiffReport, EditLine, Mark, Section, ShownRow};
 use crate::output::plan::TerminalPage;
@@ -106,8 +107,8 @@ impl<'a> Printer<'a> {
     }
 
     fn edit(&mut self, edit: &EditLine) -> io::Result<()> {
-        let text = format!("{} {}", edit.mark.symbol(), edit.text());
-        let text = with_long_words_broken(&self.wrap(&text, EDIT, EDIT_TEXT), self.width);
+        let text = with_break_after_name(edit, self.width.saturating_sub(EDIT_TEXT));
+        let text = self.wrap(&format!("{} {text}", edit.mark.symbol()), EDIT, EDIT_TEXT);
         write!(self.out, "{:EDIT$}", "")?;
         self.colored(edit, &text)?;
 
@@ -182,18 +183,15 @@ impl<'a> Printer<'a> {
     }
 }
 
-/// Breaks the further lines of an edit that are still wider than `width`, because they have no spaces.
-fn with_long_words_broken(text: &str, width: usize) -> String {
-    let room = width.saturating_sub(EDIT_TEXT).max(EDIT_TEXT);
-    let mut lines = text.lines();
-    let mut broken = lines.next().unwrap_or_default().to_owned();
-    for line in lines {
-        let characters: Vec<_> = line.trim_start().chars().collect();
-        for part in characters.chunks(room) {
-            broken.push('\n');
-            broken.push_str(&" ".repeat(EDIT_TEXT));
-            broken.extend(part);
-        }
+/// Returns the text of an edit, with a place to wrap after `NAME=` if the assignment is wider than `room`. The value
+/// itself is never broken, so that it can be copied and searched for.
+fn with_break_after_name(edit: &EditLine, room: usize) -> String {
+    let value = edit.value.as_deref().unwrap_or_default();
+    let first_word = value.split(' ').next().unwrap_or_default();
+    let is_assignment = has_named_entries(&edit.key) && first_word.contains('=');
+    if is_assignment && first_word.chars().count() > room {
+        format!("{}: {}", edit.key, value.replacen('=', "= ", 1))
+    } else {
+        edit.text()
     }
-    broken
 }

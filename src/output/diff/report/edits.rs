@@ -6,6 +6,7 @@ use swarm_plan_core::plan::diff::{self, Change, FieldNote, Object, Outcome};
 use swarm_plan_core::plan::effect::Unit;
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::stack::substitution_markers;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
@@ -49,7 +50,7 @@ impl<'a> EditWriter<'a> {
     /// Returns the edits of an object in the files, whatever their effect is.
     pub(super) fn as_written(self, section: &'static str, key: &str) -> Vec<EditLine> {
         match self.old_and_new_entry(section, key) {
-            (None, Some(new)) if section == "services" => written::of_new_service(new, self.mask),
+            (None, Some(new)) if section == "services" => self.of_new_service(new),
             (_, None) => Vec::new(),
             (old, new) => {
                 let mut edits = settings::edits("", old, new);
@@ -88,7 +89,7 @@ impl<'a> EditWriter<'a> {
                 // The specs lack an edit that Docker rejects, such as an undeclared network.
                 Some(key) if is_rejected_edit => self.as_written("services", key),
                 // Otherwise, as for a new service, list its main keys, such as `image` and `ports`.
-                _ => new.iter().flat_map(|it| written::of_new_service(it, self.mask)).collect(),
+                _ => new.iter().flat_map(|it| self.of_new_service(it)).collect(),
             };
         }
 
@@ -120,10 +121,10 @@ impl<'a> EditWriter<'a> {
             // shown even if no field differs, because the real deploy may use another value.
             let has_effect =
                 edit.key == "env_file" || shown.fields.iter().any(|it| is_same_setting(edit, it));
-            if has_effect || uses_variable(edit) {
+            if has_effect && !is_overridden_restart(edit, old, new) || uses_variable(edit) {
                 lines.extend(self.written_lines(edit));
             } else if (edit.old.is_none() || edit.new.is_none()) && self.is_fully_read() {
-                // An added or removed key that changes no field, such as `restart`, is marked as having no effect. That
+                // An added or removed key that changes no field, such as `build`, is marked as having no effect. That
                 // needs both files to parse, or the key may only seem to be added or removed. A modified value without
                 // an effect, such as another spelling, is left out.
                 lines.extend(with_remark(self.written_lines(edit), Some(NO_EFFECT.to_owned())));
@@ -147,7 +148,14 @@ impl<'a> EditWriter<'a> {
 
         // Then list the remaining fields of the spec, each with the origin of its value.
         for (field, shown) in unexplained_fields {
-            let source = self.describe_origin(field, shown, new.filter(|_| old.is_some()));
+            // A removed variable came from the old env files.
+            let is_removed = field.new.is_none() && is_variable(shown);
+            let source = match old {
+                Some(old) if is_removed && edits.iter().any(|it| it.key == "env_file") => {
+                    self.name_env_files(old)
+                }
+                _ => self.describe_origin(field, shown, old.and(new)),
+            };
             let location = shown.place.as_ref().filter(|_| self.shows_locations);
             let edit = with_remark(resolved::lines(shown), source);
             lines.extend(with_remark(edit, location.map(|it| format!("{}:{}", it.file, it.line))));
@@ -186,12 +194,33 @@ impl<'a> EditWriter<'a> {
 
     fn written_lines(self, edit: &SettingEdit) -> Vec<EditLine> {
         let location = edit.new.filter(|_| self.shows_locations).map(|it| self.location(it.span));
-        with_remark(written::lines(edit, self.mask), location)
+        with_remark(self.with_placeholders(written::lines(edit, self.mask)), location)
+    }
+
+    fn of_new_service(self, service: &Setting) -> Vec<EditLine> {
+        self.with_placeholders(written::of_new_service(service, self.mask))
+    }
+
+    /// Shows the placeholders in some masked `lines` as the user wrote them.
+    fn with_placeholders(self, mut lines: Vec<EditLine>) -> Vec<EditLine> {
+        for version in [&self.versions.new, &self.versions.old].into_iter().flatten() {
+            for line in &mut lines {
+                line.rewrite_value(|it| substitution_markers::restored(it, &version.marks));
+            }
+        }
+        lines
     }
 
     fn location(self, span: Span) -> String {
         let (line, _) = place(self.sources, span, span.start());
         format!("{}:{line}", self.sources.get(span.source).name)
+    }
+
+    /// Returns a remark such as `from prod.env`, if a service has env files.
+    fn name_env_files(self, service: &Setting) -> Option<String> {
+        let files = service.at("env_file")?.texts();
+        let files: Vec<_> = files.iter().map(|it| it.trim_start_matches("./")).collect();
+        (!files.is_empty()).then(|| format!("from {}", self.mask.redact(&join_with_and(&files))))
     }
 
     /// Says why a field of a spec has changed although no edit of the service explains it. `shown` is the masked form
@@ -224,11 +253,12 @@ impl<'a> EditWriter<'a> {
         // A variable that `environment` lacks comes from an `env_file`. If there are several, `own_file` is the one
         // that sets it. A removed variable could have been in any of them, so they are all named.
         if key == "environment" && setting.is_none() {
-            let files = service.at("env_file").map(Setting::texts).unwrap_or_default();
-            let files: Vec<_> = files.iter().map(|it| it.trim_start_matches("./")).collect();
-            let is_in_one_of_several = field.new.is_some() && !files.is_empty() && files.len() > 1;
-            let names = if is_in_one_of_several { own_file.clone() } else { join_with_and(&files) };
-            return (!files.is_empty()).then(|| format!("from {}", self.mask.redact(&names)));
+            let has_several = service.at("env_file").is_some_and(|it| it.texts().len() > 1);
+            return if field.new.is_some() && has_several {
+                Some(format!("from {}", self.mask.redact(own_file)))
+            } else {
+                self.name_env_files(service)
+            };
         }
 
         let variables = variables_in(setting?);
@@ -296,6 +326,7 @@ fn is_same_setting(edit: &SettingEdit, field: &FieldChangeJson) -> bool {
     // These keys share a field of the spec.
     let family = |key: &str| match top_key(key) {
         "deploy.replicas" => "deploy.mode".to_owned(),
+        "restart" => "deploy.restart_policy".to_owned(),
         "dns_search" => "dns".to_owned(),
         other => other.to_owned(),
     };
@@ -304,6 +335,13 @@ fn is_same_setting(edit: &SettingEdit, field: &FieldChangeJson) -> bool {
         None => true,
     };
     family(key) == family(&edit.key) && is_same_name
+}
+
+/// Whether an edit is of `restart`, and each version with that key also has a `restart_policy`, which Docker prefers.
+fn is_overridden_restart(edit: &SettingEdit, old: Option<&Setting>, new: Option<&Setting>) -> bool {
+    let uses_restart =
+        |it: &Setting| it.at("restart").is_some() && it.at("deploy.restart_policy").is_none();
+    edit.key == "restart" && ![old, new].into_iter().flatten().any(uses_restart)
 }
 
 /// Whether an edit in the files is why a field changes. An item can also change through its top-level declaration.

@@ -5,6 +5,7 @@ use std::ops::Range;
 use rustc_hash::FxHashSet;
 use similar::{DiffOp, DiffTag};
 
+use crate::output::diff::report::elision;
 use crate::output::diff::report::subject::ExistsIn;
 use crate::rules::framework::edit::lines::steps;
 
@@ -103,7 +104,18 @@ impl EditLine {
 
     /// Returns the line with nothing left out.
     pub(super) fn in_full(&self) -> Self {
-        Self { value: self.whole_value.clone().or_else(|| self.value.clone()), ..self.clone() }
+        match &self.whole_value {
+            Some(whole) => Self { value: Some(whole.clone()), sides: None, ..self.clone() },
+            None => self.clone(),
+        }
+    }
+
+    /// Applies `rewrite` to every form of the value.
+    pub(super) fn rewrite_value(&mut self, rewrite: impl Fn(&str) -> String) {
+        let sides = self.sides.iter_mut().flatten();
+        for text in self.value.iter_mut().chain(&mut self.whole_value).chain(sides) {
+            *text = rewrite(text);
+        }
     }
 
     /// Returns the line without its mark and its remarks.
@@ -155,7 +167,9 @@ impl Slot<'_> {
     fn replaced(self, old: &str, new: &str) -> Vec<EditLine> {
         let [old, new] = [old, new].map(|it| with_short_masks(&with_short_digests(it)));
         if old == new {
-            let mut line = self.line(Mark::Changed, &new);
+            let excerpt =
+                if new.chars().count() > SHORT { elision::masked_parts(&new) } else { None };
+            let mut line = self.shortened(Mark::Changed, &new, excerpt.as_ref().unwrap_or(&new));
             line.remarks.push("what changed is hidden".to_owned());
             return vec![line];
         }
@@ -172,11 +186,37 @@ impl Slot<'_> {
             vec![EditLine::replacement(self.key, &format!("{name}:"), old_tag, new_tag)]
         } else if is_short(&old, &new) {
             vec![EditLine::replacement(self.key, self.prefix, &old, &new)]
+        } else if let Some(lines) = self.without_common_ends(&old, &new) {
+            lines
         } else if old.chars().count().max(new.chars().count()) <= WHOLE {
             vec![self.line(Mark::Removed, &old), self.line(Mark::Added, &new)]
         } else {
             self.words(&old, &new)
         }
+    }
+
+    /// Describes a replaced value, such as a URL, by the part that differs. Returns `None` if that is still too long.
+    fn without_common_ends(self, old: &str, new: &str) -> Option<Vec<EditLine>> {
+        let [old_part, new_part] = elision::differing_parts(old, new)?;
+        if is_short(&old_part, &new_part) {
+            let line = |old, new| EditLine::replacement(self.key, self.prefix, old, new);
+            return Some(vec![EditLine {
+                whole_value: line(old, new).value,
+                ..line(&old_part, &new_part)
+            }]);
+        }
+        let fits = old_part.chars().count().max(new_part.chars().count()) <= WHOLE;
+        fits.then(|| {
+            vec![
+                self.shortened(Mark::Removed, old, &old_part),
+                self.shortened(Mark::Added, new, &new_part),
+            ]
+        })
+    }
+
+    /// Returns a line that shows an `excerpt`, and the `whole` value with `-v`.
+    fn shortened(self, mark: Mark, whole: &str, excerpt: &str) -> EditLine {
+        EditLine { whole_value: self.line(mark, whole).value, ..self.line(mark, excerpt) }
     }
 
     /// Describes a command whose words are replaced.
@@ -222,13 +262,9 @@ impl Slot<'_> {
         let old_ranges = ends().map(|(first, last)| first.old_range().start..last.old_range().end);
         let new_ranges = ends().map(|(first, last)| first.new_range().start..last.new_range().end);
 
-        let line = |mark, whole, excerpt: String| EditLine {
-            whole_value: self.line(mark, whole).value,
-            ..self.line(mark, &excerpt)
-        };
         vec![
-            line(Mark::Removed, old, excerpt(&old_words, old_ranges)),
-            line(Mark::Added, new, excerpt(&new_words, new_ranges)),
+            self.shortened(Mark::Removed, old, &excerpt(&old_words, old_ranges)),
+            self.shortened(Mark::Added, new, &excerpt(&new_words, new_ranges)),
         ]
     }
 }

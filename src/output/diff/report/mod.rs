@@ -7,6 +7,7 @@
 mod closing;
 mod edits;
 mod effect;
+mod elision;
 mod line;
 mod old_tasks;
 mod own_effects;

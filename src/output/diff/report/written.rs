@@ -260,6 +260,9 @@ fn with_variables_restored(text: &str, starred: &str, name: &str, mask: &Mask) -
         let is_message = operator.contains('?') && !default.contains('-');
         let default = if is_message {
             mask.prose(default).into()
+        } else if operator.contains('+') {
+            // The text in `${TOKEN:+,uploads}` is used if the variable is set, so it is no value of the variable.
+            hide(default.into(), name)
         } else {
             hide(hide(default.into(), variable), name)
         };
