@@ -12,7 +12,8 @@ use crate::deploy::{DeployInputs, Workspace, full_path, variables};
 use crate::deploy_tools::fresh_value::FreshValue;
 use crate::repository::disk::is_in_index;
 
-/// A variable from outside Git that restarts a service in a typical release: it is in the image, or is new each time.
+/// A variable from outside Git that restarts a service in a typical release: it can hold the tag of the image, or is
+/// new each time.
 ///
 /// Both sides of a comparison get the same value for it, so their specs don't show that restart.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -30,8 +31,8 @@ impl DeployInputs {
     /// value of a name comes from outside Git.
     ///
     /// With `image: app:${TAG}` and a `TAG` from CI, the specs of both sides are equal, although a real release
-    /// restarts the service. So any outside variable in `image` counts. In another setting of the task, it may well
-    /// stay the same, as a password does, and only counts if it is *fresh*: known to differ in each release, like a
+    /// restarts the service. So an outside variable counts if it can hold the tag. Elsewhere in the task, it may well
+    /// stay the same, as a registry does, and only counts if it is *fresh*: known to differ in each release, like a
     /// commit hash or the time.
     pub(crate) fn release_variables(
         &self,
@@ -40,11 +41,11 @@ impl DeployInputs {
         is_outside: impl Fn(&String) -> bool,
     ) -> BTreeSet<ReleaseVariable> {
         let mut found = BTreeSet::new();
-        let mut add_if_restarting = |name: &String, service: &str, is_in_image: bool| {
+        let mut add_if_restarting = |name: &String, service: &str, holds_tag: bool| {
             // Either the script shows that the value is fresh, as in `BUILD=$(date +%s)`, or a CI system defines it so.
             let exported = self.deploy.source.method.fresh_values.get(name).copied();
             let fresh = exported.or_else(|| FreshValue::of_variable(name));
-            if is_outside(name) && (is_in_image || fresh.is_some()) {
+            if is_outside(name) && (holds_tag || fresh.is_some()) {
                 found.insert(ReleaseVariable {
                     name: name.clone(),
                     service: service.to_owned(),
@@ -67,8 +68,9 @@ impl DeployInputs {
                 _ => setting == "name",
             };
             if is_in_task {
+                let holds_tag = setting == "image" && variable_can_hold_tag(used, sources);
                 for service in users(section, key, stack) {
-                    add_if_restarting(&used.name, service, setting == "image");
+                    add_if_restarting(&used.name, service, holds_tag);
                 }
             }
         }
@@ -79,13 +81,14 @@ impl DeployInputs {
                 add_if_restarting(&entry.name.value, &service.name.value, false);
             }
             let image = service.image.as_ref().and_then(|it| text_at(sources, it.span()));
-            for placeholder in stack
-                .unknown
-                .substitution_markers
-                .iter()
-                .filter(|placeholder| image.is_some_and(|it| it.contains(*placeholder)))
-            {
-                add_if_restarting(placeholder, &service.name.value, true);
+            for placeholder in &stack.unknown.substitution_markers {
+                if let Some((before, after)) = image.and_then(|it| it.rsplit_once(placeholder)) {
+                    add_if_restarting(
+                        placeholder,
+                        &service.name.value,
+                        can_hold_tag(before, after),
+                    );
+                }
             }
         }
         found
@@ -195,6 +198,39 @@ impl DeployInputs {
         }
         keys
     }
+}
+
+/// Whether a variable in an image can hold its tag or digest. It can if its position is not known.
+fn variable_can_hold_tag(used: &VariableUse, sources: &Sources) -> bool {
+    let image = used.place.span;
+    let text =
+        |start, end| text_at(sources, Span::new(image.source, start, end)).unwrap_or_default();
+    !image.contains(used.span)
+        || can_hold_tag(text(image.start(), used.span.start()), text(used.span.end(), image.end()))
+}
+
+/// Whether the unknown part of an image between these two texts can hold its tag or digest. That is so in `api:${TAG}`
+/// and `${IMAGE}`, but not in `${REGISTRY}/api`, `${PREFIX}api` or `${NAME}:2.0`.
+fn can_hold_tag(before: &str, after: &str) -> bool {
+    let [before, after] = [before, after].map(outside_braces);
+    let follows_name = before.rsplit('/').next().is_some_and(|it| it.contains([':', '@']));
+    let ends_name = !after.contains([':', '@']) && !after.starts_with(char::is_alphanumeric);
+    !after.contains('/') && (follows_name || ends_name)
+}
+
+/// Removes the insides of expressions, because the colon in `${TAG:-1}` is no part of the image.
+fn outside_braces(text: &str) -> String {
+    let mut depth = 0_usize;
+    let mut outside = String::new();
+    for character in text.chars() {
+        match character {
+            '{' => depth += 1,
+            '}' => depth = depth.saturating_sub(1),
+            _ if depth == 0 => outside.push(character),
+            _ => {}
+        }
+    }
+    outside
 }
 
 /// Returns the keys of the services that depend on an entry of a top-level section.

@@ -179,6 +179,7 @@ impl<'a> DiffReport<'a> {
         let notes = stacks.iter().flat_map(|it| &it.notes).chain(&change.notes).cloned();
         // Several stacks can have the same note, which is printed once.
         let mut closing: IndexSet<_> = notes.collect();
+        closing.extend(unedited::image_caveat(stacks.iter().flat_map(|it| &it.possible_releases)));
         // The simulation can show that tasks break although there is no finding, as when the rule is turned off. Such a
         // problem gets a sentence instead of a block. It was counted above, so the verdict still has it.
         let (simulated, shown): (Vec<_>, Vec<_>) = shown

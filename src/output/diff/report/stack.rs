@@ -11,6 +11,7 @@ use swarm_plan_core::value::namespace::Namespace;
 use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
 use crate::analysis::outcome::DeployStatus;
 use crate::analysis::verdict::{Entry, Policy, Verdict};
+use crate::deploy::outside_values::ReleaseVariable;
 use crate::masking::mask::Mask;
 use crate::output::diff::document::DiffJson;
 use crate::output::diff::html::PlanData;
@@ -70,6 +71,8 @@ pub(crate) struct ComparedStack {
     pub all_gaps: NotChecked,
     /// The variables that are taken to have the same values as before.
     pub assumed_variables: BTreeSet<String>,
+    /// The variables whose new value would restart a service that has no such row.
+    pub possible_releases: Vec<ReleaseVariable>,
     /// The services that still run, if the stack was removed from the repository.
     pub left: Vec<String>,
     pub details: Details,
@@ -350,8 +353,8 @@ impl ComparedStack {
             .extend(reviewed.plan.and_then(lost_managers).map(|it| format!("Note that {it}.")));
         self.notes.extend(reviewed.plan.and_then(left_out).map(|it| it + "."));
         self.notes.extend(reviewed.review.asides.iter().map(|it| mask.redact(it)));
-        self.notes.extend(unedited::image_caveat(&self.rows, reviewed).map(|it| mask.redact(&it)));
-        self.notes.extend(unedited::placement_caveat(reviewed).map(str::to_owned));
+        self.possible_releases = unedited::possible_releases(&self.rows, reviewed, mask);
+        self.notes.extend(unedited::placement_caveat(&self.rows, reviewed).map(str::to_owned));
 
         // A deploy without changes can still restart tasks, as when a tag has a new image. That is true of every
         // commit, so it is left to `-v` if the old side is a Git revision (which has `old_gaps`), or if the change does

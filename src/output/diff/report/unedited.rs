@@ -44,20 +44,37 @@ pub(super) fn add_fresh_restarts(rows: &mut Vec<Row>, reviewed: &ReviewedCompari
     }
 }
 
-/// Returns the sentence about the services that restart only if a variable in their image has a new value.
-pub(super) fn image_caveat(rows: &[Row], reviewed: &ReviewedComparison) -> Option<String> {
+/// Returns the variables whose new value would restart a service that the `rows` leave running. Their texts are masked.
+pub(super) fn possible_releases(
+    rows: &[Row],
+    reviewed: &ReviewedComparison,
+    mask: &Mask,
+) -> Vec<ReleaseVariable> {
     let variables = reviewed.review.release_variables.iter();
-    let (services, names): (IndexSet<_>, IndexSet<_>) = variables
-        .filter(|it| adds_restart(it, rows, reviewed))
-        .map(|it| (&it.service, &it.name))
-        .unzip();
-    if services.is_empty() {
-        return None;
-    }
+    let restarting = variables.filter(|it| adds_restart(it, rows, reviewed));
+    restarting
+        .map(|it| ReleaseVariable {
+            name: mask.redact(&it.name),
+            service: mask.redact(&it.service),
+            fresh: it.fresh,
+        })
+        .collect()
+}
 
+/// Returns the one sentence of a report about the [`possible_releases`] of all its stacks.
+pub(super) fn image_caveat<'a>(
+    variables: impl Iterator<Item = &'a ReleaseVariable>,
+) -> Option<String> {
+    let (services, names): (IndexSet<_>, IndexSet<_>) =
+        variables.map(|it| (&it.service, &it.name)).unzip();
     let services = join_at_most(&Vec::from_iter(services), MAX_NAMES, "and");
-    let names = join_at_most(&Vec::from_iter(names), MAX_NAMES, "or");
-    Some(format!("If {names} has changed, {services} will restart."))
+    let names = Vec::from_iter(names);
+    let alternatives = join_at_most(&names, MAX_NAMES, "or");
+    match names.len() {
+        0 => None,
+        1..=MAX_NAMES => Some(format!("If {alternatives} has changed, {services} will restart.")),
+        _ => Some(format!("If a tag has changed ({alternatives}), its service will restart.")),
+    }
 }
 
 /// Whether a new value of the variable restarts tasks that keep running according to the `rows` of a changed stack.
@@ -78,7 +95,10 @@ fn adds_restart(variable: &ReleaseVariable, rows: &[Row], reviewed: &ReviewedCom
 }
 
 /// Returns the sentence for a change that adds reservations or constraints, or tasks that have them, if the nodes are not known.
-pub(super) fn placement_caveat(reviewed: &ReviewedComparison) -> Option<&'static str> {
+pub(super) fn placement_caveat(
+    rows: &[Row],
+    reviewed: &ReviewedComparison,
+) -> Option<&'static str> {
     let adds_requirement = |change: &Change| {
         let is_requirement = |path: &str| {
             path.contains("Placement.Constraints") || path.contains("Resources.Reservations")
@@ -94,6 +114,16 @@ pub(super) fn placement_caveat(reviewed: &ReviewedComparison) -> Option<&'static
             && (adds_tasks
                 || change.fields.iter().any(|it| it.new.is_some() && is_requirement(&it.path)))
     };
+
+    // If Docker rejects the old files, the specs can differ where nothing was edited.
+    let has_reliable_specs = !reviewed.review.is_old_refused && !reviewed.review.is_old_guessed;
+    let may_add_requirement = |row: &Row| {
+        row.effect.kind == EffectKind::Created
+            || row.edits.iter().any(|it| it.key.starts_with("deploy"))
+    };
+    if !has_reliable_specs && !rows.iter().any(may_add_requirement) {
+        return None;
+    }
 
     let lacks_nodes = reviewed.plan.is_none()
         && reviewed.review.not_checked.each().any(|(kind, _)| kind == GapKind::Placement);
