@@ -6,7 +6,7 @@ use swarm_plan_core::plural::plural;
 use swarm_plan_core::source::Sources;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
-use crate::output::text::{join_at_most, join_with_and};
+use crate::output::text::join_with_and;
 
 /// The kinds of inputs that must exist before a deploy.
 pub(super) const KINDS: [GapKind; 4] = [
@@ -16,10 +16,8 @@ pub(super) const KINDS: [GapKind; 4] = [
     GapKind::Variables,
 ];
 
-/// The most names of one kind in the sentence.
-const MAX_NAMES: usize = 8;
-
-/// Returns the sentence that names the `needs`, which have one of the [`KINDS`].
+/// Returns the sentence that names the `needs`, which have one of the [`KINDS`]. People work through this list before
+/// they deploy, so it is never shortened.
 pub(super) fn sentence(needs: &NotChecked) -> Option<String> {
     let phrases = needs.iter().map(|(kind, names)| {
         let noun = match kind {
@@ -29,7 +27,7 @@ pub(super) fn sentence(needs: &NotChecked) -> Option<String> {
             _ => "variable",
         };
         let names: Vec<_> = names.iter().map(|it| &it.name).collect();
-        format!("the {} {}", plural(names.len(), noun), join_at_most(&names, MAX_NAMES, "and"))
+        format!("the {} {}", plural(names.len(), noun), join_with_and(&names))
     });
 
     let phrases: Vec<_> = phrases.collect();
@@ -47,7 +45,7 @@ pub(super) fn required_variables(sources: &Sources) -> BTreeSet<&str> {
 }
 
 /// Returns the name after each `$` in some files, and what follows that name inside its braces.
-pub(super) fn variable_uses(sources: &Sources) -> impl Iterator<Item = (&str, &str)> {
+fn variable_uses(sources: &Sources) -> impl Iterator<Item = (&str, &str)> {
     let uses = sources.all().flat_map(|(_, source)| source.text.split("$$"));
     let uses = uses.flat_map(|text| text.split('$').skip(1));
     uses.map(|text| {

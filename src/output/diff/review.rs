@@ -59,7 +59,7 @@ pub(crate) struct DiffReview {
     /// What was not checked before the change either; `None` unless the old side is a revision.
     pub old_gaps: Option<NotChecked>,
     pub external_objects: BTreeMap<(GapKind, String), ExternalObject>,
-    /// The variables that the old files don't use.
+    /// The variables that the old files don't need.
     pub new_variables: BTreeSet<String>,
     pub written: WrittenVersions,
     /// Their secrets are not fully masked yet.

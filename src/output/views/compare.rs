@@ -17,7 +17,7 @@ use crate::deploy::rejected_files::RejectedFiles;
 use crate::deploy::report::RepositoryFinding;
 use crate::deploy::{DeployInputs, digests, make_names_relative};
 use crate::masking::mask::Mask;
-use crate::output::needs::{required_variables, variable_uses};
+use crate::output::needs::required_variables;
 use crate::output::views::order::{OrderSections, SafeDeployOrder};
 use crate::output::views::{connections, outside_inputs, status_findings};
 use crate::output::{
@@ -219,11 +219,11 @@ fn written_versions(stack: &Stack, sources: &Sources, old: &OldState) -> Written
     }
 }
 
-/// Returns the variables that a stack uses without a default, and that its old files don't mention. A swarm has no files
+/// Returns the variables that a stack uses without a default, and that its old files didn't need. A swarm has no files
 /// to tell.
 fn new_variables(stack: &Stack, sources: &Sources, old: &OldState) -> BTreeSet<String> {
     let Some(old) = &old.stack else { return BTreeSet::new() };
-    let known: BTreeSet<_> = variable_uses(&old.sources).map(|(name, _)| name).collect();
+    let known = required_variables(&old.sources);
     let required = required_variables(sources);
 
     let names = stack.variables.iter().map(|it| it.name.as_str());

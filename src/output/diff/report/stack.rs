@@ -144,6 +144,9 @@ impl ComparedStack {
             details: optional_sections(reviewed, options),
             ..Self::new(about, label, StackState::Unchanged)
         };
+        if !options.view.shows_all() {
+            stack.remove_rows_of_needs(reviewed, &mask);
+        }
         stack.add_gaps(reviewed);
         stack.add_notes(reviewed, &mask, options.view);
         if options.format == PlanFormat::Html {
@@ -306,6 +309,20 @@ impl ComparedStack {
             None => verdict::effects(&[self]),
         };
         document.set_verdict(&verdict, text, !Verdict::of(&entries, with_threshold).fails());
+    }
+
+    /// Removes the rows of the new external objects that "The deploy now needs" names.
+    fn remove_rows_of_needs(&mut self, reviewed: &ReviewedComparison, mask: &Mask) {
+        self.rows.retain(|row| {
+            let kind = match (row.effect.kind, row.kind) {
+                (EffectKind::New, ObjectKind::Network) => GapKind::ExternalNetworks,
+                (EffectKind::New, ObjectKind::Secret) => GapKind::ExternalSecrets,
+                (EffectKind::New, ObjectKind::Config) => GapKind::ExternalConfigs,
+                _ => return true,
+            };
+            let object = reviewed.review.external_objects.get(&(kind, row.names[0].clone()));
+            !object.is_some_and(|it| self.needs.has(kind, &mask.redact(&it.name).into()))
+        });
     }
 
     fn add_gaps(&mut self, reviewed: &ReviewedComparison) {
