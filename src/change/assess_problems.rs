@@ -155,7 +155,7 @@ impl Scale {
         }
     }
 
-    /// Lists the problems of a stack whose files Docker cannot load: the new findings, and the first old mistake.
+    /// Lists the problems of a stack whose files Docker cannot load: the new findings, and the old mistakes.
     ///
     /// Each problem is weighed by its effect and by whether the change is to blame, so that `diff --new` can pass an
     /// edit of a file that was already rejected. If no finding says why Docker rejects the files, the rejection is
@@ -186,7 +186,9 @@ impl Scale {
         // The report has to say why Docker rejects the files. An old mistake is listed only if no new one does.
         let rejects = |(_, weight): &(_, ProblemAssessment)| weight.effect() == Effect::Rejects;
         if !findings.iter().any(rejects) {
-            findings.extend(old_findings.into_iter().find(rejects));
+            // The report counts the old mistakes of an edited stack. For any other, one reason is enough.
+            let most = if blame_if_not_new == Blame::Past { usize::MAX } else { 1 };
+            findings.extend(old_findings.into_iter().filter(rejects).take(most));
         }
         let is_explained = findings.iter().any(rejects);
         let unexplained = (!is_explained)

@@ -245,6 +245,21 @@ pub(crate) fn judge_refused<T>(
     result.ok()
 }
 
+/// Compares the valid parts of two versions that Docker both rejects, and passes the result to `work`. Returns `None`
+/// if Docker accepts the old version, or `old` is a running swarm.
+pub(crate) fn compare_valid_parts<T>(
+    inputs: &DeployInputs,
+    old: &OldState,
+    work: impl FnOnce(&PreparedDeploy, &Diff, &Sources) -> T,
+) -> Option<T> {
+    let assumed = old.stack.as_ref().filter(|it| it.is_refused)?.as_if_accepted(&old.running.name);
+    let mut sources = inputs.sources.clone();
+    let context = DeployContext { depth: WITHOUT_SECRET_SEARCH, ..inputs.context() };
+    let prepared = analysis::prepare(&mut sources, context);
+    let diff = prepared.compare_with(&assumed.running, assumed.facts());
+    Some(work(&prepared, &diff, &sources))
+}
+
 /// Returns the findings for stack files that Docker cannot load, with their ages.
 pub(crate) fn judge_rejected(inputs: &DeployInputs, old: &OldState) -> DeployAnalysis<'static> {
     let mut outcome = DeployAnalysis::default();

@@ -347,17 +347,16 @@ fn record_deploy_facts(
     }
     facts.destination = destination::between(old.deploy, new.deploy);
     facts.earlier_name = old.deploy.other_inferred_name(new.deploy).cloned();
-    facts.fixes_rejection = fixes_rejection(old.report, new.report);
+    facts.fixed_rejections = fixed_rejections(old.report, new.report);
 
     let already_ran_stack_rm = old.deploy.source.method.removal.is_some();
     facts.would_removal_be_new = !already_ran_stack_rm;
 }
 
-/// Whether Docker rejects the `old` version of a stack, and accepts the `new` one.
-fn fixes_rejection(old: &StackReport, new: &StackReport) -> bool {
-    // A file that a commit lacks might still have existed when it was deployed.
-    let missing_file = [rules::id::MISSING_FILE, rules::id::ENV_FILE_MISSING];
-    let was_rejected =
-        |it: &RepositoryFinding| it.is_rejection() && !missing_file.contains(&it.rule);
-    old.findings.iter().any(was_rejected) && !new.findings.iter().any(|it| it.is_rejection())
+/// Returns the rules for which Docker rejects the `old` version of a stack, if it accepts the `new` one.
+fn fixed_rejections(old: &StackReport, new: &StackReport) -> Vec<&'static str> {
+    if new.findings.iter().any(|it| it.is_rejection()) {
+        return Vec::new();
+    }
+    old.findings.iter().filter(|it| it.is_rejection()).map(|it| it.rule).collect()
 }

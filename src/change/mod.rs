@@ -34,6 +34,7 @@ pub(crate) mod excuses;
 pub(crate) mod existing_failures;
 pub(crate) mod history;
 mod indirect_inputs;
+mod local_files;
 mod loose_findings;
 mod lost_inputs;
 pub(crate) mod not_checked;
@@ -151,6 +152,8 @@ pub(crate) struct RepositoryChange {
     base_history: Option<Arc<BaseBranch>>,
     /// The findings that belong to none of these stacks. If the user names the stacks, only those about their commands.
     pub loose: Vec<LooseFinding>,
+    /// The edited files that seem to be for Compose, and that leave the verdict alone.
+    pub local_files: Vec<String>,
 }
 
 impl RepositoryChange {
@@ -205,6 +208,7 @@ impl RepositoryChange {
         if !compares_whole_directory {
             self.broken.retain(|command| today.chosen.iter().any(|it| command.is_of(it)));
         }
+        self.set_aside_local_files(request, project);
         self.loose = self.loose_findings(request, today, project);
     }
 
@@ -248,6 +252,7 @@ impl RepositoryChange {
             reasons,
             base_history,
             loose: Vec::new(),
+            local_files: Vec::new(),
         }
     }
 

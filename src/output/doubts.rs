@@ -110,8 +110,16 @@ impl Doubts {
 
     /// Returns the part of the verdict that counts them.
     pub(super) fn count(&self) -> Option<String> {
+        self.risks_to_data()
+            .into_iter()
+            .chain(self.unknown_effects())
+            .reduce(|all, it| format!("{all}, and {it}"))
+    }
+
+    /// Counts the changes whose effect is not known.
+    pub(super) fn unknown_effects(&self) -> Option<String> {
         let verb = |number| if number == 1 { "was" } else { "were" };
-        let unknown = match (self.files.len(), self.others.len()) {
+        match (self.files.len(), self.others.len()) {
             (0, 0) => None,
             (files, 0) => {
                 Some(format!("{} {} not checked", format_count(files, "changed file"), verb(files)))
@@ -120,14 +128,16 @@ impl Doubts {
                 "the effect of {} is not known",
                 format_count(files + others, "change")
             )),
-        };
+        }
+    }
 
-        let data = match self.data_risks.len() {
+    /// Counts the services that might leave their data behind.
+    pub(super) fn risks_to_data(&self) -> Option<String> {
+        match self.data_risks.len() {
             0 => None,
             1 => Some("the data of 1 service needs attention".to_owned()),
             many => Some(format!("the data of {many} services needs attention")),
-        };
-        data.into_iter().chain(unknown).reduce(|all, it| format!("{all}; {it}"))
+        }
     }
 }
 

@@ -85,7 +85,9 @@ pub(crate) use refusals::misspelled_keys;
 pub(crate) use rollout::change_effect_unknown::{
     is_doubt, is_unchecked_input, of_file as unknown_effect,
 };
-pub(crate) use rollout::orphaned_service::of_stack as orphaned_stack;
+pub(crate) use rollout::orphaned_service::{
+    describe_removed as describe_orphans, of_stack as orphaned_stack,
+};
 pub(crate) use rollout::partial_release::offer_all as offer_partial_releases;
 pub(crate) use rollout::restarts::SEE_STEPS;
 pub(crate) use secrets::secret_path_as_value::depends_on_source_code;

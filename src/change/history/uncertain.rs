@@ -219,7 +219,7 @@ fn specs_before_rejected_base(
     history: &StackHistory,
     findings: &[TrackedFinding],
 ) -> Option<Specs> {
-    let is_repair = old.impact.as_ref().is_some_and(|it| it.facts.fixes_rejection);
+    let is_repair = old.impact.as_ref().is_some_and(|it| it.facts.fixes_rejection());
     if !is_repair
         || !findings.iter().any(TrackedFinding::is_consequence)
         || findings.iter().any(would_fail)

@@ -24,7 +24,9 @@ use crate::deploy::footprint::LoadedStack;
 use crate::deploy::rejected_files::RejectedFiles;
 use crate::deploy::{DeployInputs, Workspace};
 use crate::output::views::compare::{self, ComparisonOptions, UnchangedStackOptions};
-use crate::output::{ComparedStack, PlanFormat, ReportOptions, ReviewedComparison, StackState};
+use crate::output::{
+    ComparedStack, DeployLikelihood, PlanFormat, ReportOptions, ReviewedComparison, StackState,
+};
 use crate::repository::disk::path_for_display;
 
 /// How a stack is treated if none of its files has changed since the revision.
@@ -113,11 +115,15 @@ impl<'a> Comparer<'a> {
     }
 
     /// Compares a file that no known command deploys, as if one did. Its findings are not reported.
-    pub(super) fn hypothetical(&mut self, pair: StackPair) -> Option<ComparedStack> {
+    pub(super) fn hypothetical(
+        &mut self,
+        pair: StackPair,
+        likelihood: DeployLikelihood,
+    ) -> Option<ComparedStack> {
         let compared = self.compare(pair, false, &mut |_, _| {});
         compared
             .inspect_err(|it| log::debug!("the edits of a skipped file are not shown: {it}"))
-            .map(ComparedStack::into_hypothetical)
+            .map(|it| it.into_hypothetical(likelihood))
             .ok()
     }
 

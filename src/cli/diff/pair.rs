@@ -8,6 +8,7 @@ use swarm_plan_core::cluster::snapshot::Snapshot;
 use crate::analysis::not_checked::NotChecked;
 use crate::change::{LooseFinding, StackImpact};
 use crate::deploy::{SharedFileSource, StackDeploy, Workspace};
+use crate::output::DeployLikelihood;
 
 /// One stack, before and after.
 pub(super) struct StackPair {
@@ -45,7 +46,7 @@ impl StackPair {
 pub(super) struct UnattributedChange {
     pub gaps: NotChecked,
     /// The changed files that look like stack files, but that no known command deploys.
-    pub skipped: Vec<StackPair>,
+    pub skipped: Vec<(StackPair, DeployLikelihood)>,
     pub findings: Vec<LooseFinding>,
 }
 

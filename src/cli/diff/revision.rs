@@ -16,6 +16,7 @@ use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::{check, choose, terminal};
 use crate::deploy::report::{ReportOptions, StacksToCheck};
 use crate::deploy::{StackDeploy, Workspace};
+use crate::output::DeployLikelihood;
 use crate::repository::discovery::{Reason, SkippedFile, root_of};
 use crate::repository::disk::revision::{Revision, TreeSource};
 use crate::repository::disk::{Checkout, Disk, history};
@@ -58,15 +59,21 @@ pub(super) fn pairs(
 }
 
 /// Pairs the changed files that look like stack files, but belong to no stack, with their versions in the revision `name`.
-fn skipped_pairs(change: &RepositoryChange, name: &str, today: &Workspace) -> Vec<StackPair> {
+fn skipped_pairs(
+    change: &RepositoryChange,
+    name: &str,
+    today: &Workspace,
+) -> Vec<(StackPair, DeployLikelihood)> {
     let Some(base) = change.files() else { return Vec::new() };
     let files = change.gaps.each().filter(|(kind, _)| *kind == GapKind::ChangedFiles);
-    let pairs = files.filter_map(|(_, file)| {
-        let new = skipped_stack(&file.name, &today.files)?;
-        let deploy = skipped_stack(&file.name, &base).map(Box::new);
+    let possible = files.map(|(_, file)| (&file.name, DeployLikelihood::Possible));
+    let local = change.local_files.iter().map(|file| (file, DeployLikelihood::Unlikely));
+    let pairs = possible.chain(local).filter_map(|(file, likelihood)| {
+        let new = skipped_stack(file, &today.files)?;
+        let deploy = skipped_stack(file, &base).map(Box::new);
         let old =
             OldSideSource::Revision { deploy, files: Arc::clone(&base), name: name.to_owned() };
-        Some(StackPair { workspace: today.clone(), ..StackPair::new(old, Some(new)) })
+        Some((StackPair { workspace: today.clone(), ..StackPair::new(old, Some(new)) }, likelihood))
     });
     pairs.collect()
 }

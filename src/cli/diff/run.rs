@@ -102,7 +102,9 @@ pub(super) fn compare_all(
     }
     if options.format != PlanFormat::Json {
         let mut comparer = Comparer::new(args, global, options, IfSame::Compare);
-        change.stacks.extend(rest.skipped.into_iter().filter_map(|it| comparer.hypothetical(it)));
+        for (pair, likelihood) in rest.skipped {
+            change.stacks.extend(comparer.hypothetical(pair, likelihood));
+        }
     }
 
     let has_differences =

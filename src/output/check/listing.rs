@@ -17,6 +17,7 @@ use crate::output::text::join_abbreviated;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Severity};
 use crate::rules::framework::rule::FailureScope;
+use crate::rules::id::ORPHANED_SERVICE;
 use crate::rules::inventory::invalid_inventory;
 
 /// A longer report takes too long to read, so it counts the other findings. Each rule with errors still has a block.
@@ -152,7 +153,14 @@ fn key(finding: ListedFinding<'_>) -> impl std::hash::Hash + Eq {
     let help = diagnostic.help.as_deref().unwrap_or_default();
     let remedy = Remedy::new(Some(finding.rule), finding.severity, help, &names);
     let context = (mark.listing.is_new, facts.is_error_in_diff, &mark.only_in);
-    (remedy, context, facts.essential_notes().count(), facts.intentional_name())
+    // The services that a stack leaves running share one command, and their block has an ignore comment for each.
+    let (removal, comment) = if finding.rule == ORPHANED_SERVICE {
+        let notes: String = facts.essential_notes().collect();
+        (Some((finding.stack.label().to_owned(), notes)), None)
+    } else {
+        (None, Some(facts.intentional_name()))
+    };
+    (remedy, context, facts.essential_notes().count(), removal, comment)
 }
 
 /// Returns the block that shows the `first` finding, and names the other places of all.
@@ -175,7 +183,13 @@ fn block_of_group<'a>(
     };
 
     let mut block = with_keys(first.block(report), first, first.unmasked().span);
-    let mentions = others.into_iter().map(|(it, span)| with_keys(it.mention_at(span), it, span));
+    let mentions = others.into_iter().map(|(it, span)| {
+        if it.rule == ORPHANED_SERVICE {
+            it.block(report)
+        } else {
+            with_keys(it.mention_at(span), it, span)
+        }
+    });
     block.name_others(mentions, shows_all);
     block
 }

@@ -406,7 +406,8 @@ impl<'a> StepBuilder<'_, 'a> {
         let is_changed = change.outcome != diff::Outcome::None;
         let is_scaled = change.outcome == diff::Outcome::Scale;
         let remarks = change.remarks.iter().filter(|remark| match remark {
-            diff::Remark::UsedBy { .. } => false,
+            // A service that keeps running under its old name has its own finding or row.
+            diff::Remark::UsedBy { .. } | diff::Remark::RenamedFrom { runs_on: true, .. } => false,
             // A task that is only starting says nothing about an unchanged service.
             diff::Remark::NotRunning { error: None, .. } => is_changed,
             diff::Remark::RollbackLost { .. } => is_changed && !is_scaled,

@@ -123,7 +123,7 @@ impl DiffReport<'_> {
         writeln!(page, "</main>")
     }
 
-    /// Writes the header of the page: the verdict, the counts, and what the files were compared with.
+    /// Writes the header of the page: the verdict, and what the files were compared with.
     fn banner(&self, page: &mut String) -> fmt::Result {
         let status = self.verdict.status();
         let class = match status {
@@ -138,7 +138,6 @@ impl DiffReport<'_> {
             status.symbol()
         )?;
         writeln!(page, "<h1><span class=\"said\">{}</span></h1>", prose(&self.verdict_text))?;
-        self.counts.iter().try_for_each(|it| writeln!(page, "<p>{}</p>", prose(it)))?;
 
         let old_side = self.old_side;
         let compared = (!old_side.is_empty()).then(|| format!("Compared with {old_side}."));

@@ -17,7 +17,6 @@ impl DiffReport<'_> {
         let status = StatusSymbol::from(self.verdict.status()).emoji();
         comment.close(&format!("### {status} {}\n", message_to_markdown(&self.verdict_text)));
         comment.end_with(paragraphs(&self.closing) + &not_checked::markdown_list(&self.all_gaps));
-        comment.add(&paragraphs(self.counts.as_slice()));
         comment.add(&paragraphs(&self.base_notes));
 
         let findings: Vec<_> = self.findings.iter().map(|it| it.markdown_item(links)).collect();

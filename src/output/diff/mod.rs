@@ -27,7 +27,8 @@ pub(crate) use gate::GateReport;
 pub(crate) use last::{CommitVerdict, LastCommits};
 pub use line::service_lines;
 pub(crate) use report::{
-    ComparedChange, ComparedStack, DiffReport, Problem, ReportOptions, StackState, WrittenVersions,
+    ComparedChange, ComparedStack, DeployLikelihood, DiffReport, EffectsIfAccepted, Problem,
+    ReportOptions, StackState, WrittenVersions,
 };
 pub(crate) use review::{DiffReview, RejectedComparison, ReviewedComparison};
 pub use view::View;

@@ -14,7 +14,7 @@ use crate::deploy::outside_values::ReleaseVariable;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::masking::mask::Mask;
 use crate::models::traefik::route_change::RouteChange;
-use crate::output::diff::{Comparison, WrittenVersions};
+use crate::output::diff::{Comparison, EffectsIfAccepted, WrittenVersions};
 use crate::output::reported_finding::DisprovedPart;
 use crate::output::views::order::SafeDeployOrder;
 use crate::output::views::outside_inputs::ExternalObject;
@@ -45,6 +45,8 @@ pub(crate) struct DiffReview {
     pub is_old_guessed: bool,
     /// Whether Docker rejects the base of the change, but not the new version.
     pub fixes_rejection: bool,
+    /// Why it rejects the base. This is the summary of a rule, because the secrets of a skipped base are not masked.
+    pub fixed_error: Option<&'static str>,
     /// The sentence that names the compared commit, if that is not the base of the change.
     pub base_note: Option<String>,
     /// Whether the old side has the same files, so that the change is not the cause of any problem.
@@ -85,11 +87,13 @@ impl DiffReview {
 
 /// The comparison of a stack whose new files Docker cannot load.
 pub(crate) struct RejectedComparison {
-    /// The findings that the change adds, or else the first mistake.
+    /// The findings that the change adds, or else the old mistakes.
     pub findings: Vec<ReportedFinding>,
     /// Docker's error, if no finding explains it.
     pub unexplained: Option<(ProblemAssessment, String)>,
     pub written: WrittenVersions,
+    /// Empty unless Docker rejects the old files too.
+    pub effects: EffectsIfAccepted,
     /// The files of the new version.
     pub sources: Sources,
     pub mask: Mask,

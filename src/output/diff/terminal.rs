@@ -68,7 +68,6 @@ impl<'a> Printer<'a> {
 
         let symbol = StatusSymbol::from(report.verdict.status());
         self.paragraph()?;
-        report.counts.iter().try_for_each(|it| self.indented(it, 0, Style::Prose))?;
         symbol.write(self.out)?;
         write!(self.out, " ")?;
         Style::Strong.write_line(&self.wrap(&report.verdict_text, 2, 2), self.out)

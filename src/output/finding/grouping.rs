@@ -5,7 +5,7 @@ use std::hash::Hash;
 use indexmap::{IndexMap, IndexSet};
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use crate::output::finding::{FindingBlock, OtherPlace, OwnNames};
+use crate::output::finding::{FindingBlock, OtherPlace, OwnNames, orphans};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 
@@ -29,6 +29,9 @@ impl Remedy {
         help: &str,
         names: &OwnNames,
     ) -> Self {
+        if let Some(service) = orphans::name(rule, names) {
+            return Self { rule, severity, help: Some(orphans::with_arguments(help, service, "")) };
+        }
         Self { rule, severity, help: (!has_one_remedy(rule)).then(|| names.removed_from(help)) }
     }
 
@@ -75,7 +78,10 @@ pub(crate) fn group_by_remedy(
         let unique_part = (shows_all || block.rule.is_none())
             .then(|| (block.message.clone(), block.locations.clone()));
         let can_share = unique_part.is_none();
-        let mut key = (block.is_existing, Remedy::of_block(&block), unique_part);
+        // One command removes services only if they are of one stack, and the same notes about their data apply.
+        let removal = orphans::name(block.rule, &block.names)
+            .map(|_| (block.stacks.clone(), block.notes.clone()));
+        let mut key = (block.is_existing, Remedy::of_block(&block), unique_part, removal);
         if can_share {
             // `Remedy` compares helps without the name of each finding's own service. A help that lists several
             // services then differs for each of them, so also join blocks whose full texts are equal.
@@ -100,6 +106,7 @@ pub(crate) fn group_by_remedy(
             |it: &FindingBlock| (it.locations.clone(), it.services.clone(), it.message.clone());
         let mut seen = FxHashSet::from_iter([identity(&first)]);
         rest.retain(|it| seen.insert(identity(it)));
+        first.omitted_others += rest.iter().map(|it| it.omitted_others).sum::<usize>();
         first.name_others(rest.into_iter(), shows_all);
         first
     });
@@ -115,12 +122,23 @@ pub(crate) fn drop_repeated_notes<'a>(blocks: impl IntoIterator<Item = &'a mut F
 }
 
 impl FindingBlock {
-    /// Names the first few of the `others` under `also:`, and counts the rest, which it does not evaluate.
+    /// Makes the block stand for the `others` too, which have the same remedy.
     pub(in crate::output) fn name_others(
         &mut self,
         others: impl ExactSizeIterator<Item = Self>,
         shows_all: bool,
     ) {
+        match orphans::name(self.rule, &self.names).map(str::to_owned) {
+            Some(own) => {
+                let rest = self.join_orphans(&own, others.collect());
+                self.list_others(rest.into_iter(), shows_all);
+            }
+            None => self.list_others(others, shows_all),
+        }
+    }
+
+    /// Names the first few of the `others` under `also:`, and counts the rest, which it does not evaluate.
+    fn list_others(&mut self, others: impl ExactSizeIterator<Item = Self>, shows_all: bool) {
         // A line that counts one finding could as well name it.
         let all = others.len();
         let named = if shows_all || all <= MAX_OTHERS + 1 { all } else { MAX_OTHERS };
@@ -130,7 +148,7 @@ impl FindingBlock {
             Some(OtherPlace { location: other.locations.into_iter().next()?, subject })
         });
         self.others = places.collect::<IndexSet<_>>().into_iter().collect();
-        self.omitted_others = all - named;
+        self.omitted_others += all - named;
     }
 
     /// Returns what tells an `other` finding from this one. That is its whole message if a name is not enough.

@@ -8,6 +8,7 @@
 mod grouping;
 mod markdown;
 mod names;
+mod orphans;
 mod snippet;
 mod terminal;
 
@@ -17,7 +18,7 @@ pub(crate) use names::OwnNames;
 pub(super) use snippet::Snippet;
 
 use indexmap::{IndexMap, IndexSet};
-use swarm_plan_core::plural::plural;
+use swarm_plan_core::plural::{format_count, plural};
 use swarm_plan_core::source::{Sources, Span};
 
 use crate::output::place;
@@ -224,7 +225,12 @@ impl FindingBlock {
     /// Returns the remark that names the other findings, one on each line.
     fn also(&self) -> Option<RemarkLine> {
         let omitted = self.omitted_others;
-        let omitted = (omitted > 0).then(|| format!("and {omitted} more (-v lists them all)"));
+        let count = if self.others.is_empty() {
+            format_count(omitted, &format!("more {}", self.severity))
+        } else {
+            format!("and {omitted} more")
+        };
+        let omitted = (omitted > 0).then(|| format!("{count} (-v lists them all)"));
         let mut lines = self.others.iter().map(ToString::to_string).chain(omitted);
         Some(RemarkLine { label: ALSO, text: lines.next()?, commands: lines.collect() })
     }

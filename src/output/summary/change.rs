@@ -66,7 +66,7 @@ impl ChangeOmissions {
         };
         let repairs = (self.repaired > 0)
             .then(|| format!("this change fixes {}", format_count(self.repaired, "problem")));
-        let parts: Vec<_> = [verdict].into_iter().chain(doubts.count()).chain(repairs).collect();
+        let parts: Vec<_> = [verdict].into_iter().chain(doubts.count().or(repairs)).collect();
 
         let mut sentences = Vec::from_iter(failure.map(|it| format!("Also, {it}.")));
         sentences

@@ -8,7 +8,7 @@ use swarm_plan_core::stack::Stack;
 
 use crate::analysis::{DeployAnalysis, JudgmentScope, PlanRequest, PreparedDeploy};
 use crate::change::assess_problems::Scale;
-use crate::change::compare::{judge_after, judge_rejected, judge_unchanged};
+use crate::change::compare::{compare_valid_parts, judge_after, judge_rejected, judge_unchanged};
 use crate::change::history::FixedRejection;
 use crate::change::not_checked::not_checked;
 use crate::change::old_state::{OldStack, OldState};
@@ -21,9 +21,10 @@ use crate::output::needs::required_variables;
 use crate::output::views::order::{OrderSections, SafeDeployOrder};
 use crate::output::views::{connections, outside_inputs, status_findings};
 use crate::output::{
-    Comparison, DiffReview, RejectedComparison, ReviewedComparison, StackDiagnostics,
-    WrittenVersions,
+    Comparison, DiffReview, EffectsIfAccepted, RejectedComparison, ReviewedComparison,
+    StackDiagnostics, WrittenVersions,
 };
+use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 
 /// How a comparison is made.
@@ -197,10 +198,11 @@ fn review(
             .flat_map(|it| it.committed_values.clone())
             .collect(),
         unshown_edits: change.unshown_edits.clone(),
+        fixed_error: change.fixed_rejections.first().map(|it| rules::definition(it).summary),
         // Docker rejected the old version, and accepts the new one. Replacing one rejection with another is no fix.
         fixes_rejection: (is_old_refused
             || old.fixed_rejection.is_some()
-            || change.fixes_rejection)
+            || change.fixes_rejection())
             && diff.succeeds()
             && !outcome.report.findings.iter().any(|it| it.is_new() && it.is_rejection()),
     }
@@ -269,11 +271,28 @@ pub(crate) fn rejection(
     RejectedComparison {
         findings: status_findings::weighed(&weighed.findings, &refused.sources, to_mask, true),
         mask: Mask::of(to_mask.map(|_| &versions[..])),
+        effects: if written.new.is_some() {
+            effects_if_accepted(inputs, old)
+        } else {
+            EffectsIfAccepted::default()
+        },
         written,
         sources,
         old_name: old.running.name.clone(),
         unexplained: weighed.unexplained.map(|it| (it, dockers_error(refused))),
     }
+}
+
+/// Returns what the edits between two versions that Docker cannot load would do, going by their valid parts.
+fn effects_if_accepted(inputs: &DeployInputs, old: &OldState) -> EffectsIfAccepted {
+    let effects = compare_valid_parts(inputs, old, |prepared, diff, sources| {
+        // An effect quotes no value, so there is nothing to mask.
+        let connections = connections::describe(prepared, sources, None, inputs, &[]);
+        let review = &DiffReview { connections, ..DiffReview::default() };
+        let comparison = Comparison { diff, plan: None, sources, hidden: Some(&[]) };
+        EffectsIfAccepted::of(&ReviewedComparison { comparison, review })
+    });
+    effects.unwrap_or_default()
 }
 
 /// The options for showing a stack that a change does not touch.

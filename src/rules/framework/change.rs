@@ -9,6 +9,7 @@ use swarm_plan_core::swarm::spec::Specs;
 
 use crate::models::calls::route::RouteChange;
 use crate::models::manual_change::ServiceHistories;
+use crate::rules::id;
 
 /// The facts about the change of one stack that its [`Diff`](swarm_plan_core::plan::diff::Diff) cannot show.
 #[derive(Clone, Debug, Default)]
@@ -29,8 +30,8 @@ pub(crate) struct ChangeFacts {
     pub unread_env_files: Vec<UnreadEnvFile>,
     /// The edits of the stack files that the comparison of the specs does not show.
     pub unshown_edits: Vec<UnshownEdit>,
-    /// Whether Docker rejected the previous version, and accepts this one.
-    pub fixes_rejection: bool,
+    /// The rules for which Docker rejected the previous version, if it accepts this one.
+    pub fixed_rejections: Vec<&'static str>,
     /// The name that the stack seemed to have before, if that or its new name is only inferred.
     pub earlier_name: Option<String>,
     /// The same stack under its old name, if it was certainly renamed, and keeps running.
@@ -142,6 +143,14 @@ pub(crate) struct NewDestination {
 }
 
 impl ChangeFacts {
+    /// Whether Docker certainly rejected the previous version, and accepts this one.
+    pub(crate) fn fixes_rejection(&self) -> bool {
+        // A file that a commit lacks might still have existed when it was deployed.
+        self.fixed_rejections
+            .iter()
+            .any(|it| ![id::MISSING_FILE, id::ENV_FILE_MISSING].contains(it))
+    }
+
     /// Whether they give a rule something to report, even if the specs stay the same.
     pub(crate) fn has_impact(&self) -> bool {
         !self.lost.is_empty() || self.destination.is_some()

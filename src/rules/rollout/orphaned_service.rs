@@ -45,7 +45,7 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
-use crate::models::message_format::backticked;
+use crate::models::message_format::{backticked, backticked_sorted_list};
 use crate::models::services::{services_key_span, unconfirmed_stack_name};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
@@ -80,10 +80,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
                     backticked(&new.name)
                 )
             }
-            None => format!(
-                "{} was removed from the stack file but will keep running",
-                backticked(&orphan.name)
-            ),
+            None => describe_removed(&[&orphan.name]),
         };
         let Some(service) = diff.running.services.get(&orphan.name) else { continue };
 
@@ -95,6 +92,15 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             .report(span, message)
             .help(help);
     }
+}
+
+/// Returns the message about the removed services with these names. A report joins the findings of one stack.
+pub(crate) fn describe_removed(names: &[&str]) -> String {
+    let verb = if names.len() == 1 { "was" } else { "were" };
+    format!(
+        "{} {verb} removed from the stack file but will keep running",
+        backticked_sorted_list(names.iter().copied())
+    )
 }
 
 /// Returns the help for a service that is no longer in the stack file but keeps running: deploy with `--prune`, or run

@@ -79,6 +79,11 @@ impl EffectKind {
         }
     }
 
+    /// Whether it says what a deploy does, and not only how the files differ.
+    pub(super) fn is_prediction(self) -> bool {
+        !matches!(self, Self::Changed | Self::New | Self::Dropped | Self::Noted)
+    }
+
     /// Whether the clients of a service notice it.
     pub(super) fn is_noticed(self) -> bool {
         matches!(self, Self::Fails | Self::Downtime | Self::FailedRequests | Self::Stops)
@@ -109,12 +114,16 @@ impl Effect {
     }
 
     /// Returns the words that follow the names of this number of objects.
-    pub(super) fn words(&self, objects: usize, is_hypothetical: bool) -> String {
+    pub(super) fn words(&self, objects: usize) -> String {
         let [has, is, it] =
             if objects == 1 { ["has", "is", "it"] } else { ["have", "are", "they"] };
-        let will = if is_hypothetical { "would" } else { "will" };
-        let text = self.template.replace("{will}", will).replace("{has}", has);
+        let text = self.template.replace("{will}", "will").replace("{has}", has);
         text.replace("{is}", is).replace("{it}", it)
+    }
+
+    /// Rewords the effect for a deploy that will not happen as things are.
+    pub(super) fn make_conditional(&mut self) {
+        self.template = self.template.replace("{will}", "would");
     }
 
     /// Joins two effects on one service. The verdict counts the `main` one.
@@ -147,11 +156,15 @@ impl ReviewedComparison<'_> {
                 _ => ExistsIn::Both,
             });
         }
+        self.effect_if_accepted(change)
+    }
 
+    /// Returns the [`Self::effect`] of a change in a deploy that Docker accepts.
+    pub(super) fn effect_if_accepted(&self, change: &Change) -> Effect {
         let is_service = change.object == Object::Service;
         match change.outcome {
             Outcome::None => Effect::new(EffectKind::Noted, "{will} not change"),
-            // `Fails` only completes the match: a rejected change stops the deploy, which is handled above.
+            // `Fails` only completes the match: a rejected change stops the deploy, which the callers handle.
             Outcome::Ignored | Outcome::Fails => {
                 Effect::new(EffectKind::Changed, "{has} changed, but Docker {will} ignore that")
             }

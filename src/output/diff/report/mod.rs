@@ -4,11 +4,14 @@
 //! which come from the stack files (`written`) or else from the specs (`resolved`). [`DiffReport`] then joins the
 //! stacks into `sections`, and adds the `closing` sentences and the `verdict`.
 
+mod alike;
 mod closing;
+mod counts;
 mod edits;
 mod effect;
 mod elision;
 mod line;
+mod old_rejection;
 mod old_tasks;
 mod own_effects;
 mod problems;
@@ -17,22 +20,25 @@ mod rows;
 mod sections;
 mod stack;
 mod subject;
+mod undeployed;
 mod unedited;
 mod verdict;
 mod written;
 
 pub(crate) use edits::WrittenVersions;
 pub(super) use line::{EditLine, Mark};
+pub(crate) use old_rejection::EffectsIfAccepted;
 pub(crate) use problems::Problem;
 pub(super) use sections::{Section, ShownRow};
 pub(crate) use stack::{ComparedStack, StackState};
+pub(crate) use undeployed::DeployLikelihood;
 
 use std::cmp::Reverse;
 
 use indexmap::IndexSet;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::analysis::verdict::{Blame, Effect, Entry, Policy, ProblemAssessment, Verdict};
+use crate::analysis::verdict::{Blame, Effect, Entry, Policy, Verdict};
 use crate::output::PlanFormat;
 use crate::output::diff::{JsonShape, UndeclaredObjects, View};
 use crate::output::finding::{FindingBlock, drop_repeated_notes, group_by_remedy};
@@ -94,8 +100,6 @@ pub(crate) struct DiffReport<'a> {
     pub(super) all_gaps: NotChecked,
     pub(super) verdict: &'a Verdict,
     pub(super) verdict_text: String,
-    /// The services by their effect, if the verdict has no room for them.
-    pub(super) counts: Option<String>,
 }
 
 impl ReportOptions {
@@ -129,7 +133,7 @@ impl ComparedChange {
 
     /// Returns everything that was not checked.
     pub(super) fn all_gaps(&self) -> NotChecked {
-        let deployed = self.stacks.iter().filter(|it| !it.is_hypothetical);
+        let deployed = self.stacks.iter().filter(|it| !it.is_hypothetical());
         deployed.map(|it| &it.all_gaps).chain([&self.gaps]).collect()
     }
 
@@ -165,20 +169,24 @@ impl<'a> DiffReport<'a> {
         let doubts = closing::doubts(doubts, stacks, &change.gaps);
         let shown = shown_problems(other_problems, change, options);
 
-        let mut findings = counted_findings(&shown, policy);
+        let counted = counted_findings(&shown, policy);
+        let mut findings: Vec<_> = counted.iter().map(|it| it.weight).collect();
         findings.extend(change.listed_elsewhere.iter().map(|it| it.weight));
+        let (main_stacks, mentioned) = undeployed::set_aside(stacks);
         // Collect the numbers that the last line mentions.
         let counts = verdict::Counts {
-            stacks,
+            stacks: &main_stacks,
+            orphans: counted.iter().filter(|it| it.is_orphaned_service()).count(),
             findings: &findings,
             troubles: change.troubles.len(),
-            doubts: doubts.count(),
+            doubts: &doubts,
             names_threshold: !options.is_of_job,
         };
+        let ending = verdict::ending(verdict, &counts);
 
         let notes = stacks.iter().flat_map(|it| &it.notes).chain(&change.notes).cloned();
         // Several stacks can have the same note, which is printed once.
-        let mut closing: IndexSet<_> = notes.collect();
+        let mut closing: IndexSet<_> = ending.repair.into_iter().chain(notes).collect();
         closing.extend(unedited::image_caveat(stacks.iter().flat_map(|it| &it.possible_releases)));
         // The simulation can show that tasks break although there is no finding, as when the rule is turned off. Such a
         // problem gets a sentence instead of a block. It was counted above, so the verdict still has it.
@@ -194,25 +202,25 @@ impl<'a> DiffReport<'a> {
         // With `-v`, `all_gaps` lists all that was not checked. Otherwise, one sentence names only what could hide an
         // effect of this deploy.
         if !view.shows_all() {
+            closing.extend(undeployed::sentences(&mentioned, &main_stacks));
             closing
                 .extend(not_checked::sentence(&stacks.iter().map(|it| &it.hiding_gaps).collect()));
         }
 
-        let (verdict_text, counts) = verdict::text(verdict, &counts);
+        let with_rows = if view.shows_all() { stacks.iter().collect() } else { main_stacks };
         // An HTML page can fold the list, so it has it even without `-v`.
         let shows_gaps = view.shows_all() || options.format == PlanFormat::Html;
         Self {
             old_side: &change.old_side,
             origin: change.origin.as_deref(),
             base_notes: base_notes(stacks),
-            sections: sections::of(stacks, view),
+            sections: sections::of(&with_rows, view),
             findings: to_finding_blocks(&shown, stacks, options),
             stacks,
             closing: Vec::from_iter(closing),
             all_gaps: if shows_gaps { change.all_gaps() } else { NotChecked::default() },
             verdict,
-            verdict_text,
-            counts,
+            verdict_text: ending.verdict,
         }
     }
 }
@@ -228,7 +236,8 @@ fn base_notes(stacks: &[ComparedStack]) -> Vec<String> {
     Vec::from_iter(notes.collect::<IndexSet<_>>())
 }
 
-/// Returns the problems that the report shows, the most serious first. Each has the label of its stack.
+/// Returns the problems that the report shows: first the new ones, and then the others, each by how serious they are.
+/// Each has the label of its stack.
 fn shown_problems<'a>(
     mut problems: Vec<(&'a str, &'a Problem)>,
     change: &ComparedChange,
@@ -254,16 +263,17 @@ fn shown_problems<'a>(
         let impact = it.finding.as_ref().map(|it| it.impact);
         let is_failure = it.weight.effect().is_failure() && it.weight.is_of_change();
         let is_new = it.weight.blame() == Blame::Change;
-        Reverse((is_failure, is_new, it.weight.severity(), it.weight.effect(), impact))
+        Reverse((is_new, is_failure, it.weight.severity(), it.weight.effect(), impact))
     });
     problems
 }
 
-/// Returns the weights of the problems that affect the verdict. A finding in a file that stacks share counts once.
-fn counted_findings(shown: &[(&str, &Problem)], policy: Policy) -> Vec<ProblemAssessment> {
+/// Returns the problems that affect the verdict. A finding in a file that stacks share counts once.
+fn counted_findings<'a>(shown: &[(&str, &'a Problem)], policy: Policy) -> Vec<&'a Problem> {
     let mut seen = IndexSet::new();
-    let mut weights = Vec::new();
-    for (_, Problem { weight, block, .. }) in shown {
+    let mut counted = Vec::new();
+    for &(_, problem) in shown {
+        let Problem { weight, block, .. } = problem;
         let counts = policy.rejects(*weight) || weight.is_notable() && weight.is_of_change();
         // Alternative files of one stack declare the same config, which was edited only once.
         let is_about_content =
@@ -277,10 +287,10 @@ fn counted_findings(shown: &[(&str, &Problem)], policy: Policy) -> Vec<ProblemAs
         // All removed services have the same location.
         let subject = block.names.subject.as_ref().filter(|_| block.conflict.is_none());
         if counts && seen.insert((key, subject, message)) {
-            weights.push(*weight);
+            counted.push(problem);
         }
     }
-    weights
+    counted
 }
 
 /// Turns problems, each with the label of its stack, into the blocks that a report prints.
@@ -295,9 +305,17 @@ fn to_finding_blocks(
     let shows_all = options.view.shows_all();
     let has_several_stacks = problems.iter().any(|(stack, _)| *stack != problems[0].0);
 
-    let blocks = problems.iter().map(|(stack, problem)| {
-        let mut block = problem.block.clone();
-        block.stacks = vec![(*stack).to_owned()];
+    let problems = if shows_all {
+        problems.iter().map(|&(stack, problem)| (stack, problem, 0)).collect()
+    } else {
+        old_rejection::folded(problems)
+    };
+    let blocks = problems.into_iter().map(|(stack, problem, omitted_others)| {
+        let mut block = FindingBlock {
+            stacks: vec![stack.to_owned()],
+            omitted_others,
+            ..problem.block.clone()
+        };
         // Without a file name, only the label tells the reader which stack is meant.
         if block.locations.is_empty() && has_several_stacks {
             block.message = format!("{stack}: {}", block.message);

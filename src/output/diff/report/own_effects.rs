@@ -10,7 +10,7 @@ use crate::rules;
 impl ComparedChange {
     /// Whether the change is known to do something to a deployed stack, or to add a problem.
     pub(crate) fn changes_a_stack(&self) -> bool {
-        let has_effect = self.stacks.iter().filter(|it| !it.is_hypothetical).any(|stack| {
+        let has_effect = self.stacks.iter().filter(|it| !it.is_hypothetical()).any(|stack| {
             stack.is_fixed
                 || stack.state == StackState::Gone
                 || stack.rows.iter().any(|it| it.effect.kind != EffectKind::Noted)
@@ -20,10 +20,9 @@ impl ComparedChange {
 
     /// Whether the change edits something that might affect a deploy in an unknown way.
     pub(crate) fn has_unchecked_edit(&self) -> bool {
-        self.stacks
-            .iter()
-            .any(|it| it.is_hypothetical && !it.rows.is_empty() || it.state == StackState::Refused)
-            || self.problems().any(|(_, it)| it.is_own() && it.weight.effect() == Effect::Unknown)
+        self.stacks.iter().any(|it| {
+            it.is_hypothetical() && !it.rows.is_empty() || it.state == StackState::Refused
+        }) || self.problems().any(|(_, it)| it.is_own() && it.weight.effect() == Effect::Unknown)
     }
 
     /// Removes and returns the problems that were there before the change.

@@ -10,10 +10,10 @@ use crate::output::finding::{FindingBlock, HelpLine};
 use crate::output::join_abbreviated;
 use crate::output::plan::causes;
 use crate::output::reported_finding::ReportedFinding;
-use crate::rules::SEE_STEPS;
 use crate::rules::framework::diagnostic::docker_note;
 use crate::rules::framework::finding::FindingOrigin;
 use crate::rules::framework::rule::FailureScope;
+use crate::rules::{SEE_STEPS, id};
 
 /// One problem. Its secrets are masked.
 #[derive(Clone, Debug)]
@@ -41,6 +41,13 @@ impl Problem {
         let mut block = FindingBlock::new(weight.severity(), message);
         block.help.push(HelpLine::new(help));
         Self { weight, finding: None, block }
+    }
+
+    /// Whether it only says that a removed service keeps running.
+    pub(super) fn is_orphaned_service(&self) -> bool {
+        self.finding
+            .as_ref()
+            .is_some_and(|it| it.rule == id::ORPHANED_SERVICE && it.cause.removed_service.is_some())
     }
 
     /// Returns the message without the routes that the problem takes down, which only a new finding names.

@@ -462,13 +462,33 @@ impl RowBuilder<'_> {
                     row.edits.push(EditLine::new(Mark::Added, "route", &route.address));
                 }
                 RouteEvent::Moves => {
-                    let [old, new] = [&route.old_services, &route.new_services]
-                        .map(|it| join_abbreviated(&Vec::from_iter(it)));
-                    let text = format!("{} will move from {old} to {new}", route.address);
+                    let text = describe_move(route);
                     row.edits.push(EditLine::new(Mark::Changed, "route", &text));
                 }
                 _ => {}
             }
         }
+    }
+}
+
+/// Says which services get the requests of a route. One that keeps them is not said to lose them.
+fn describe_move(route: &RouteChange) -> String {
+    let RouteChange { address, old_services, new_services, .. } = route;
+    let [gained, lost] = [(new_services, old_services), (old_services, new_services)]
+        .map(|(own, other)| own.iter().filter(|it| !other.contains(*it)).collect::<Vec<_>>());
+    if lost.is_empty() {
+        format!(
+            "{address} will go to {} as well as {}",
+            join_abbreviated(&gained),
+            join_abbreviated(&Vec::from_iter(old_services))
+        )
+    } else if gained.is_empty() {
+        format!("{address} will no longer go to {}", join_abbreviated(&lost))
+    } else {
+        format!(
+            "{address} will move from {} to {}",
+            join_abbreviated(&lost),
+            join_abbreviated(&gained)
+        )
     }
 }

@@ -1,15 +1,15 @@
 //! Folds the rows of the changed stacks into the sections of a report.
 
 use indexmap::{IndexMap, IndexSet};
-use rustc_hash::{FxHashMap, FxHashSet};
+use rustc_hash::FxHashMap;
 use swarm_plan_core::plural::{format_count, plural};
 
 use crate::output::diff::View;
+use crate::output::diff::report::alike::{self, AlikeStacks};
 use crate::output::diff::report::edits::NO_EFFECT;
 use crate::output::diff::report::line::EditLine;
 use crate::output::diff::report::rows::Row;
 use crate::output::diff::report::stack::ComparedStack;
-use crate::output::diff::report::subject::ObjectKind;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::text::{join_abbreviated, join_at_most, join_with_and};
 
@@ -56,28 +56,27 @@ pub(crate) struct ShownRow {
 
 /// Returns the sections of a report. Stacks with the same rows share one, as when a file is deployed for both staging
 /// and production. Without `-v`, long reports and long sections are shortened.
-pub(super) fn of(all: &[ComparedStack], view: View) -> Vec<Section> {
-    let mut stacks_by_rows: IndexMap<_, Vec<&ComparedStack>> = IndexMap::new();
-    for stack in all.iter().filter(|it| !it.rows.is_empty()) {
-        stacks_by_rows.entry((merged(&stack.rows), stack.is_hypothetical)).or_default().push(stack);
-    }
+pub(super) fn of(all: &[&ComparedStack], view: View) -> Vec<Section> {
+    let mut groups = alike::group(all.iter().copied().filter(|it| !it.rows.is_empty()));
 
     // A long report keeps its first sections, and any later one with a notable problem. The other stacks are summed up
     // at the end.
     let mut hidden_stacks = Vec::new();
-    if !view.shows_all() && stacks_by_rows.len() > MAX_SECTIONS {
+    if !view.shows_all() && groups.len() > MAX_SECTIONS {
         let mut room = SECTIONS_OF_LONG_REPORT;
-        stacks_by_rows.retain(|_, stacks| {
+        groups.retain(|AlikeStacks { stacks, .. }| {
             let is_kept = room > 0
                 || stacks.iter().flat_map(|it| &it.problems).any(|it| it.weight.is_notable());
             room = room.saturating_sub(1);
-            hidden_stacks.extend(stacks.iter().copied().filter(|_| !is_kept));
+            if !is_kept {
+                hidden_stacks.extend_from_slice(stacks);
+            }
             is_kept
         });
     }
 
     let mut folder = RowFolder { shows_all: view.shows_all(), ..RowFolder::default() };
-    let sections = stacks_by_rows.iter().map(|((rows, is_hypothetical), stacks)| {
+    let sections = groups.iter().map(|AlikeStacks { stacks, rows }| {
         // Omitting a single row would only replace it with the line that counts it.
         let shown_count =
             if folder.shows_all || rows.len() <= MAX_ROWS + 1 { rows.len() } else { MAX_ROWS };
@@ -85,10 +84,7 @@ pub(super) fn of(all: &[ComparedStack], view: View) -> Vec<Section> {
         let omitted: usize = omitted.iter().map(|it| it.names.len()).sum();
         Section {
             heading: heading(stacks, all, folder.shows_all),
-            rows: rows
-                .iter()
-                .map(|it| folder.show(it, &stacks[0].label, *is_hypothetical))
-                .collect(),
+            rows: rows.iter().map(|it| folder.show(it, &stacks[0].label)).collect(),
             omitted: (omitted > 0)
                 .then(|| format!("and {} (-v lists them)", format_count(omitted, "more change"))),
         }
@@ -113,26 +109,6 @@ fn omitted_stacks(stacks: &[&ComparedStack]) -> Option<Section> {
     (!stacks.is_empty()).then(|| Section { heading, rows: Vec::new(), omitted })
 }
 
-/// Joins the objects with the same effect and the same edits, and puts the most noticeable rows first.
-fn merged(rows: &[Row]) -> Vec<Row> {
-    let mut merged: IndexMap<_, Row> = IndexMap::new();
-    for row in rows {
-        // A row about something other than an object has a sentence that fits only one subject.
-        let own = (row.kind == ObjectKind::Other).then_some(&row.names);
-        let key = (row.kind, own, &row.effect, &row.edits, &row.notes);
-        if let Some(same) = merged.get_mut(&key) {
-            same.names.extend_from_slice(&row.names);
-            same.affected.extend_from_slice(&row.affected);
-        } else {
-            merged.insert(key, row.clone());
-        }
-    }
-
-    let mut merged: Vec<_> = merged.into_values().collect();
-    merged.sort_by_key(|it| (it.kind != ObjectKind::Service, it.effect.kind));
-    merged
-}
-
 /// Names the stacks that share their rows, and their files. `all` has the other stacks too.
 ///
 /// The usual form is `shop (stack.yml)`. Many variants of one stack are only counted, as in
@@ -140,9 +116,16 @@ fn merged(rows: &[Row]) -> Vec<Row> {
 ///
 /// Stacks with the same files are named together, as in `shop and blog (stack.yml)`. A file that no known command
 /// deploys (`is_hypothetical`) appears without a stack name. `shows_all` turns the counting off.
-fn heading(stacks: &[&ComparedStack], all: &[ComparedStack], shows_all: bool) -> String {
+fn heading(stacks: &[&ComparedStack], all: &[&ComparedStack], shows_all: bool) -> String {
+    if stacks[0].is_hypothetical() {
+        let files: Vec<_> = stacks.iter().flat_map(|it| &it.about.files).collect();
+        let most = if shows_all { usize::MAX } else { MAX_HEADINGS };
+        let these = if files.len() == 1 { "this file" } else { "these files" };
+        return format!("{} (if you deploy {these})", join_at_most(&files, most, "and"));
+    }
+
     let first = &stacks[0].about;
-    let are_variants = stacks.iter().all(|it| it.about.name == first.name && !it.is_hypothetical);
+    let are_variants = stacks.iter().all(|it| it.about.name == first.name);
     let common_file =
         first.files.iter().find(|file| stacks.iter().all(|it| it.about.files.contains(file)));
     if let Some(file) =
@@ -158,11 +141,7 @@ fn heading(stacks: &[&ComparedStack], all: &[ComparedStack], shows_all: bool) ->
     }
     let headings = by_files.into_iter().map(|(files, names)| {
         let names = join_with_and(&Vec::from_iter(names));
-        match files {
-            _ if stacks[0].is_hypothetical => format!("{files} (if you deploy this file)"),
-            _ if files.is_empty() => names,
-            _ => format!("{names} ({files})"),
-        }
+        if files.is_empty() { names } else { format!("{names} ({files})") }
     });
 
     let mut headings: Vec<_> = headings.collect();
@@ -176,7 +155,7 @@ fn heading(stacks: &[&ComparedStack], all: &[ComparedStack], shows_all: bool) ->
 
 /// Lists the files of a stack, as in `production: stack.yml`. The environment is named if the name and the files also fit
 /// one of `all` stacks that is not among the `alike` ones.
-fn files_of(stack: &ComparedStack, alike: &[&ComparedStack], all: &[ComparedStack]) -> String {
+fn files_of(stack: &ComparedStack, alike: &[&ComparedStack], all: &[&ComparedStack]) -> String {
     let shortened = join_abbreviated(&stack.about.files);
     // The file that tells two deploys apart is usually the last one.
     let is_ambiguous = all.iter().any(|it| {
@@ -206,13 +185,11 @@ struct RowFolder<'a> {
     shows_all: bool,
     /// The first service and its stack for each list of edits so far.
     printed: FxHashMap<&'a [EditLine], (&'a str, &'a str)>,
-    /// The last edits that were printed for some services, and their stack.
-    by_service: FxHashMap<&'a [String], (FxHashSet<&'a EditLine>, &'a str)>,
 }
 
 impl<'a> RowFolder<'a> {
-    fn show(&mut self, row: &'a Row, stack: &'a str, is_hypothetical: bool) -> ShownRow {
-        let mut predicate = row.effect.words(row.names.len(), is_hypothetical);
+    fn show(&mut self, row: &'a Row, stack: &'a str) -> ShownRow {
+        let mut predicate = row.effect.words(row.names.len());
         let affected: IndexSet<_> =
             row.affected.iter().filter(|it| !row.names.contains(it)).collect();
         if !affected.is_empty() {
@@ -258,20 +235,15 @@ impl<'a> RowFolder<'a> {
         }
 
         if let Some((service, other)) = self.printed.get(&row.edits[..]) {
-            let place = if *other == stack { String::new() } else { format!(" in {other}") };
-            return (Vec::new(), Some(format!("(the same edits as {service}{place})")));
+            let earlier = if *other == stack {
+                (*service).to_owned()
+            } else if *service == row.names[0] {
+                format!("in {other}")
+            } else {
+                format!("{service} in {other}")
+            };
+            return (Vec::new(), Some(format!("(the same edits as {earlier})")));
         }
-        // One file can be deployed under several names, so that only the edits with the name of the stack differ.
-        if let Some((earlier, other)) = self.by_service.get(&row.names[..]) {
-            let (same, differing): (Vec<_>, Vec<_>) =
-                row.edits.iter().partition(|it| earlier.contains(it));
-            // A reference pays off only if it replaces at least three edits, and more than twice as many as remain.
-            if row.edits.len() == earlier.len() && same.len() > 2 * differing.len().max(1) {
-                let note = format!("(otherwise the same edits as in {other})");
-                return (differing.into_iter().cloned().collect(), Some(note));
-            }
-        }
-        self.by_service.insert(&row.names, (row.edits.iter().collect(), stack));
 
         // A reference would be no shorter than a single edit.
         if row.edits.len() > 1 {

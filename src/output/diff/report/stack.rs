@@ -6,7 +6,6 @@ use std::io;
 use serde::Serialize;
 use swarm_plan_core::plan::diff::{Object, Outcome, Reach, Stage};
 use swarm_plan_core::plural::plural;
-use swarm_plan_core::value::namespace::Namespace;
 
 use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
 use crate::analysis::outcome::DeployStatus;
@@ -19,14 +18,16 @@ use crate::output::diff::report::edits::EditWriter;
 use crate::output::diff::report::effect::{Effect, EffectKind};
 use crate::output::diff::report::problems::{self, Problem};
 use crate::output::diff::report::rows::{self, Row};
-use crate::output::diff::report::subject::{ExistsIn, ObjectKind};
-use crate::output::diff::report::{ReportOptions, unedited, verdict};
+use crate::output::diff::report::subject::ObjectKind;
+use crate::output::diff::report::{
+    DeployLikelihood, EffectsIfAccepted, ReportOptions, counts, unedited,
+};
 use crate::output::diff::{RejectedComparison, ReviewedComparison, View, leftover_objects, words};
 use crate::output::needs;
 use crate::output::plan::{UpdateChart, left_out, lost_managers, placement_table};
 use crate::output::table::ColumnTable;
 use crate::output::views::order::CaptionedLines;
-use crate::output::{PlanFormat, StackDescription, join_abbreviated};
+use crate::output::{PlanFormat, StackDescription};
 use crate::repository::discovery::Qualifier;
 use crate::rules::framework::change::ChangeDoubt;
 
@@ -54,12 +55,13 @@ pub(crate) struct ComparedStack {
     /// What the label adds to the name of the stack.
     pub qualifier: Option<Qualifier>,
     pub state: StackState,
-    /// Whether no known command deploys its file, so that the rows only say what would happen.
-    pub is_hypothetical: bool,
+    pub likelihood: DeployLikelihood,
     pub rows: Vec<Row>,
     pub problems: Vec<Problem>,
     /// Whether Docker rejects the previous version, and accepts this one.
     pub is_fixed: bool,
+    /// Why it rejects the previous version, if that is known.
+    pub fixed_error: Option<&'static str>,
     /// The sentence that names the compared commit, if that is not the one that the user named.
     pub base_note: Option<String>,
     /// Sentences about the deploy as a whole.
@@ -138,6 +140,7 @@ impl ComparedStack {
             rows: rows::of_comparison(reviewed, &document, &mask, options),
             problems: problems::of_comparison(reviewed, &document, &mask),
             is_fixed: review.fixes_rejection,
+            fixed_error: review.fixed_error,
             base_note: review.base_note.clone(),
             needs: needs(reviewed, &mask),
             all_gaps: review.not_checked.clone(),
@@ -149,6 +152,9 @@ impl ComparedStack {
         }
         stack.add_gaps(reviewed);
         stack.add_notes(reviewed, &mask, options.view);
+        if stack.is_still_rejected() {
+            stack.look_past_rejection(&EffectsIfAccepted::of(reviewed));
+        }
         if options.format == PlanFormat::Html {
             stack.details.plan = PlanData::of(reviewed, &stack)?;
         }
@@ -170,7 +176,7 @@ impl ComparedStack {
 
     /// Builds what the report of `diff` shows about a stack whose new files Docker cannot load.
     ///
-    /// There are no specs to compare, so the rows only have the edits as they are written, and predict no effect. If no
+    /// There are no specs to compare, so the rows only have the edits as they are written. If no
     /// finding explains the rejection, Docker's error becomes a problem of its own.
     pub(crate) fn of_rejected(
         about: StackDescription,
@@ -191,6 +197,9 @@ impl ComparedStack {
 
         let rows = rows::as_written(writer);
         let mut stack = Self { rows, problems, ..Self::new(about, label, StackState::Refused) };
+        if stack.is_still_rejected() {
+            stack.look_past_rejection(&rejected.effects);
+        }
         if options.format == PlanFormat::Json {
             let mut document =
                 DiffJson::of_rejected(&stack.about.name, &rejected.old_name, &stack.problems);
@@ -198,50 +207,6 @@ impl ComparedStack {
             stack.document = document.into_bytes()?;
         }
         Ok(stack)
-    }
-
-    /// Rewords the result for a file that no known command deploys, so that it only says what would happen.
-    ///
-    /// Such a file may be an override that is only valid together with others, so its problems are dropped and don't
-    /// affect the verdict. If the edit makes Docker reject the file, a note says so.
-    pub(crate) fn into_hypothetical(self) -> Self {
-        let Self { about, label, mut rows, problems, .. } = self;
-        let rejections = problems.iter().filter_map(|it| it.finding.as_ref());
-        let mut rejections = rejections.filter(|it| it.is_new() && it.is_rejection());
-        // The note should blame an edit. A file that was just added has only new findings, even if it is merely a part
-        // of a stack, but none of its rows is `Changed`. So the note needs such a row.
-        let is_edited = rows.iter().any(|it| it.effect.kind == EffectKind::Changed);
-        let notes = rejections.next().filter(|_| is_edited).map(|it| {
-            format!(
-                "On its own, Docker would reject {}: {}.",
-                join_abbreviated(&about.files),
-                it.message
-            )
-        });
-        // The rows of a rejected file claim no effect. Unless the note blames the edit, assume that the file is valid
-        // together with others, and give each row its usual effect, such as a restart.
-        if notes.is_none() {
-            rows.iter_mut().for_each(Row::assume_accepted);
-        }
-
-        // A service that leaves the file usually has a finding instead of a row. The findings are dropped, so give it a
-        // row.
-        let findings = problems.iter().filter_map(|it| it.finding.as_ref());
-        let keys: BTreeSet<_> = findings
-            .flat_map(|it| &it.cause.removed_service)
-            .map(|it| Namespace(&about.name).strip(it))
-            .collect();
-        rows.extend(keys.into_iter().map(|it| {
-            Row::new(ObjectKind::Service, it.to_owned(), Effect::without_claim(ExistsIn::Old))
-        }));
-
-        let notes = Vec::from_iter(notes);
-        Self {
-            rows,
-            notes,
-            is_hypothetical: true,
-            ..Self::new(about, label, StackState::Unchanged)
-        }
     }
 
     /// Returns its problems, for a verdict.
@@ -306,7 +271,7 @@ impl ComparedStack {
         let worst = worst.rev().max_by_key(|it| it.weight.effect());
         let text = match worst.filter(|_| verdict.status() > DeployStatus::Works) {
             Some(problem) => problem.block.message.clone(),
-            None => verdict::effects(&[self]),
+            None => counts::of_deployed(&[self]).unwrap_or_else(|| counts::without_effect(&[self])),
         };
         document.set_verdict(&verdict, text, !Verdict::of(&entries, with_threshold).fails());
     }

@@ -1,0 +1,104 @@
+//! Finds the stacks whose rows say the same, so that a report prints those rows once.
+
+use indexmap::IndexMap;
+
+use crate::output::diff::report::line::Mark;
+use crate::output::diff::report::rows::Row;
+use crate::output::diff::report::stack::ComparedStack;
+use crate::output::diff::report::subject::ObjectKind;
+
+/// Stands for the prefix that each stack gives its objects, as in `http://<stack>_db`.
+const ANY_STACK: &str = "<stack>_";
+
+/// Stacks with the rows that they share.
+pub(super) struct AlikeStacks<'a> {
+    pub stacks: Vec<&'a ComparedStack>,
+    pub rows: Vec<Row>,
+}
+
+/// Groups the stacks whose rows differ only in what they affect, or in the stack's prefix of a name.
+pub(super) fn group<'a>(stacks: impl Iterator<Item = &'a ComparedStack>) -> Vec<AlikeStacks<'a>> {
+    let single = stacks.map(|it| AlikeStacks { stacks: vec![it], rows: merged(&it.rows) });
+    // Equal rows are joined first: if both stacks call `north_db`, that is not the name of each one's own service.
+    let equal = join_by(single, |it| it.rows.clone());
+    join_by(equal, AlikeStacks::rows_for_any_name)
+}
+
+/// Joins the groups that have the same `common_rows`. A group that stays alone keeps its own rows.
+fn join_by<'a>(
+    groups: impl IntoIterator<Item = AlikeStacks<'a>>,
+    common_rows: impl Fn(&AlikeStacks<'a>) -> Vec<Row>,
+) -> Vec<AlikeStacks<'a>> {
+    let mut by_rows: IndexMap<_, Vec<_>> = IndexMap::new();
+    for group in groups {
+        let rows = common_rows(&group).into_iter().map(|it| Row { affected: Vec::new(), ..it });
+        let key = (rows.collect::<Vec<_>>(), group.stacks[0].is_hypothetical());
+        by_rows.entry(key).or_default().push(group);
+    }
+
+    let joined = by_rows.into_iter().map(|((mut rows, _), mut groups)| {
+        if groups.len() == 1 {
+            return groups.remove(0);
+        }
+        for (index, row) in rows.iter_mut().enumerate() {
+            row.affected = groups.iter().flat_map(|it| &it.rows[index].affected).cloned().collect();
+        }
+        AlikeStacks { stacks: groups.into_iter().flat_map(|it| it.stacks).collect(), rows }
+    });
+    joined.collect()
+}
+
+impl AlikeStacks<'_> {
+    /// Returns the rows without the name of their stack, unless stacks of several names already share them.
+    fn rows_for_any_name(&self) -> Vec<Row> {
+        let mut rows = self.rows.clone();
+        let name = &self.stacks[0].about.name;
+        if self.stacks.iter().any(|it| it.about.name != *name) {
+            return rows;
+        }
+
+        let prefix = format!("{name}_");
+        for edit in rows.iter_mut().flat_map(|it| &mut it.edits) {
+            let is_one_value = edit.mark != Mark::Changed;
+            edit.rewrite_value(|value| match value.strip_prefix(&prefix) {
+                Some(key) if is_one_value && key.chars().all(is_name_character) => {
+                    format!("{key}, prefixed with the stack's name")
+                }
+                _ => with_any_stack(value, &prefix),
+            });
+        }
+        rows
+    }
+}
+
+/// Replaces a stack's `prefix` wherever it starts a name.
+fn with_any_stack(value: &str, prefix: &str) -> String {
+    let words = value.split_inclusive(|it| !is_name_character(it));
+    words
+        .flat_map(|word| word.strip_prefix(prefix).map_or(["", word], |key| [ANY_STACK, key]))
+        .collect()
+}
+
+fn is_name_character(character: char) -> bool {
+    character.is_alphanumeric() || "_-.".contains(character)
+}
+
+/// Joins the objects with the same effect and the same edits, and puts the most noticeable rows first.
+fn merged(rows: &[Row]) -> Vec<Row> {
+    let mut merged: IndexMap<_, Row> = IndexMap::new();
+    for row in rows {
+        // A row about something other than an object has a sentence that fits only one subject.
+        let own = (row.kind == ObjectKind::Other).then_some(&row.names);
+        let key = (row.kind, own, &row.effect, &row.edits, &row.notes);
+        if let Some(same) = merged.get_mut(&key) {
+            same.names.extend_from_slice(&row.names);
+            same.affected.extend_from_slice(&row.affected);
+        } else {
+            merged.insert(key, row.clone());
+        }
+    }
+
+    let mut merged: Vec<_> = merged.into_values().collect();
+    merged.sort_by_key(|it| (it.kind != ObjectKind::Service, it.effect.kind));
+    merged
+}

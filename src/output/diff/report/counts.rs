@@ -1,0 +1,168 @@
+//! Counts the services of a report by their effect, for the verdict.
+
+use indexmap::{IndexMap, IndexSet};
+use swarm_plan_core::plural::format_count;
+
+use crate::output::diff::report::effect::EffectKind;
+use crate::output::diff::report::stack::{ComparedStack, StackState};
+use crate::output::diff::report::subject::ObjectKind;
+use crate::output::text::{join_abbreviated, join_abbreviated_with_or};
+
+/// The most variables that "no changes" names.
+const MAX_VARIABLES: usize = 3;
+
+/// Says what the deploys of some stacks do. Returns `None` if they affect no service, and no stack is removed.
+pub(super) fn of_deployed(stacks: &[&ComparedStack]) -> Option<String> {
+    let (rejected, accepted): (Vec<&ComparedStack>, Vec<_>) =
+        stacks.iter().partition(|it| has_conditional_rows(it));
+    let removed = stacks.iter().filter(|it| it.state == StackState::Gone).count();
+    let verb = if removed == 1 { "is" } else { "are" };
+
+    let parts = [
+        service_counts(&distinct_effects(&accepted), "will"),
+        service_counts(&distinct_effects(&rejected), "would")
+            .map(|it| it + " if Docker accepted the files"),
+        (removed > 0).then(|| {
+            format!("{} {verb} no longer in the repository", format_count(removed, "stack"))
+        }),
+    ];
+    parts.into_iter().flatten().reduce(|all, it| format!("{all}, and {it}"))
+}
+
+/// Says what would happen without an old rejection, if that stops the deploys of all changed stacks.
+pub(super) fn without_rejection(stacks: &[&ComparedStack]) -> Option<String> {
+    let mut changed =
+        stacks.iter().filter(|it| !it.rows.is_empty() || it.state == StackState::Gone);
+    if !changed.all(|it| has_conditional_rows(it)) {
+        return None;
+    }
+    service_counts(&distinct_effects(stacks), "would").map(|it| format!("otherwise {it}"))
+}
+
+fn has_conditional_rows(stack: &ComparedStack) -> bool {
+    stack.is_rejected() && stack.service_effects().any(EffectKind::is_prediction)
+}
+
+/// Says what a deploy of some files would do, as in "1 service would restart if you deploy extra.yml". Such files are
+/// often alternatives, so each name of a service counts once, with its worst effect.
+pub(super) fn of_undeployed(files: &[&ComparedStack]) -> Option<String> {
+    let edited: Vec<_> = files.iter().filter(|it| !it.rows.is_empty()).collect();
+    let names = match edited[..] {
+        [] => return None,
+        [only] => join_abbreviated(&only.about.files),
+        _ => format!("these {} files", edited.len()),
+    };
+
+    let mut worst = IndexMap::new();
+    for row in edited.iter().flat_map(|it| &it.rows).filter(|it| it.kind == ObjectKind::Service) {
+        let effect = worst.entry(&row.names).or_insert(row.effect.kind);
+        *effect = row.effect.kind.min(*effect);
+    }
+    let effects: Vec<_> = worst.into_values().collect();
+
+    Some(match service_counts(&effects, "would") {
+        None => format!("no service would restart if you deploy {names}"),
+        Some(counts) if effects.iter().any(|it| it.is_prediction()) => {
+            format!("{counts} if you deploy {names}")
+        }
+        Some(counts) => format!("{counts} in {names}"),
+    })
+}
+
+/// Whether a deploy changes a network, a secret or a config.
+pub(super) fn changes_other_object(stack: &ComparedStack) -> bool {
+    !matches!(stack.state, StackState::Fails | StackState::Refused)
+        && stack.rows.iter().any(|it| it.effect.kind != EffectKind::Noted)
+}
+
+/// Describes deploys that affect no service.
+pub(super) fn without_effect(stacks: &[&ComparedStack]) -> String {
+    if stacks.iter().any(|it| changes_other_object(it)) {
+        "no service will restart".to_owned()
+    } else {
+        no_changes(stacks)
+    }
+}
+
+fn no_changes(stacks: &[&ComparedStack]) -> String {
+    let names: IndexSet<_> = stacks.iter().flat_map(|it| &it.assumed_variables).collect();
+    let names = Vec::from_iter(names);
+    match names.len() {
+        0 => "no changes".to_owned(),
+        1..=MAX_VARIABLES => {
+            format!("no changes, unless {} has changed", join_abbreviated_with_or(&names))
+        }
+        many => format!("no changes, unless one of {many} variables has changed"),
+    }
+}
+
+/// Returns the effect on each service. If two scripts deploy one stack in the same way, its services count once.
+fn distinct_effects(stacks: &[&ComparedStack]) -> Vec<EffectKind> {
+    // Such stacks have a `qualifier` in their labels, so the others need no search.
+    let distinct = stacks.iter().enumerate().filter(|(at, stack)| {
+        stack.qualifier.is_none() || !stacks[..*at].iter().any(|it| it.is_same_deploy_as(stack))
+    });
+    distinct.flat_map(|(_, it)| it.service_effects()).collect()
+}
+
+/// Counts the services by their `effects`, the worst first, as in "3 services will restart (1 with downtime), 1 will be
+/// removed". `will` is "would" for a deploy that does not happen as things are.
+fn service_counts(effects: &[EffectKind], will: &str) -> Option<String> {
+    use EffectKind as Kind;
+    let number = |kinds: &[Kind]| effects.iter().filter(|it| kinds.contains(it)).count();
+
+    // All kinds of restart share one clause, and its suffix counts those that clients notice.
+    let restarts = number(&[Kind::Fails, Kind::Downtime, Kind::FailedRequests, Kind::Restarts]);
+    let disruptions =
+        [(Kind::Downtime, "with downtime"), (Kind::FailedRequests, "with failed requests")];
+    let disruptions: Vec<_> = disruptions
+        .iter()
+        .map(|(kind, text)| (number(&[*kind]), text))
+        .filter(|(it, _)| *it > 0)
+        .collect();
+    let disruption_suffix = match disruptions[..] {
+        [] => String::new(),
+        [(all, text)] if all == restarts => format!(" {text}"),
+        _ => format!(
+            " ({})",
+            disruptions
+                .iter()
+                .map(|(it, text)| format!("{it} {text}"))
+                .collect::<Vec<_>>()
+                .join(", ")
+        ),
+    };
+
+    let counted = |kind: Kind, one: &str, several: &str| {
+        let number = number(&[kind]);
+        (number, (if number == 1 { one } else { several }).to_owned())
+    };
+    let future = |kind: Kind, verb: &str| (number(&[kind]), format!("{will} {verb}"));
+    let clauses = [
+        future(Kind::Stalls, "not finish updating"),
+        counted(Kind::MightStall, "might not finish updating", "might not finish updating"),
+        (restarts, format!("{will} restart{disruption_suffix}")),
+        future(Kind::Removed, "be removed"),
+        future(Kind::Stops, "stop"),
+        counted(Kind::MightRestart, "might restart", "might restart"),
+        future(Kind::RunsAgain, "run again"),
+        future(Kind::Starts, "start"),
+        future(Kind::Scales, "scale"),
+        future(Kind::Updated, "be updated"),
+        future(Kind::Created, "be created"),
+        future(Kind::Deployed, "be deployed"),
+        counted(Kind::Changed, "has changed", "have changed"),
+        counted(Kind::New, "is new", "are new"),
+        counted(Kind::Dropped, "is no longer in the file", "are no longer in the file"),
+    ];
+
+    let clauses = clauses.into_iter().filter(|(number, _)| *number > 0).enumerate();
+    let clauses = clauses.map(|(index, (number, text))| {
+        if index == 0 {
+            format!("{} {text}", format_count(number, "service"))
+        } else {
+            format!("{number} {text}")
+        }
+    });
+    clauses.reduce(|all, it| format!("{all}, {it}"))
+}

@@ -1,0 +1,108 @@
+//! Keeps a rejection that the base had too from hiding the change.
+//!
+//! People keep editing such files if a step that we don't know of completes them. The rows then say what the edits
+//! would do, and the old errors of a stack take one block.
+
+use std::collections::BTreeMap;
+
+use swarm_plan_core::plan::diff::{Change, Object, Outcome};
+
+use crate::analysis::verdict::{self, Blame};
+use crate::output::diff::ReviewedComparison;
+use crate::output::diff::report::effect::{Effect, EffectKind};
+use crate::output::diff::report::subject::ObjectKind;
+use crate::output::diff::report::{ComparedStack, Problem};
+use crate::output::finding::HelpLine;
+use crate::rules::id;
+
+/// The help for files that something might complete before Docker gets them.
+const DECLARE_STEP: &str =
+    "if your deploy adds or edits files, set `files` or `rewritten-by` in swarm-plan.toml";
+
+/// What a deploy would do to each edited service if Docker accepted it, by the key of the service.
+#[derive(Default)]
+pub(crate) struct EffectsIfAccepted(BTreeMap<String, Effect>);
+
+impl EffectsIfAccepted {
+    /// Takes the effects from a comparison of the valid parts of both sides.
+    pub(crate) fn of(reviewed: &ReviewedComparison) -> Self {
+        let services = reviewed.diff.changes().filter(|it| it.object == Object::Service);
+        let effects = services.filter_map(|change| {
+            // The outcome of a rejected service is `Fails`, but each of its fields still has its own.
+            let of_fields = change.fields.iter().map(|it| it.outcome).max()?;
+            let outcome = if change.outcome == Outcome::Fails { of_fields } else { change.outcome };
+            let effect = || reviewed.effect_if_accepted(&Change { outcome, ..change.clone() });
+            change.key.clone().zip((outcome != Outcome::Fails).then(effect))
+        });
+        Self(effects.collect())
+    }
+}
+
+impl ComparedStack {
+    /// Whether Docker rejects the deploy.
+    pub(super) fn is_rejected(&self) -> bool {
+        self.problems.iter().any(|it| it.weight.effect() == verdict::Effect::Rejects)
+    }
+
+    /// Whether Docker rejects the deploy, and the change adds no reason for it to fail.
+    pub(super) fn is_still_rejected(&self) -> bool {
+        self.problems.iter().any(|it| it.is_old_rejection() && it.weight.blame() == Blame::Past)
+    }
+
+    /// Gives the rows of a stack that [`Self::is_still_rejected`] their `effects`, and says how to declare what might
+    /// complete its files.
+    pub(super) fn look_past_rejection(&mut self, effects: &EffectsIfAccepted) {
+        for row in &mut self.rows {
+            let is_edited_service =
+                row.kind == ObjectKind::Service && row.effect.kind == EffectKind::Changed;
+            match effects.0.get(&row.names[0]) {
+                Some(effect) if is_edited_service => row.effect = effect.clone(),
+                _ => row.assume_accepted(),
+            }
+            row.effect.make_conditional();
+        }
+
+        for problem in self.problems.iter_mut().filter(|it| it.might_be_completed()) {
+            problem.block.help.push(HelpLine::new(DECLARE_STEP));
+        }
+    }
+}
+
+impl Problem {
+    /// Whether it is a reason for which Docker rejects a changed stack, and rejected it before.
+    pub(super) fn is_old_rejection(&self) -> bool {
+        self.block.is_existing
+            && self.weight.is_of_change()
+            && self.weight.effect() == verdict::Effect::Rejects
+    }
+
+    /// Whether another file or a rewriting step could cure it. They cannot if the YAML or the swarm is at fault.
+    fn might_be_completed(&self) -> bool {
+        let is_of_yaml = |rule| rule == id::YAML_SYNTAX || id::REPEATED_KEYS.contains(&rule);
+        self.is_old_rejection()
+            && self.block.conflict.is_none()
+            && self.finding.as_ref().is_some_and(|it| {
+                !is_of_yaml(it.rule) && !id::MISSING_EXTERNAL_OBJECTS.contains(&it.rule)
+            })
+    }
+}
+
+/// Keeps the first old rejection of each stack among the `problems`, and returns each problem with the number of others
+/// that it stands for.
+pub(super) fn folded<'a>(
+    problems: &[(&'a str, &'a Problem)],
+) -> Vec<(&'a str, &'a Problem, usize)> {
+    let mut kept: Vec<(&str, &Problem, usize)> = Vec::new();
+    let mut first_by_stack: BTreeMap<&str, usize> = BTreeMap::new();
+    for &(stack, problem) in problems {
+        if problem.is_old_rejection() {
+            let first = *first_by_stack.entry(stack).or_insert(kept.len());
+            if let Some((_, _, others)) = kept.get_mut(first) {
+                *others += 1;
+                continue;
+            }
+        }
+        kept.push((stack, problem, 0));
+    }
+    kept
+}

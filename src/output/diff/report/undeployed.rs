@@ -1,0 +1,123 @@
+//! The edited files that look like stacks, but that no known command deploys.
+
+use std::collections::BTreeSet;
+
+use rustc_hash::FxHashSet;
+use swarm_plan_core::value::namespace::Namespace;
+
+use crate::analysis::verdict;
+use crate::output::diff::report::effect::{Effect, EffectKind};
+use crate::output::diff::report::line::{EditLine, Mark};
+use crate::output::diff::report::rows::Row;
+use crate::output::diff::report::subject::{ExistsIn, ObjectKind};
+use crate::output::diff::report::{ComparedStack, StackState};
+use crate::output::text::join_abbreviated;
+use crate::rules::id;
+
+/// How likely it is that the files of a compared stack are deployed.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum DeployLikelihood {
+    /// They are checked as a stack.
+    #[default]
+    Assumed,
+    /// The rows only say what would happen.
+    Possible,
+    /// The file seems to be for Compose. Beside a changed stack, it takes one line.
+    Unlikely,
+}
+
+impl ComparedStack {
+    /// Whether no known command deploys its file.
+    pub(super) fn is_hypothetical(&self) -> bool {
+        self.likelihood != DeployLikelihood::Assumed
+    }
+
+    /// Rewords the result for a file that no known command deploys, so that it only says what would happen.
+    ///
+    /// Such a file may be an override that is only valid together with others, so its problems are dropped and don't
+    /// affect the verdict. If the edit makes Docker reject the file, a note says so.
+    pub(crate) fn into_hypothetical(self, likelihood: DeployLikelihood) -> Self {
+        let Self { about, label, mut rows, problems, .. } = self;
+        let rejections = problems.iter().filter_map(|it| it.finding.as_ref());
+        let mut rejections = rejections.filter(|it| it.is_new() && it.is_rejection());
+        // The note should blame an edit. A file that was just added has only new findings, even if it is merely a part
+        // of a stack, but none of its rows is `Changed`. So the note needs such a row.
+        let is_edited = rows.iter().any(|it| it.effect.kind == EffectKind::Changed);
+        let notes = rejections.next().filter(|_| is_edited).map(|it| {
+            format!(
+                "On its own, Docker would reject {}: {}.",
+                join_abbreviated(&about.files),
+                it.message
+            )
+        });
+        // The rows of a rejected file claim no effect. Unless the note blames the edit, assume that the file is valid
+        // together with others, and give each row its usual effect, such as a restart.
+        if notes.is_none() {
+            rows.iter_mut().for_each(Row::assume_accepted);
+        }
+
+        // A service that leaves the file usually has a finding instead of a row. The findings are dropped, so give it a
+        // row.
+        let findings = problems.iter().filter_map(|it| it.finding.as_ref());
+        let keys: BTreeSet<_> = findings
+            .flat_map(|it| &it.cause.removed_service)
+            .map(|it| Namespace(&about.name).strip(it))
+            .collect();
+        rows.extend(keys.into_iter().map(|it| {
+            Row::new(ObjectKind::Service, it.to_owned(), Effect::without_claim(ExistsIn::Old))
+        }));
+
+        for row in &mut rows {
+            row.effect.make_conditional();
+        }
+
+        // A harmful edit is worth its rows, however unlikely the deploy is.
+        let is_harmful =
+            rows.iter().any(|it| it.effect.fails || it.replaces_variable_with_secret())
+                || problems.iter().any(|it| {
+                    it.block.rule == Some(id::DATA_LEFT_BEHIND)
+                        && it.weight.effect() >= verdict::Effect::Risk
+                });
+        let likelihood = if is_harmful { DeployLikelihood::Possible } else { likelihood };
+        let notes = Vec::from_iter(notes);
+        Self { rows, notes, likelihood, ..Self::new(about, label, StackState::Unchanged) }
+    }
+}
+
+impl Row {
+    fn replaces_variable_with_secret(&self) -> bool {
+        let has = |side: Mark, text: &str| {
+            self.edits
+                .iter()
+                .flat_map(EditLine::pieces)
+                .any(|(mark, it)| mark == side && it.contains(text))
+        };
+        has(Mark::Removed, "$") && has(Mark::Added, "***")
+    }
+}
+
+/// Separates the stacks that the report is about from the files that it only mentions.
+pub(super) fn set_aside(stacks: &[ComparedStack]) -> (Vec<&ComparedStack>, Vec<&ComparedStack>) {
+    let has_changed_stack = stacks.iter().any(|it| !it.is_hypothetical() && !it.rows.is_empty());
+    stacks.iter().partition(|it| !has_changed_stack || it.likelihood != DeployLikelihood::Unlikely)
+}
+
+/// Returns the sentences that name the `mentioned` files, and say whether the `shown` stacks have all their edits.
+pub(super) fn sentences(mentioned: &[&ComparedStack], shown: &[&ComparedStack]) -> Vec<String> {
+    let shown_rows = shown.iter().flat_map(|it| &it.rows);
+    let printed: FxHashSet<_> = shown_rows.map(|it| (&it.names, &it.edits)).collect();
+    let (same, other): (Vec<&ComparedStack>, Vec<_>) = mentioned
+        .iter()
+        .filter(|it| !it.rows.is_empty())
+        .partition(|it| it.rows.iter().all(|it| printed.contains(&(&it.names, &it.edits))));
+
+    let describe = |stacks: Vec<&ComparedStack>| {
+        let files: Vec<_> = stacks.iter().flat_map(|it| &it.about.files).collect();
+        let verb = if files.len() == 1 { "does" } else { "do" };
+        (!files.is_empty())
+            .then(|| format!("{}, which {verb} not seem to be deployed", join_abbreviated(&files)))
+    };
+    let same = describe(same).map(|it| format!("The same edits are in {it}."));
+    let other = describe(other).map(|it| format!("Also edited: {it} (-v shows the edits)."));
+    same.into_iter().chain(other).collect()
+}
