@@ -57,11 +57,25 @@ impl Placeholders {
         pieces
     }
 
+    /// Removes the unknown parts with which both texts start or end, together with the same text beyond them. Whatever
+    /// `TAG` is, `${HUB}/web:${TAG}` equals `web:${TAG}` only if `${HUB}/web:` equals `web:`.
+    fn without_common_ends<'t>(&self, one: &'t str, other: &'t str) -> (&'t str, &'t str) {
+        let ends = self.ranges(one).map(|it| it.end);
+        let start = ends.take_while(|end| other.starts_with(&one[..*end])).last().unwrap_or(0);
+        let (one, other) = (&one[start..], &other[start..]);
+
+        let rests = self
+            .ranges(one)
+            .find_map(|it| Some((&one[..it.start], other.strip_suffix(&one[it.start..])?)));
+        rests.unwrap_or((one, other))
+    }
+
     /// Whether some values of the unknown parts make two texts equal. A name has the same value in
     /// both.
     pub fn may_equal(&self, one: &str, other: &str) -> bool {
-        let a = self.pieces(one);
-        let b = self.pieces(other);
+        let (one_rest, other_rest) = self.without_common_ends(one, other);
+        let a = self.pieces(one_rest);
+        let b = self.pieces(other_rest);
         match (a.as_slice(), b.as_slice()) {
             _ if self.names_in(one).eq(self.names_in(other)) => one == other,
             _ if self.renewed(one) == other || self.renewed(other) == one => false,
@@ -147,6 +161,10 @@ mod tests {
             ("web:${A}", "web:${B}", true),
             ("web:${A}", "api:${B}", false),
             ("v${A}", "v${A}-slim", false),
+            ("${A}/web:${B}", "web:${B}", false),
+            ("${A}web:${B}", "web:${B}", true),
+            ("${A}/web:${B}", "${A}/api:1", false),
+            ("${A}/web:${B}", "${A}/web:1", true),
             ("a${A}a", "a", false),
             ("echo ${HOME}", "echo /root", false),
         ] {

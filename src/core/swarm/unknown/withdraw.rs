@@ -5,7 +5,7 @@ use std::sync::Arc;
 use serde_json::{Value, json};
 
 use crate::source::{Named, Spanned, ValueLocation};
-use crate::stack::model::{FileReference, Mount, Port, Service, UpdateConfig, text};
+use crate::stack::model::{FileObject, FileReference, Mount, Port, Service, UpdateConfig, text};
 use crate::stack::placeholder::{self, Placeholders};
 use crate::stack::{Stack, Volume};
 use crate::swarm::facts::SpecFacts;
@@ -271,6 +271,25 @@ impl<'a> Withdrawal<'a> {
         true
     }
 
+    /// Returns the name in the swarm of the object that an unknown `source` selects among the `declared` ones.
+    ///
+    /// If the deploy fills in the key of the declaration too, as in `site.{{version}}`, the name follows from the source.
+    /// Otherwise, all of it is unknown.
+    fn object_name(&self, source: &str, declared: &[Named<FileObject>]) -> String {
+        let is_named_by_key = |it: &Named<FileObject>| {
+            self.stack.unknown.has_mark(&it.name.value)
+                && it.value.name.is_none()
+                && it.external.is_none()
+        };
+        let mut candidates =
+            declared.iter().filter(|it| self.names.may_equal(source, &it.name.value)).peekable();
+        if candidates.peek().is_some() && candidates.all(is_named_by_key) {
+            Namespace(self.namespace).qualify(source)
+        } else {
+            format!("${{{}}}", self.names.names_in(source).next().unwrap_or_default())
+        }
+    }
+
     /// Adds a part for a secret or config whose source or mode is unknown, and returns its target.
     fn reference<'r>(
         &mut self,
@@ -284,9 +303,12 @@ impl<'a> Withdrawal<'a> {
         ) {
             (Some(source), _) if written.target.is_none() => source.into(),
             (Some(source), _) => {
-                let key = if pointer.ends_with("Secrets") { "SecretName" } else { "ConfigName" };
-                let first = self.names.names_in(source).next().unwrap_or_default();
-                json!({ "File": { "Name": target }, key: format!("${{{first}}}") })
+                let (key, declared) = if pointer.ends_with("Secrets") {
+                    ("SecretName", &self.stack.secrets)
+                } else {
+                    ("ConfigName", &self.stack.configs)
+                };
+                json!({ "File": { "Name": target }, key: self.object_name(source, declared) })
             }
             (None, Some(mode)) => json!({ "File": { "Name": target, "Mode": mode } }),
             (None, None) => return None,
