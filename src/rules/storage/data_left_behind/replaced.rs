@@ -50,7 +50,7 @@ pub(super) fn check(
     // such as `${DATA}` may still be the old storage. If there is no such mount, it may just be missing from the spec
     // because of a variable (`has_unknown_mount`).
     losses.retain(|loss| match loss.after {
-        Some(mount) => !mount.source.contains('$'),
+        Some(mount) => !mount.source.contains('$') || is_other_directory(mount, old),
         None => !has_unknown_mount,
     });
 
@@ -93,6 +93,14 @@ pub(super) fn check(
         finding.service = Some(service.name.value.clone());
         finding.help(help);
     }
+}
+
+/// Whether a mount such as `/srv/${SITE}` has none of the `old` data, whatever its variable is.
+fn is_other_directory(mount: &Mount, old: &ServiceSpec) -> bool {
+    let known_start = mount.source.split('$').next().unwrap_or_default().trim_end_matches('/');
+    let may_be_same =
+        |before: &Mount| storage(before).starts_with(known_start) || storage(before).contains('$');
+    known_start.starts_with('/') && !data_mounts(old).any(may_be_same)
 }
 
 /// Returns the earlier change that a loss reverts, if any.
