@@ -21,6 +21,7 @@ mod explain;
 mod export;
 mod gate;
 mod help;
+mod history_tip;
 mod init;
 mod live;
 mod log;

@@ -1,5 +1,6 @@
 //! Compares all stacks of `diff`, decides the verdict, and prints the report. Every form of the command takes this path.
 
+use crate::analysis::outcome::DeployStatus;
 use crate::analysis::verdict::{Objection, Policy, Verdict};
 use crate::cli::args::GlobalArgs;
 use crate::cli::diff::arguments::Arguments;
@@ -9,6 +10,7 @@ use crate::cli::diff::pair::StackPair;
 use crate::cli::diff::saved::{self, CurrentChanges};
 use crate::cli::diff::sides::Sides;
 use crate::cli::error::Error;
+use crate::cli::history_tip;
 use crate::cli::outcome::Outcome;
 use crate::cli::page_origin;
 use crate::cli::terminal::Terminal;
@@ -54,6 +56,12 @@ pub(super) fn report(
     };
     options.policy = Policy { objection, ..options.policy };
     let verdict = Verdict::of_command(&change.entries(), options.policy);
+
+    let has_no_changes =
+        !has_differences && !change.has_effect() && verdict.status() == DeployStatus::Works;
+    if has_no_changes && options.format == PlanFormat::Human {
+        change.notes.extend(history_tip::suggestion(".".as_ref()).map(str::to_owned));
+    }
 
     // `--quiet` omits a passing report, unless a program is going to read it.
     if verdict.fails() || !global.quiet || !args.is_for_people() {

@@ -19,6 +19,7 @@ use crate::cli::args::GlobalArgs;
 use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::error::path_for_display;
+use crate::cli::history_tip;
 use crate::cli::outcome::Outcome;
 use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::terminal::Terminal;
@@ -111,6 +112,9 @@ pub(super) fn run(
     }
     // `nodes.yml` describes one swarm. If the stacks seem to run on several, suggest an inventory for each.
     suggest_inventories(&swarms, out)?;
+    if let Some(tip) = history_tip::suggestion(&folder) {
+        writeln!(out, "{tip}")?;
+    }
     Ok(Outcome::Clean)
 }
 

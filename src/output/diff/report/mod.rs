@@ -138,7 +138,7 @@ impl ComparedChange {
     }
 
     /// Whether the change does something to a stack, or adds a problem.
-    fn has_effect(&self) -> bool {
+    pub(crate) fn has_effect(&self) -> bool {
         self.stacks.iter().any(|it| !it.rows.is_empty() || it.state == StackState::Gone)
             || self
                 .problems()
