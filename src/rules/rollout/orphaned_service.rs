@@ -41,11 +41,12 @@
 //! docker/cli, `cli/command/stack`, `--prune`. Reported in moby/moby#29898.
 
 use swarm_plan_core::plan::diff::{Diff, Object, Remark};
+use swarm_plan_core::plural::joined;
 use swarm_plan_core::source::Span;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
-use crate::models::message_format::{backticked, backticked_sorted_list};
+use crate::models::message_format::backticked;
 use crate::models::services::{services_key_span, unconfirmed_stack_name};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
@@ -96,11 +97,9 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
 
 /// Returns the message about the removed services with these names. A report joins the findings of one stack.
 pub(crate) fn describe_removed(names: &[&str]) -> String {
+    let quoted: Vec<_> = names.iter().map(|it| backticked(it)).collect();
     let verb = if names.len() == 1 { "was" } else { "were" };
-    format!(
-        "{} {verb} removed from the stack file but will keep running",
-        backticked_sorted_list(names.iter().copied())
-    )
+    format!("{} {verb} removed from the stack file but will keep running", joined(&quoted, "and"))
 }
 
 /// Returns the help for a service that is no longer in the stack file but keeps running: deploy with `--prune`, or run

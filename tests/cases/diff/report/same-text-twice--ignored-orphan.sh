@@ -1,0 +1,18 @@
+# The shared command spares a service that a comment keeps, in the hook too.
+. "$LIB/lib.sh"
+put stack.yml <<'END'
+services:
+  web:
+    image: example/web:1.4
+  feed: {image: "example/feed:1"}
+  mail: {image: "example/mail:1"}
+  search: {image: "example/search:1"}
+END
+put deploy.sh <<'END'
+docker stack deploy -c stack.yml shop
+END
+commit
+sed -i '/feed/d; /mail/d; /search/d; 1i # swarm-plan: ignore[orphaned-service: shop_mail] drains its queue' stack.yml
+run diff HEAD; once 'service rm shop_feed shop_search`'; says '! 2 removed services will keep running'
+hook stack.yml; once 'rule: orphaned-service'; says 'service rm shop_feed shop_search`'
+run diff HEAD --fail-on warning; says 'orphaned-service: shop_feed'; says 'orphaned-service: shop_search'
