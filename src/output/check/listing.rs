@@ -156,7 +156,7 @@ fn key(finding: ListedFinding<'_>) -> impl std::hash::Hash + Eq {
     // The services that a stack leaves running share one command, and their block has an ignore comment for each.
     let (removal, comment) = if finding.rule == ORPHANED_SERVICE {
         let notes: String = facts.essential_notes().collect();
-        (Some((finding.stack.label().to_owned(), notes)), None)
+        (Some((finding.stack.label(), notes)), None)
     } else {
         (None, Some(facts.intentional_name()))
     };

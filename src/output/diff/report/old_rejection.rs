@@ -30,9 +30,13 @@ impl EffectsIfAccepted {
         let effects = services.filter_map(|change| {
             // The outcome of a rejected service is `Fails`, but each of its fields still has its own.
             let of_fields = change.fields.iter().map(|it| it.outcome).max()?;
-            let outcome = if change.outcome == Outcome::Fails { of_fields } else { change.outcome };
-            let effect = || reviewed.effect_if_accepted(&Change { outcome, ..change.clone() });
-            change.key.clone().zip((outcome != Outcome::Fails).then(effect))
+            let mut accepted = change.clone();
+            if change.outcome == Outcome::Fails {
+                accepted.outcome = of_fields;
+            }
+            let effect = (accepted.outcome != Outcome::Fails)
+                .then(|| reviewed.effect_if_accepted(&accepted));
+            change.key.clone().zip(effect)
         });
         Self(effects.collect())
     }

@@ -80,7 +80,7 @@ impl ComparedStack {
                 });
         let likelihood = if is_harmful { DeployLikelihood::Possible } else { likelihood };
         let notes = Vec::from_iter(notes);
-        Self { rows, notes, likelihood, ..Self::new(about, label, StackState::Unchanged) }
+        Self { likelihood, rows, notes, ..Self::new(about, label, StackState::Unchanged) }
     }
 }
 

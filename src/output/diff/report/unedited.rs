@@ -38,7 +38,7 @@ pub(super) fn add_fresh_restarts(rows: &mut Vec<Row>, reviewed: &ReviewedCompari
             }
             Some(row) => row.effect = effect,
             None => {
-                rows.push(Row::new(ObjectKind::Service, mask.redact(&variable.service), effect))
+                rows.push(Row::new(ObjectKind::Service, mask.redact(&variable.service), effect));
             }
         }
     }
