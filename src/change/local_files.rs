@@ -3,18 +3,17 @@
 use crate::analysis::not_checked::{GapKind, GapWeight};
 use crate::change::{ChangeProximity, ChangeRequest, RepositoryChange, read};
 use crate::deploy::relativize_path;
-use crate::repository::discovery::{Project, SkippedFile};
+use crate::repository::discovery::{Project, Reason, SkippedFile};
 
 impl RepositoryChange {
-    /// Moves the skipped files without a `deploy` key from the unchecked changes to `local_files`.
+    /// Lists the edited files that have no `deploy` key, or are the local twin of a stack, in `local_files`.
     ///
-    /// They stay if the change touches no stack, because their edits are then all there is to report. They also stay if
-    /// a command deploys unknown files, since one of them might be meant.
+    /// One that might be deployed remains an unchecked change if no stack is touched, because its edits are then all
+    /// there is to report. It also remains one if a command deploys unknown files, since it might be among them.
     pub(super) fn set_aside_local_files(&mut self, request: &ChangeRequest, project: &Project) {
+        let Some(directory) = &request.directory else { return };
         let touches_stack = self.relations.iter().any(|it| *it >= ChangeProximity::Touched);
-        if !touches_stack || !project.given_up.is_empty() {
-            return;
-        }
+        let lifts_doubts = touches_stack && project.given_up.is_empty();
 
         let seems_local = |file: &SkippedFile| {
             let text = read::text(&request.searched.checkout, &project.path(&file.path));
@@ -22,10 +21,17 @@ impl RepositoryChange {
                 && !file.has_swarm_keys
                 && text.is_some_and(|it| it.contains("services:") && !it.contains("deploy:"))
         };
-        for file in project.skipped() {
+        for file in project.skipped().filter(|it| project.path(&it.path).starts_with(directory)) {
             let path = relativize_path(project.path(&file.path));
             let name = path.display().to_string();
-            if self.gaps.has(GapKind::ChangedFiles, &name.clone().into()) && seems_local(&file) {
+            let is_local = if self.gaps.has(GapKind::ChangedFiles, &name.clone().into()) {
+                lifts_doubts && seems_local(&file)
+            } else {
+                // Samples, and files that are named for development, are not worth a line.
+                self.edits(&path)
+                    && (file.is_local_twin || file.reason == Reason::NoSign && seems_local(&file))
+            };
+            if is_local {
                 self.gaps.remove_files(|it| it == path);
                 self.local_files.push(name);
             }

@@ -53,7 +53,7 @@ pub(super) fn pairs(
     let mut rest = UnattributedChange::default();
     if !is_named {
         rest.gaps = gaps_of_change(&change, &pairs, &directory, projects)?;
-        rest.skipped = skipped_pairs(&change, name, &workspace);
+        rest.skipped = skipped_pairs(&change, &rest.gaps, name, &workspace);
     }
     Ok((pairs, UnattributedChange { findings: change.loose, ..rest }))
 }
@@ -61,13 +61,18 @@ pub(super) fn pairs(
 /// Pairs the changed files that look like stack files, but belong to no stack, with their versions in the revision `name`.
 fn skipped_pairs(
     change: &RepositoryChange,
+    gaps: &NotChecked,
     name: &str,
     today: &Workspace,
 ) -> Vec<(StackPair, DeployLikelihood)> {
     let Some(base) = change.files() else { return Vec::new() };
     let files = change.gaps.each().filter(|(kind, _)| *kind == GapKind::ChangedFiles);
     let possible = files.map(|(_, file)| (&file.name, DeployLikelihood::Possible));
-    let local = change.local_files.iter().map(|file| (file, DeployLikelihood::Unlikely));
+    // A command that could not be followed might deploy a local file too.
+    let has_unread_command = gaps.iter().any(|(kind, _)| kind == GapKind::UnreadParts);
+    let of_local =
+        if has_unread_command { DeployLikelihood::Possible } else { DeployLikelihood::Unlikely };
+    let local = change.local_files.iter().map(|file| (file, of_local));
     let pairs = possible.chain(local).filter_map(|(file, likelihood)| {
         let new = skipped_stack(file, &today.files)?;
         let deploy = skipped_stack(file, &base).map(Box::new);

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use swarm_plan_core::plan::diff::{Change, Object, Outcome};
+use swarm_plan_core::plan::diff::{Object, Outcome};
 
 use crate::analysis::verdict::{self, Blame};
 use crate::output::diff::ReviewedComparison;

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use crate::analysis::verdict::{Blame, Effect};
 use crate::output::diff::report::effect::EffectKind;
-use crate::output::diff::report::{ComparedChange, Problem, StackState};
+use crate::output::diff::report::{ComparedChange, DeployLikelihood, Problem, StackState};
 use crate::rules;
 
 impl ComparedChange {
@@ -21,7 +21,8 @@ impl ComparedChange {
     /// Whether the change edits something that might affect a deploy in an unknown way.
     pub(crate) fn has_unchecked_edit(&self) -> bool {
         self.stacks.iter().any(|it| {
-            it.is_hypothetical() && !it.rows.is_empty() || it.state == StackState::Refused
+            it.likelihood == DeployLikelihood::Possible && !it.rows.is_empty()
+                || it.state == StackState::Refused
         }) || self.problems().any(|(_, it)| it.is_own() && it.weight.effect() == Effect::Unknown)
     }
 

@@ -19,4 +19,4 @@ services:
 END
 commit
 sed -i 's/web:1.4/web:1.5/' ./*.yml
-run diff HEAD; says 'if you deploy this file'; verdict '?'
+run diff HEAD; says 'if you deploy this file'; says 'web would restart'

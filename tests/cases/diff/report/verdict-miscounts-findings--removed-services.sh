@@ -4,4 +4,4 @@ printf '%s\n' 'services:' '  '{web,mailer,worker}": {image: 'app:1'}" > stack.ym
 echo 'docker stack deploy -c stack.yml shop' > deploy.sh
 commit
 sed -i '3,$d' stack.yml
-run diff HEAD; says '! 2 warnings'
+run diff HEAD; says '! 2 removed services'
