@@ -1,14 +1,16 @@
 //! The errors that stop a command. Problems in a stack are findings, not errors.
 
 use std::io;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use thiserror::Error;
 
 use crate::deploy;
 use crate::repository::disk::decode::Undecodable;
 pub(super) use crate::repository::disk::path_for_display;
-use swarm_plan_core::source::without_number;
+use crate::repository::disk::{self, Disk, boundary};
+use crate::rules;
+use swarm_plan_core::source::{Files, without_number};
 
 use crate::remote::engine;
 
@@ -17,7 +19,12 @@ use crate::remote::engine;
 pub enum Error {
     #[error("{0}")]
     Usage(String),
-    #[error("cannot read {}: {}", path_for_display(path), without_number(source))]
+    #[error(
+        "cannot read {}: {}{}",
+        path_for_display(path),
+        without_number(source),
+        spelling_hint(path, source)
+    )]
     Read { path: PathBuf, source: io::Error },
     #[error("cannot read {}: {source}", path_for_display(path))]
     Decode { path: PathBuf, source: Undecodable },
@@ -54,4 +61,29 @@ impl Error {
     pub(super) fn usage(text: impl Into<String>) -> Self {
         Self::Usage(text.into())
     }
+}
+
+/// Returns the end of the message for a file that was not found, which suggests a similar name if there is one.
+fn spelling_hint(path: &Path, error: &io::Error) -> String {
+    if error.kind() != io::ErrorKind::NotFound {
+        return String::new();
+    }
+    corrected_path(path)
+        .map(|it| format!("; did you mean `{}`?", path_for_display(&it)))
+        .unwrap_or_default()
+}
+
+/// Corrects a typo in the first part of `path` that does not exist, as in `stak.yml` or `stcks/shop.yml`.
+fn corrected_path(path: &Path) -> Option<PathBuf> {
+    let mistyped =
+        path.ancestors().take_while(|it| it.file_name().is_some() && !it.exists()).last()?;
+    let names = Disk.file_names(disk::absolute(mistyped).ok()?.parent()?);
+    let names = names.iter().map(|it| it.trim_end_matches('/'));
+    let meant = rules::near(mistyped.file_name()?.to_str()?, names)?;
+
+    let mut corrected = mistyped.with_file_name(meant);
+    corrected.extend(path.strip_prefix(mistyped).ok()?);
+    // The path can come from a pull request, which must not learn the names of files outside the repository.
+    let is_private = boundary::is_outside(&disk::absolute(&corrected).ok()?);
+    (corrected.exists() && !is_private).then_some(corrected)
 }

@@ -171,6 +171,16 @@ pub(super) fn for_command(typed: &str) -> Option<String> {
     FOR_COMMANDS.iter().find(|(words, _)| words.contains(&typed)).map(|&(_, tip)| tip.to_owned())
 }
 
+/// Returns the tip for a word that is not one of the subcommands of `command`.
+pub(super) fn for_subcommand(command: &clap::Command) -> String {
+    let visible =
+        command.get_subcommands().filter(|it| !it.is_hide_set() && it.get_name() != "help");
+    let names: Vec<_> = visible
+        .map(|it| format!("`swarm-plan {} {}`", command.get_name(), it.get_name()))
+        .collect();
+    format!("use {}", names.join(" or "))
+}
+
 /// Returns the tip for an argument that `command` does not know.
 pub(super) fn for_argument(command: &str, typed: &str) -> Option<String> {
     if LOADING.contains(&command) && disk::is_yaml(Path::new(typed)) {

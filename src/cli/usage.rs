@@ -62,6 +62,27 @@ fn subcommand<'c>(words: &[OsString], command: &'c clap::Command) -> Option<&'c 
     words.iter().skip(1).find_map(|it| command.find_subcommand(it))
 }
 
+/// Returns the last command that the arguments name, such as `export` in `nodes export`.
+fn innermost_command<'c>(words: &[OsString], command: &'c clap::Command) -> &'c clap::Command {
+    words.iter().skip(1).fold(command, |outer, word| outer.find_subcommand(word).unwrap_or(outer))
+}
+
+/// Finds a word such as `-fix`, which clap reads as several short options and reports as the `unknown` option `-f`.
+fn long_option_with_one_hyphen<'w>(
+    words: &'w [OsString],
+    unknown: &str,
+    command: &clap::Command,
+) -> Option<&'w str> {
+    let letter = unknown.strip_prefix('-').filter(|it| it.len() == 1)?;
+    let is_long_option = |word: &str| {
+        command
+            .get_arguments()
+            .any(|it| it.get_long().is_some_and(|long| word.strip_prefix('-') == Some(long)))
+    };
+    let mut without_values = words.iter().filter_map(|it| it.to_str()?.split('=').next());
+    without_values.find(|word| word.contains(letter) && is_long_option(word))
+}
+
 /// Replaces the word that an error is about, if it is one of the [`HABITS`] and the command has ours. Returns
 /// whether it did.
 fn replace_habit(words: &mut Vec<OsString>, error: &clap::Error, command: &clap::Command) -> bool {
@@ -134,12 +155,17 @@ fn with_tips(mut error: clap::Error, words: &[OsString], command: &clap::Command
     let Some(mistyped) = unknown_word(&error).map(str::to_owned) else { return error };
     let is_command = error.kind() == ErrorKind::InvalidSubcommand;
     drop_distant_suggestions(&mut error, &mistyped);
+    let chosen = innermost_command(words, command);
 
     let position = |word: &str| words.iter().position(|it| it == word);
     let follows_command =
         subcommand_name.is_some_and(|it| it != "help" && position(it) < position(&mistyped));
     if is_command && follows_command {
         // The word is meant as a part of that command, as in `nodes ls`, so the tips for top-level commands don't fit.
+        if chosen.has_subcommands() {
+            let tip = tips::for_subcommand(chosen);
+            error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
+        }
         return error;
     }
 
@@ -153,6 +179,9 @@ fn with_tips(mut error: clap::Error, words: &[OsString], command: &clap::Command
 
     let tip = if is_command {
         tips::for_command(&mistyped)
+    } else if let Some(word) = long_option_with_one_hyphen(words, &mistyped, chosen) {
+        error.insert(ContextKind::InvalidArg, ContextValue::String(word.to_owned()));
+        Some(format!("write `-{word}`, with two hyphens"))
     } else {
         tips::for_argument(subcommand_name.unwrap_or_default(), &mistyped)
     };

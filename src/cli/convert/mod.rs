@@ -93,7 +93,7 @@ pub(super) fn run(
 }
 
 /// Collects the inputs of `convert` from the command line and the process: the Compose files and the output as absolute
-/// paths, and the variables that Compose would see. Fails for `-`, or if the current directory is unknown.
+/// paths, and the variables that Compose would see. Fails for `-`, for a missing file, or if the current directory is unknown.
 fn conversion_request(args: &Arguments) -> Result<ConversionRequest<'_>, Error> {
     // The Compose files can be given with an option or as positional arguments.
     let files = if args.files.is_empty() { &args.paths } else { &args.files };
@@ -101,6 +101,9 @@ fn conversion_request(args: &Arguments) -> Result<ConversionRequest<'_>, Error> 
         return Err(Error::usage(
             "`convert` needs file names instead of `-`, because it must resolve relative paths",
         ));
+    }
+    for path in files.iter().chain(&args.env_files) {
+        fs::metadata(path).map_err(|source| Error::Read { path: path.clone(), source })?;
     }
 
     let directory =
