@@ -74,6 +74,10 @@ pub(crate) fn help(kind: &Kind) -> Option<Sentence> {
         Kind::Drift(_) | Kind::LabelNotText { .. } => return None,
         Kind::Syntax => "correct the YAML here, or in the line above".to_owned(),
         Kind::DuplicateKey { .. } => "remove one of them".to_owned(),
+        Kind::UnknownKey { key, known } if is_about_ports(key) && known.contains(&"firewall") => {
+            "list the open ports under `firewall` or `open_ports`, as in `firewall: [22, 443/tcp]`"
+                .to_owned()
+        }
         Kind::UnknownKey { key, known } => {
             if let Some(meant) = did_you_mean(key, known.iter().copied()) {
                 return Some(meant);
@@ -81,7 +85,8 @@ pub(crate) fn help(kind: &Kind) -> Option<Sentence> {
             match inventory::proper_location(key, known) {
                 Some(location) => format!("put it {location}"),
                 None => format!(
-                    "use one of {}, or prefix a custom key with `x-`",
+                    "rename it to {} to keep it as a note\nor use one of {}",
+                    backticked(&format!("x-{key}")),
                     backticked_sorted_list(known.iter().copied())
                 ),
             }
@@ -107,4 +112,9 @@ pub(crate) fn help(kind: &Kind) -> Option<Sentence> {
         Kind::BadSpec => "use the output of `docker service inspect`, or the short form".to_owned(),
     };
     Some(text.into())
+}
+
+/// Whether a key such as `ports` or `allowed-ports` is meant to list open ports.
+fn is_about_ports(key: &str) -> bool {
+    key.split(['_', '-']).any(|word| word.eq_ignore_ascii_case("ports"))
 }

@@ -6,6 +6,7 @@
 
 mod documents;
 mod firewall;
+mod ini;
 mod keys;
 mod misplaced;
 mod node;
@@ -65,6 +66,10 @@ pub fn read_with_shared_paths(
     }
 
     let document = InventoryDocuments::read(source, text);
+    if let Some(problem) = ini::wrong_format(source, text, &document) {
+        return (Cluster::default(), vec![problem]);
+    }
+
     let mut reader = InventoryReader { text, problems: document.errors.clone() };
     let cluster = any_format(&mut reader, &document.root, shared);
 
