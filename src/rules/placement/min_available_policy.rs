@@ -71,7 +71,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Breaks,
     check: Check::Cluster(check),
     depends_on_capacity: true,
-    in_table: Some("too few tasks after a failure"),
+    in_table: Some("fewer tasks than `min-available`"),
     ..Rule::DEFAULT
 };
 

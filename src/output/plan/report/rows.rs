@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use swarm_plan_core::plan::{Service, Update};
+use swarm_plan_core::plan::{Breach, Service, Update};
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::rollout::DeadEndKind;
 use swarm_plan_core::swarm::unknown::pins_to_one_node;
@@ -126,6 +126,12 @@ impl<'a> RowBuilder<'_, 'a> {
             // shows a problem, replace its forecast, which assumes that the update works.
             update = TableCell::of_problem(StatusSymbol::Fails, "will fail");
         }
+        // A cell has room for one mark, and a failure matters more than a risk.
+        let is_worst =
+            update.problem().is_none_or(|it| it != StatusSymbol::Fails && it != self.fault);
+        if is_worst && self.violates_min_available() {
+            update = update.with_mark(self.fault, "fewer tasks than `min-available`");
+        }
 
         ServiceRow {
             index: self.index,
@@ -186,6 +192,16 @@ impl<'a> RowBuilder<'_, 'a> {
             }
             _ => (count.into(), nodes),
         }
+    }
+
+    /// Whether too few of its tasks run after the deploy, during an update or after a failure.
+    fn violates_min_available(&self) -> bool {
+        self.planned.plan.breaches.iter().any(|breach| match breach {
+            Breach::Available { service, .. } | Breach::Update { service, .. } => {
+                *service == self.index
+            }
+            Breach::Failure { .. } => false,
+        })
     }
 
     /// Says why tasks will not run, if some will not.
