@@ -35,7 +35,7 @@ pub(super) struct GlobalArgs {
     #[arg(long, global = true, value_name = "VERSION", hide_short_help = true)]
     pub docker: Option<Release>,
     /// Assume that missing files and unset variables will also be missing at deploy time, and
-    /// report the resulting errors
+    /// report the resulting errors. Variables listed under `given` in the settings are exempt
     #[arg(long, global = true, hide_short_help = true)]
     pub strict: bool,
 }

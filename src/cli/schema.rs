@@ -29,10 +29,14 @@ const SCHEMAS: &[(&str, &str, &str)] = &[
         "the output of `convert --format json`",
         include_str!("../../schemas/convert.schema.json"),
     ),
-    ("diff", "the output of `diff --format json`", include_str!("../../schemas/diff.schema.json")),
+    (
+        "diff",
+        "the output of `diff --format json` if you select a single stack",
+        include_str!("../../schemas/diff.schema.json"),
+    ),
     (
         "diffs",
-        "the output of `diff --format json` for several stacks",
+        "the output of `diff --format json` in all other cases",
         include_str!("../../schemas/diffs.schema.json"),
     ),
     (

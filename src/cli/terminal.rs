@@ -150,6 +150,7 @@ fn fitted(text: &str) -> String {
 /// a secret.
 pub(super) fn report_bug(panic: &PanicHookInfo) {
     let version = version::text();
+    let repository = env!("CARGO_PKG_REPOSITORY");
     let place = panic.location().map(ToString::to_string).unwrap_or_default();
     let words = panic.payload().downcast_ref::<&'static str>().copied().unwrap_or_default();
     let what = format!("{place}\n{words}");
@@ -158,7 +159,8 @@ pub(super) fn report_bug(panic: &PanicHookInfo) {
         io::stderr(),
         "swarm-plan: internal error, which is a bug in swarm-plan {version}\n  {what}\n\
          Nothing was changed. Please report it with the file that was read, and the\n\
-         output of the same command with SWARM_PLAN_LOG=debug set."
+         output of the same command with SWARM_PLAN_LOG=debug set, at\n\
+         {repository}/issues"
     );
 }
 

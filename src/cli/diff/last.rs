@@ -1,4 +1,7 @@
 //! `swarm-plan diff --last N`: compares each of the last commits that changed a stack with its first parent.
+//!
+//! A merged branch therefore counts as one change. Each commit is judged as of its date, so `postgres:latest` is
+//! version 16 in a commit from December 2023. In contrast, `diff OLD NEW` shows what a deploy would do today.
 
 use std::path::{Path, PathBuf};
 

@@ -163,7 +163,7 @@ impl fmt::Display for ActionCost {
                 &format!("{} will be down until the deploy", backticked(service))
             }
             Self::Mode => {
-                "to change its `mode`, a deployed service has to be removed, and will be down \
+                "to change `deploy.mode`, a deployed service has to be removed, and will be down \
                  until the deploy"
             }
             Self::StopsFirst { service, is_down } => &format!(

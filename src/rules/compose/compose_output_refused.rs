@@ -35,6 +35,18 @@
 //!
 //! To check exactly what Docker will receive, pipe the filtered output to `swarm-plan check -`.
 //!
+//! ## Details
+//!
+//! A complete filter makes these edits:
+//!
+//! - Remove the top-level `name` key, and any `host_ip` or `profiles` keys.
+//! - Put quotes around the value of `cpus`, because Docker requires a string.
+//! - Remove the quotes from `published` ports, file `mode` values and `tmpfs.size`, because Docker requires numbers.
+//! - Remove `depends_on` and `devices`, or rewrite them as lists of strings.
+//!
+//! Docker also rejects a range of published ports that maps to a single container port. You need to fix that in the
+//! Compose file itself.
+//!
 //! ## Source
 //!
 //! Compose 5.5.1, with its output given to `docker stack config` of Docker CLI 28.2.2.

@@ -18,13 +18,14 @@
 //!
 //! ## Fix
 //!
-//! Here, `bd` is a typo for `db`. You can simply remove `depends_on`, since it has no effect in a
-//! swarm. Check whether you use the wrong name anywhere else.
+//! Here, `bd` is a typo for `db`. Correct it, because `swarm-plan plan` takes its deployment order
+//! from `depends_on`. Check whether you use the wrong name anywhere else.
 //!
 //! ```yaml good
 //! services:
 //!   web:
 //!     image: nginx:1.27
+//!     depends_on: [db]
 //!   db:
 //!     image: nginx:1.27
 //! ```

@@ -36,6 +36,8 @@
 //! `check` reports this finding as info-level. `diff` and the Git hook warn about a change that introduces the
 //! hostname, unless it could belong to a stack outside your repository.
 //!
+//! Such a hostname might still work, for example through a custom `dns` server or another stack on an external network.
+//!
 //! ## Source
 //!
 //! Docker's manual, "Networking overview", on DNS services.

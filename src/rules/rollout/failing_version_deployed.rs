@@ -62,8 +62,9 @@
 //! A version is identified by its image digest, so a new tag for the same image is reported too. An image with another
 //! digest might be the fix, and isn't reported. `diff` still tells you if it can stop the last working task.
 //!
-//! Buildx gives even a fully cached build a new digest, because it adds a provenance attestation. Build with
-//! `--provenance=false` so that an unchanged image is recognized.
+//! Buildx gives even a fully cached build a new digest, because it adds a provenance attestation. So does
+//! `docker build` with the containerd image store. Build with `--provenance=false` and keep the build cache, or give
+//! the existing image its new tag without rebuilding it.
 //!
 //! The finding is an error if the version keeps crashing, and your deployment changes nothing that it depends on. If
 //! the cause was elsewhere, such as a database that was down, wait until a new task stays up before you deploy.
