@@ -120,6 +120,19 @@ fn the_plan_in_the_readme_has_the_inventory_that_it_shows() {
 }
 
 #[test]
+fn the_page_and_the_diff_in_the_readme_work_in_a_clone() {
+    let readme = read(&root().join("README.md"));
+    for (start, code, expected) in
+        [("swarm-plan plan ", 0, "</html>"), ("swarm-plan diff ", 1, "image-major-jump")]
+    {
+        let command = readme.lines().rfind(|it| it.starts_with(start)).unwrap();
+        let done = run(command.trim_end_matches("> plan.html"), &root(), "");
+        assert_eq!(done.status.code(), Some(code), "{done:?}");
+        assert!(String::from_utf8_lossy(&done.stdout).contains(expected), "{done:?}");
+    }
+}
+
+#[test]
 fn the_example_settings_are_accepted() {
     let page = read(&root().join("docs/settings.md"));
     let shop = shop();
