@@ -1,6 +1,7 @@
 //! Finds the problems that comparing specs cannot show: services that are down, updates that have not
 //! finished, and services outside any stack.
 
+use swarm_plan_core::cluster::TaskError;
 use swarm_plan_core::cluster::running::{
     DeployedState, RunningService, RunningTask, Shortfall, lost_managers, lost_workers,
 };
@@ -92,7 +93,7 @@ fn unfinished_update(service: &RunningService) -> Option<String> {
     let old = service.outdated_tasks().filter(|it| it.is_up()).count();
     let versions =
         (old > 0).then(|| format!(", with {} of another version", format_count(old, "task")));
-    let waiting = tasks().find(|it| it.is_wanted() && !it.error.is_empty());
+    let waiting = tasks().find(|it| it.is_wanted() && it.error() != TaskError::None);
     let reason = waiting.map(|it| format!(": {}", masked_task_error(&it.error)));
     Some(format!("{state}{}{}", versions.unwrap_or_default(), reason.unwrap_or_default()))
 }

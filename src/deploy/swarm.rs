@@ -6,7 +6,7 @@ use std::sync::Arc;
 use swarm_plan_core::cluster::pairing::copy_firewalls;
 use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::cluster::snapshot::Snapshot;
-use swarm_plan_core::cluster::{Cluster, Service, export, inventory};
+use swarm_plan_core::cluster::{Cluster, Reachability, Service, export, inventory};
 use swarm_plan_core::source::{Named, SourceId, Sources};
 use swarm_plan_core::value::constraint::Role;
 use swarm_plan_core::value::shared_paths::SharedPaths;
@@ -26,8 +26,8 @@ pub(crate) struct LiveSwarm {
     text: String,
     /// The complete services, which an inventory only summarizes.
     services: Vec<Named<Service>>,
-    /// Whether each manager has a vote, by its id. An inventory does not say that.
-    votes: BTreeMap<String, bool>,
+    /// The reachability of each manager whose state contradicts it, by its id. An inventory does not say that.
+    reachability: BTreeMap<String, Reachability>,
     /// The state that a deploy is compared with, unless the text has it.
     running: Option<Box<DeployedState>>,
     parsed: ParseCache,
@@ -45,7 +45,9 @@ impl LiveSwarm {
             name: source.to_owned(),
             selection,
             text: export::inventory(&cluster, source),
-            votes: managers.map(|it| (it.id.value.clone(), it.has_vote())).collect(),
+            reachability: managers
+                .filter_map(|it| Some((it.id.value.clone(), it.reachability()?)))
+                .collect(),
             services: cluster.services.unwrap_or_default(),
             running: cluster.running,
             parsed: ParseCache::default(),
@@ -61,7 +63,7 @@ impl LiveSwarm {
             selection,
             text,
             services: Vec::new(),
-            votes: BTreeMap::new(),
+            reachability: BTreeMap::new(),
             running: None,
             parsed: ParseCache::default(),
         }
@@ -105,8 +107,8 @@ impl LiveSwarm {
         }
 
         for node in &mut cluster.nodes {
-            if let Some(has_vote) = self.votes.get(&node.id.value) {
-                node.value.set_vote(*has_vote);
+            if let Some(reachability) = self.reachability.get(&node.id.value) {
+                node.value.set_reachability(*reachability);
             }
         }
 

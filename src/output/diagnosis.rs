@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use serde::Serialize;
 use swarm_plan_core::amount::format_duration;
+use swarm_plan_core::cluster::TaskError;
 use swarm_plan_core::value::shell;
 use swarm_plan_core::watch::{Cause, EndedServer, HealthFailure, Progress, ProgressDetails};
 
@@ -253,9 +254,9 @@ fn unhealthy(health: HealthFailure) -> [String; 3] {
 
 /// Returns whether the program of a failed task ran, so that it can have a log.
 pub(crate) fn has_log(cause: &Cause) -> bool {
-    let error = cause.error.as_str();
-    let has_ended = error.is_empty() || error.starts_with("task: non-zero exit");
-    (cause.exit_code.is_some() && has_ended) || error.contains("unhealthy container")
+    let error = TaskError::read(&cause.error);
+    let has_ended = error == TaskError::None || error.is_nonzero_exit();
+    (cause.exit_code.is_some() && has_ended) || error.is_unhealthy()
 }
 
 /// Returns the error of a service as it is printed, if it is long.

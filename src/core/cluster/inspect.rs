@@ -2,6 +2,7 @@
 
 use crate::cluster::{
     Amount, Availability, Cluster, Csi, Generic, Kind, Node, NodeStatus, Platform, Plugin, Problem,
+    Reachability,
 };
 use crate::source::{Named, SourceId, Span, Spanned, ValueLocation};
 use crate::value::constraint::Role;
@@ -56,8 +57,8 @@ pub(super) fn nodes(root: &yaml::Node) -> (Cluster, Vec<Problem>) {
 fn named(item: &yaml::Node) -> Named<Node> {
     let mut node = node(item);
     match text(item, "ManagerStatus.Reachability").value.as_str() {
-        "reachable" => node.set_vote(true),
-        "unreachable" => node.set_vote(false),
+        "reachable" => node.set_reachability(Reachability::Reachable),
+        "unreachable" => node.set_reachability(Reachability::Unreachable),
         _ => {}
     }
     let name = if node.hostname.value.is_empty() { &node.id } else { &node.hostname };

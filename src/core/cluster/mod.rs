@@ -4,9 +4,10 @@
 //! Start with `Cluster`, whose parts are in `node` and `object`. `inventory` reads it from a file, with
 //! `inspect` for Docker's JSON. `export` writes it back, and `drift` compares a file with the live swarm.
 //! `snapshot` holds the Engine's responses, from which `hide` removes secrets. `running` has the more detailed
-//! state that a diff needs.
+//! state that a diff needs, and `encoded` the facts for which the released structs have no field.
 
 pub mod drift;
+mod encoded;
 pub mod export;
 pub mod firewall;
 pub mod hide;
@@ -22,6 +23,8 @@ pub mod running;
 pub mod snapshot;
 pub mod subnet;
 
+#[doc(hidden)]
+pub use encoded::{Reachability, TaskError};
 pub use firewall::Firewall;
 pub use node::{Amount, Availability, Csi, Generic, Node, NodeStatus, Platform, Plugin};
 pub use object::{
@@ -117,7 +120,7 @@ impl Cluster {
     #[doc(hidden)]
     pub fn down_nodes(&self) -> impl Iterator<Item = usize> {
         let is_down = |at: &usize| {
-            self.nodes[*at].state.value != NodeStatus::Ready || !self.nodes[*at].has_vote()
+            self.nodes[*at].state.value != NodeStatus::Ready || !self.nodes[*at].is_reachable()
         };
         (0..self.nodes.len()).filter(is_down).filter(|at| self.living_twin(*at).is_none())
     }

@@ -1,13 +1,9 @@
 //! A node as Swarm knows it, plus the properties that only the inventory provides.
 
-use crate::cluster::Firewall;
+use crate::cluster::{Firewall, Reachability};
 use crate::source::{Named, Spanned};
 use crate::value::constraint::{NodeFacts, Role};
 use std::collections::BTreeMap;
-
-/// The entries of [`Node::label_places`] that mark an unreachable and a reachable manager, because the released
-/// struct cannot gain a field. The name of a label has no `=`.
-const REACHABILITY: [&str; 2] = ["Reachability=unreachable", "Reachability=reachable"];
 
 /// One machine of the swarm.
 #[derive(Clone, Debug, Default)]
@@ -62,22 +58,13 @@ impl Node {
         self.state.value == NodeStatus::Down || self.availability.value == Availability::Drain
     }
 
-    /// Whether the other managers can reach this one, if it is a manager. Only a running swarm says so. Its answer
-    /// can differ from the state of the node, which is unknown for some seconds after an election.
+    /// Whether the managers can reach the node. A manager counts for the quorum only if they can.
     #[doc(hidden)]
-    pub fn has_vote(&self) -> bool {
-        let is_ready = self.state.value == NodeStatus::Ready;
-        let contrary = REACHABILITY[usize::from(!is_ready)];
-        is_ready != self.label_places.iter().any(|it| it.name.value == contrary)
-    }
-
-    /// Records once what [`Self::has_vote`] returns.
-    #[doc(hidden)]
-    pub fn set_vote(&mut self, has_vote: bool) {
-        if has_vote != self.has_vote() {
-            let name =
-                Spanned::new(REACHABILITY[usize::from(has_vote)].to_owned(), self.role.place);
-            self.label_places.push(Named { name, value: Spanned::default() });
+    pub fn is_reachable(&self) -> bool {
+        match self.reachability() {
+            Some(Reachability::Reachable) => true,
+            Some(Reachability::Unreachable) => false,
+            None => self.state.value == NodeStatus::Ready,
         }
     }
 

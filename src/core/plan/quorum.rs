@@ -28,7 +28,7 @@ impl Quorum {
             }
 
             quorum.managers.push(index);
-            if node.has_vote() {
+            if node.is_reachable() {
                 quorum.reachable.push(index);
                 for (name, all) in
                     [(&node.zone, &mut quorum.zones), (&node.host, &mut quorum.hosts)]

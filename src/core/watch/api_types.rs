@@ -2,9 +2,9 @@
 
 use serde_json::Value;
 
-use crate::cluster::TaskState;
 use crate::cluster::running::activity;
 use crate::cluster::running::times::between;
+use crate::cluster::{TaskError, TaskState};
 use crate::swarm::convert::NAMESPACE_LABEL;
 
 /// A service at one moment.
@@ -156,6 +156,11 @@ impl Task {
             iteration: value.pointer("/JobIteration/Index").and_then(Value::as_u64).unwrap_or(0),
             created,
         })
+    }
+
+    /// Returns the meaning of the text in the field `error`.
+    pub(crate) fn error(&self) -> TaskError<'_> {
+        TaskError::reported(&self.error, None)
     }
 
     /// Whether Swarm wants the task to run, now or after a delay.

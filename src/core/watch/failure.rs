@@ -46,7 +46,7 @@ pub(super) fn failed_tasks<'a>(
         replaced_after.is_some_and(|replaced_after| {
             let replaced = ReplacedTask {
                 state: task.state,
-                error: &task.error,
+                error: task.error(),
                 life: task.age,
                 replaced_after,
             };
@@ -54,7 +54,7 @@ pub(super) fn failed_tasks<'a>(
         })
     };
 
-    let failed = tasks.iter().copied().filter(|it| expectation.is_failure(it.state, &it.error));
+    let failed = tasks.iter().copied().filter(|it| expectation.is_failure(it.state, it.error()));
     failed
         .filter(|it| !expectation.was_recycled(it.state, it.age) && !was_interrupted(it))
         .collect()
@@ -69,7 +69,7 @@ pub(super) fn is_distant_run(task: &Task, expectation: TaskExpectation) -> bool 
 
 /// Whether a node still has another network with the same subnet, as just after the removal of a stack.
 pub(super) fn awaits_subnet(task: &Task) -> bool {
-    task.error.contains("Pool overlaps")
+    task.error().is_subnet_overlap()
 }
 
 /// Returns how many tasks Swarm starts in one slot before it gives up, or `None` if there is no limit.
@@ -119,7 +119,7 @@ impl ServiceObservations {
         let retried = tasks.iter().filter(|it| it.is_wanted() || is_done(it));
         let retried: BTreeSet<WatchedSlot> = retried
             .filter(|it| {
-                !expectation.is_failure(it.state, &it.error) && !is_distant_run(it, expectation)
+                !expectation.is_failure(it.state, it.error()) && !is_distant_run(it, expectation)
             })
             .map(|it| slot(service, it))
             .collect();

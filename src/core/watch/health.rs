@@ -63,7 +63,7 @@ impl TaskLives {
     /// Returns `None` unless the task failed its health check. `delays` are the current ones of its service.
     pub(super) fn failure(&self, task: &Task, delays: AllowedDelays) -> Option<HealthFailure> {
         let has_never_passed = self.may_be_unhealthy(task, false) && !self.has_run(task);
-        if !task.error.contains("unhealthy container") && !has_never_passed {
+        if !task.error().is_unhealthy() && !has_never_passed {
             return None;
         }
 

@@ -5,12 +5,12 @@ use std::hash::{Hash, Hasher};
 
 use rustc_hash::{FxHashMap, FxHasher};
 
-use crate::cluster::TaskState;
 use crate::cluster::running::TaskActivity;
-use crate::cluster::running::activity::{NO_NODE, NODE_DOWN};
+use crate::cluster::running::activity::NO_NODE;
 use crate::cluster::running::expectation::{
     STARTUP, TaskExpectation, has_recovered, is_failed_pull,
 };
+use crate::cluster::{TaskError, TaskState};
 use crate::swarm::lifetime::Lifetime;
 use crate::watch::failure::{FailureCount, awaits_subnet, is_distant_run, max_tasks, name, slot};
 use crate::watch::{
@@ -336,7 +336,10 @@ impl<'a> ServiceView<'a> {
 
     /// A task that the scheduler has found no node for.
     fn unschedulable(&self) -> Option<&'a Task> {
-        self.fresh.iter().copied().find(|it| it.state == TaskState::Pending && !it.error.is_empty())
+        self.fresh
+            .iter()
+            .copied()
+            .find(|it| it.state == TaskState::Pending && it.error() != TaskError::None)
     }
 
     fn update_timers(&self, history: &mut ServiceObservations, may_free_room: bool, now: u64) {
@@ -535,7 +538,7 @@ impl<'a> ServiceView<'a> {
 
         let failing = self.failing_slots(history);
         let lacks_image = |task: &&Task| {
-            is_failed_pull(task.state, &task.error) && history.failed.contains_key(&task.id)
+            is_failed_pull(task.state, task.error()) && history.failed.contains_key(&task.id)
         };
         if !swarm_decides && self.tasks.iter().any(lacks_image) {
             // Without a failing slot, a later task has succeeded or the slot is no longer needed. The checks below
@@ -612,17 +615,17 @@ impl<'a> ServiceView<'a> {
     /// For a waiting service, that is the task that waits. A *stranded* one belongs to a job and is on a node that
     /// is down. In all other states, it is the failure that `history` has recorded.
     fn cause(&self, history: &ServiceObservations, state: State) -> Option<Cause> {
-        let cause_from_task = |task: &Task, error: &str| Cause {
+        let cause_from_task = |task: &Task, error: TaskError| Cause {
             task: name(self.service, task),
             node: task.node.clone(),
-            error: error.to_owned(),
+            error: error.to_string(),
             ..Cause::default()
         };
 
         match state {
             State::Pending => Some(match (self.stranded(), self.unschedulable()) {
-                (Some(task), _) => cause_from_task(task, NODE_DOWN),
-                (None, Some(task)) => cause_from_task(task, &task.error),
+                (Some(task), _) => cause_from_task(task, TaskError::NodeDown),
+                (None, Some(task)) => cause_from_task(task, task.error()),
                 // There is no task to name, so the cause names the service.
                 (None, None) => {
                     let task = self.service.name.clone();
@@ -632,12 +635,12 @@ impl<'a> ServiceView<'a> {
             }),
             State::NoNetwork => {
                 let task = self.fresh.iter().find(|it| it.state == TaskState::New)?;
-                Some(cause_from_task(task, &task.error))
+                Some(cause_from_task(task, task.error()))
             }
             // A server that exited with 0 and is not restarted takes precedence over the recorded failures.
             _ => match self.ended_task(history) {
                 Some(task) => {
-                    Some(Cause { exit_code: Some(0), ..cause_from_task(task, &task.error) })
+                    Some(Cause { exit_code: Some(0), ..cause_from_task(task, task.error()) })
                 }
                 None => history.cause.clone(),
             },
@@ -703,7 +706,7 @@ fn scheduled_runs<'a>(
 ) -> Vec<&'a Task> {
     let is_run = |task: &&Task| {
         task.state == TaskState::Complete
-            || expectation.is_failure(task.state, &task.error)
+            || expectation.is_failure(task.state, task.error())
             || task.is_wanted() && task.desired != TaskState::Ready
     };
     let mut last_runs = newest_by_slot(service, tasks.iter().copied().filter(is_run));

@@ -12,7 +12,7 @@ use std::io;
 use serde::Serialize;
 use serde_json::json;
 use swarm_plan_core::amount::format_duration;
-use swarm_plan_core::cluster::hide;
+use swarm_plan_core::cluster::{TaskError, hide};
 use termcolor::WriteColor;
 
 use crate::output::diagnosis::{self, Diagnosis, TaskLog, WatchEvidence};
@@ -340,14 +340,14 @@ impl WatchView {
     /// Describes a failed task: `shop_web.1 on w2 failed with exit code 1`.
     fn cause(&self, cause: &Cause) -> String {
         let place = self.on_node(&cause.node);
-        let error = without_secrets(&cause.error);
+        let error = TaskError::read(&cause.error);
         let what = match cause.exit_code {
-            _ if error.contains("unhealthy container") => "failed its health check".to_owned(),
-            Some(0) if error.is_empty() => "ended with exit code 0".to_owned(),
-            Some(code) if error.is_empty() || error.starts_with("task: non-zero exit") => {
+            _ if error.is_unhealthy() => "failed its health check".to_owned(),
+            Some(0) if error == TaskError::None => "ended with exit code 0".to_owned(),
+            Some(code) if error == TaskError::None || error.is_nonzero_exit() => {
                 format!("failed with exit code {code}")
             }
-            _ => return format!("{}{place}: {error}", cause.task),
+            _ => return format!("{}{place}: {}", cause.task, without_secrets(&cause.error)),
         };
 
         let times =

@@ -62,7 +62,7 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     let all = quorum.managers.len();
     let here = quorum.reachable.len();
     let managers = managers(deployment.cluster).into_iter();
-    for manager in managers.filter(|it| !it.has_vote() || it.state.value == NodeStatus::Down) {
+    for manager in managers.filter(|it| !it.is_reachable() || it.state.value == NodeStatus::Down) {
         context
             .draft()
             .downgrade_if(deployment.cluster.running.is_none(), Severity::Info)

@@ -51,7 +51,7 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
         return;
     }
     let managers = managers(deployment.cluster);
-    let Some(away) = managers.iter().find(|it| !it.has_vote()) else { return };
+    let Some(away) = managers.iter().find(|it| !it.is_reachable()) else { return };
 
     let all = quorum.managers.len();
     let here = quorum.reachable.len();

@@ -2,7 +2,9 @@
 //!
 //! Rows are read word by word, because copying a table often loses its alignment.
 
-use crate::cluster::{Availability, Cluster, Kind, Node, NodeStatus, Platform, Problem};
+use crate::cluster::{
+    Availability, Cluster, Kind, Node, NodeStatus, Platform, Problem, Reachability,
+};
 use crate::source::{Named, SourceId, Span, Spanned, ValueLocation};
 use crate::value::constraint::Role;
 
@@ -82,8 +84,8 @@ fn node(cells: &[Spanned<String>], hostname_at: usize) -> Option<Node> {
     if let Some(status) = manager_status {
         node.role = Spanned::new(Role::Manager, status.place);
         match status.to_lowercase().as_str() {
-            "leader" | "reachable" => node.set_vote(true),
-            "unreachable" | "unavailable" => node.set_vote(false),
+            "leader" | "reachable" => node.set_reachability(Reachability::Reachable),
+            "unreachable" | "unavailable" => node.set_reachability(Reachability::Unreachable),
             "unknown" => {}
             _ => return None,
         }

@@ -49,14 +49,6 @@ pub(crate) fn is_desired(desired: TaskState) -> bool {
     desired <= TaskState::Complete
 }
 
-/// The error shown for a task on a node that is down. Swarm itself records none.
-pub(crate) const NODE_DOWN: &str = "its node is down";
-
-/// The error shown for a task that was pending when its service was deployed again. The scheduler tries
-/// such a task only once more, so Swarm's own message can be stale.
-pub(crate) const FORGOTTEN: &str =
-    "pending since before the last deploy, so Swarm may have forgotten it";
-
 /// The error shown for a global service without tasks. Swarm itself records none.
 pub(crate) const NO_NODE: &str = "no available node matches its constraints";
 

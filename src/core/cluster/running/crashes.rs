@@ -6,13 +6,13 @@ use std::collections::BTreeMap;
 use rustc_hash::FxHashMap;
 use serde_json::Value;
 
-use crate::cluster::TaskState;
 use crate::cluster::running::expectation::{
     ReplacedTask, TaskExpectation, has_recovered, is_crash,
 };
 use crate::cluster::running::times::unix_millis;
 use crate::cluster::running::without_nulls;
 use crate::cluster::snapshot::{Snapshot, is_same, text};
+use crate::cluster::{TaskError, TaskState};
 use crate::swarm::lifetime::Lifetime;
 
 /// The field in the status of a task with which a snapshot marks it as between two crashes.
@@ -20,9 +20,6 @@ pub(super) const BETWEEN_CRASHES_MARK: &str = "BetweenCrashes";
 
 /// The field that marks a task which [was interrupted](TaskExpectation::was_interrupted).
 pub(super) const INTERRUPTED_MARK: &str = "Interrupted";
-
-/// The error shown for a task between two crashes. Swarm itself records none.
-pub(super) const BETWEEN_CRASHES: &str = "each task crashes soon after its start";
 
 /// Adds both marks to the tasks of a snapshot. `now` is the time of the manager, in milliseconds since 1970.
 pub(crate) fn mark_tasks(snapshot: &mut Snapshot, now: u64) {
@@ -58,7 +55,7 @@ fn was_interrupted(task: &Value, successor: &Value, service: &Value) -> bool {
     let replaced_after =
         unix_millis(&text(successor, "/CreatedAt")).and_then(|it| age_at(task, it));
     let Some((life, replaced_after)) = life(task).zip(replaced_after) else { return false };
-    let error = &text(task, "/Status/Err");
+    let error = error(task);
     expectation(task, service).was_interrupted(ReplacedTask { state, error, life, replaced_after })
 }
 
@@ -85,7 +82,7 @@ fn has_crashed(task: &Value, service: &Value) -> bool {
         _ if task["Status"][INTERRUPTED_MARK] == true => false,
         // A server exits with 0 when Swarm stops it after a failed health check.
         TaskState::Complete => expectation(task, service).lifetime == Lifetime::Server,
-        state => is_crash(state, &text(task, "/Status/Err")),
+        state => is_crash(state, error(task)),
     }
 }
 
@@ -100,6 +97,10 @@ fn expectation(task: &Value, service: &Value) -> TaskExpectation {
 
 fn state(task: &Value) -> TaskState {
     TaskState::read(&text(task, "/Status/State")).unwrap_or(TaskState::New)
+}
+
+fn error(task: &Value) -> TaskError<'_> {
+    TaskError::reported(task["Status"]["Err"].as_str().unwrap_or_default(), None)
 }
 
 /// Returns the milliseconds from the creation of a task to its last state.

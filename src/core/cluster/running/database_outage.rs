@@ -14,10 +14,7 @@ use crate::swarm::lifetime::calls;
 use crate::swarm::spec::ServiceSpec;
 
 /// The field in the status of a crashed task that names its database.
-const MARK: &str = "MissedDatabase";
-
-/// The words around the name of the database, at the end of the error of such a task.
-const CAUSE: [&str; 2] = [", while its database ", " was down"];
+pub(super) const MISSED_DATABASE_MARK: &str = "MissedDatabase";
 
 /// The longest outage that is assumed, in milliseconds. Scaling to 0 erases the tasks that show when it began.
 const MAX_OUTAGE: u64 = 60 * 60_000;
@@ -60,23 +57,9 @@ pub(crate) fn mark_crashes_without_database(snapshot: &mut Snapshot) {
         let mut down = databases.iter().filter(|it| it.was_down_during(crash)).peekable();
         let client = down.peek().and_then(|_| spec_of(by_id.get(&text(task, "/ServiceID"))?));
         if let Some(missed) = client.and_then(|client| down.find(|it| calls(&client, &it.spec))) {
-            task["Status"][MARK] = missed.spec.name.as_str().into();
+            task["Status"][MISSED_DATABASE_MARK] = missed.spec.name.as_str().into();
         }
     }
-}
-
-/// Adds the database that a `task` has missed, if any, to its `error`.
-pub(super) fn with_cause(error: &str, task: &Value) -> String {
-    match task["Status"][MARK].as_str() {
-        Some(database) if !error.is_empty() => format!("{error}{}", CAUSE.join(database)),
-        _ => error.to_owned(),
-    }
-}
-
-/// Returns the database that [`with_cause`] has added to an error.
-pub(super) fn cause_in(error: &str) -> Option<&str> {
-    let [before, after] = CAUSE;
-    error.strip_suffix(after)?.rsplit_once(before).map(|(_, database)| database)
 }
 
 fn running_databases(services: &[Value], tasks: &[Value]) -> Vec<RunningDatabase> {

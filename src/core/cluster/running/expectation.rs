@@ -2,22 +2,9 @@
 //!
 //! All times are in milliseconds.
 
-use crate::cluster::TaskState;
+use crate::cluster::{TaskError, TaskState};
 use crate::swarm::lifetime::{Lifetime, has_health_check};
 use crate::swarm::spec::ServiceSpec;
-
-/// The error of a task that Swarm takes off its node before it runs. Another task follows.
-pub(super) const REASSIGNED: &str = "assigned node no longer meets constraints";
-
-/// The error of a task that stopped normally but could not leave its network.
-const NETWORK_CLEANUP: &str = "error while removing network";
-
-/// Part of the error of a task that failed its health check.
-const UNHEALTHY: &str = "unhealthy container";
-
-/// Parts of the errors with which a node reports that it could not pull an image.
-const PULL_ERRORS: [&str; 4] =
-    ["No such image", "pull access denied", "manifest unknown", "failed to resolve"];
 
 /// A restart delay of at least this length is a schedule, as in `restart_policy: {delay: 1h}` for a backup.
 const MIN_SCHEDULE: u64 = 30_000;
@@ -53,7 +40,7 @@ pub(crate) struct TaskExpectation {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ReplacedTask<'a> {
     pub(crate) state: TaskState,
-    pub(crate) error: &'a str,
+    pub(crate) error: TaskError<'a>,
     /// The time from its creation until its node reported its end.
     pub(crate) life: u64,
     /// The time from its creation to that of its successor.
@@ -88,7 +75,7 @@ impl TaskExpectation {
     }
 
     /// Whether a task in this state, and with this error, has failed.
-    pub(crate) fn is_failure(self, state: TaskState, error: &str) -> bool {
+    pub(crate) fn is_failure(self, state: TaskState, error: TaskError) -> bool {
         is_crash(state, error) || state == TaskState::Complete && !self.allows_completion()
     }
 
@@ -106,7 +93,7 @@ impl TaskExpectation {
     pub(crate) fn was_interrupted(self, task: ReplacedTask) -> bool {
         let is_candidate = self.is_failure(task.state, task.error)
             && task.state != TaskState::Rejected
-            && !task.error.contains(UNHEALTHY);
+            && !task.error.is_unhealthy();
         if !is_candidate || self.lifetime == Lifetime::OneShot || self.is_scheduled() {
             return false;
         }
@@ -152,15 +139,15 @@ pub(crate) fn restart_delay(spec: &ServiceSpec) -> u64 {
 }
 
 /// Whether a task ended with an error, which is a failure for every kind of service.
-pub(crate) fn is_crash(state: TaskState, error: &str) -> bool {
+pub(crate) fn is_crash(state: TaskState, error: TaskError) -> bool {
     matches!(state, TaskState::Failed | TaskState::Rejected)
-        && !error.contains(REASSIGNED)
-        && !error.contains(NETWORK_CLEANUP)
+        && !error.is_reassignment()
+        && !error.is_network_cleanup()
 }
 
 /// Whether a node could not pull the image of a task.
-pub(crate) fn is_failed_pull(state: TaskState, error: &str) -> bool {
-    state == TaskState::Rejected && PULL_ERRORS.iter().any(|it| error.contains(it))
+pub(crate) fn is_failed_pull(state: TaskState, error: TaskError) -> bool {
+    state == TaskState::Rejected && error.is_pull_error()
 }
 
 /// Whether a task of this `age` has outlived the crash loop before it, or follows none.

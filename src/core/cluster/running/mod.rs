@@ -30,6 +30,7 @@ use rustc_hash::FxHashMap;
 use serde_json::Value;
 use std::collections::BTreeMap;
 
+use crate::cluster::TaskError;
 use crate::cluster::snapshot::Snapshot;
 use crate::memo::Memo;
 use crate::swarm::convert::{NAMESPACE_LABEL, id_of};
@@ -387,7 +388,7 @@ fn template(value: &Value, names: &Names) -> Option<TaskSpec> {
 /// Returns `None` if the snapshot has no list of tasks.
 ///
 /// Swarm keeps ended tasks, and their order shows which version failed or worked last. A pending task whose error may
-/// be out of date gets the `FORGOTTEN` message instead. `names` resolves the IDs of networks and configs in a task's
+/// be out of date gets `TaskError::Forgotten` instead. `names` resolves the IDs of networks and configs in a task's
 /// spec.
 fn tasks_by_service(
     snapshot: &Snapshot,
@@ -420,7 +421,7 @@ fn tasks_by_service(
         // because the scheduler keeps trying it.
         let waits_for_any_node = task.lacks_node() && task.node.is_empty();
         if waits_for_any_node && redeployed_at.get(&service).is_some_and(was_created_before) {
-            activity::FORGOTTEN.clone_into(&mut task.error);
+            task.error = TaskError::Forgotten.to_string();
         }
 
         // How an earlier run of a job ended says nothing about the current one, but a task of it that is still active

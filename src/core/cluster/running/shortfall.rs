@@ -207,9 +207,7 @@ impl RunningService {
 /// Returns the tasks whose errors explain an empty slot. The error of a waiting task is more recent than
 /// those of the tasks that ended before it.
 fn explaining<'a>(tasks: &[&'a RunningTask]) -> Vec<&'a RunningTask> {
-    let is_current = |task: &&RunningTask| {
-        task.is_desired() && !task.error.is_empty() && !task.is_between_crashes()
-    };
+    let is_current = |task: &&RunningTask| task.is_desired() && task.error().explains_absence();
     let current: Vec<_> = tasks.iter().copied().filter(is_current).collect();
     if current.is_empty() { tasks.to_vec() } else { current }
 }

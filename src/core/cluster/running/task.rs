@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use crate::cluster::TaskState;
-use crate::cluster::running::activity::{self, FORGOTTEN, NODE_DOWN, TaskActivity};
-use crate::cluster::running::crashes::{BETWEEN_CRASHES, BETWEEN_CRASHES_MARK, INTERRUPTED_MARK};
-use crate::cluster::running::database_outage;
-use crate::cluster::running::expectation::{REASSIGNED, is_crash, is_failed_pull};
+use crate::cluster::running::activity::{self, TaskActivity};
+use crate::cluster::running::crashes::{BETWEEN_CRASHES_MARK, INTERRUPTED_MARK};
+use crate::cluster::running::database_outage::MISSED_DATABASE_MARK;
+use crate::cluster::running::expectation::{is_crash, is_failed_pull};
+use crate::cluster::{TaskError, TaskState};
 use crate::swarm::spec::TaskSpec;
 
 /// The tasks of one service, including the ended tasks that Swarm still lists.
@@ -39,6 +39,12 @@ pub struct RunningTask {
 pub(super) type TaskPosition<'a> = (Option<u64>, &'a str);
 
 impl RunningTask {
+    /// Returns the meaning of the text in the field `error`.
+    #[doc(hidden)]
+    pub fn error(&self) -> TaskError<'_> {
+        TaskError::read(&self.error)
+    }
+
     /// Whether the task is running or expected to start.
     pub fn is_wanted(&self) -> bool {
         self.activity().is_active()
@@ -58,44 +64,47 @@ impl RunningTask {
     /// Whether the tasks before it have crashed, and it has not outlived them.
     #[doc(hidden)]
     pub fn is_between_crashes(&self) -> bool {
-        self.error == BETWEEN_CRASHES
+        self.error() == TaskError::BetweenCrashes
     }
 
     /// Whether a node may have started its container.
     pub(super) fn has_started(&self) -> bool {
         // Swarm also rejects a running task, if its node loses the label that it needs.
-        let was_turned_away = self.state == TaskState::Rejected && !self.error.contains(REASSIGNED);
+        let was_turned_away = self.state == TaskState::Rejected && !self.error().is_reassignment();
         self.state >= TaskState::Running && !was_turned_away && !self.node.is_empty()
     }
 
     /// Whether it worked, as far as is known, until Swarm stopped it or lost its node.
     pub(crate) fn was_stopped(&self) -> bool {
-        let has_exited = self.state == TaskState::Complete || is_crash(self.state, &self.error);
+        let has_exited = self.state == TaskState::Complete || is_crash(self.state, self.error());
         self.has_started() && !self.is_wanted() && !has_exited && !self.is_between_crashes()
     }
 
     /// Whether its node could not pull the image.
     #[doc(hidden)]
     pub fn lacks_image(&self) -> bool {
-        is_failed_pull(self.state, &self.error)
+        is_failed_pull(self.state, self.error())
     }
 
     /// Returns the name of the database that was down when this task crashed, if that is running again.
     #[doc(hidden)]
     pub fn missed_database(&self) -> Option<&str> {
-        database_outage::cause_in(&self.error)
+        match self.error() {
+            TaskError::Reported { missed_database, .. } => missed_database,
+            _ => None,
+        }
     }
 
     /// Whether the scheduler has found no node for the task.
     #[doc(hidden)]
     pub fn lacks_node(&self) -> bool {
-        self.state == TaskState::Pending && self.is_wanted() && !self.error.is_empty()
+        self.state == TaskState::Pending && self.is_wanted() && self.error() != TaskError::None
     }
 
     /// Whether the task may stay pending even if a node can take it. A forced update replaces it.
     #[doc(hidden)]
     pub fn may_be_forgotten(&self) -> bool {
-        self.error == FORGOTTEN
+        self.error() == TaskError::Forgotten
     }
 
     /// Whether Swarm still counts on the task. This includes a task that was rejected while it waited
@@ -139,15 +148,19 @@ impl Tasks {
     }
 }
 
-/// Returns the error that most of the tasks have, or `None` if none has an error.
+/// Returns the error that most of the tasks have, or `None` if none has an error. It names a missed database if
+/// that is the most common form of the error.
 pub(super) fn most_common_error<'a>(
     tasks: impl Iterator<Item = &'a RunningTask>,
 ) -> Option<&'a str> {
-    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
-    for task in tasks.filter(|it| !it.error.is_empty() && !it.is_between_crashes()) {
-        *counts.entry(&task.error).or_default() += 1;
+    let mut counts_by_message: BTreeMap<&str, BTreeMap<&str, usize>> = BTreeMap::new();
+    for task in tasks.filter(|it| it.error().explains_absence()) {
+        let forms = counts_by_message.entry(task.error().message()).or_default();
+        *forms.entry(&task.error).or_default() += 1;
     }
-    counts.into_iter().max_by_key(|(_, count)| *count).map(|(error, _)| error)
+
+    let forms = counts_by_message.into_values().max_by_key(|it| it.values().sum::<usize>())?;
+    forms.into_iter().max_by_key(|(_, count)| *count).map(|(text, _)| text)
 }
 
 /// Reads a task of the Engine API, and corrects a state that would mislead. `down_nodes` has the IDs of the nodes
@@ -164,18 +177,25 @@ pub(super) fn read(
     let read_state = |path: &str| TaskState::read(text(path)).unwrap_or(TaskState::New);
     let reported = read_state("/Status/State");
     let desired = read_state("/DesiredState");
+    let missed_database = value["Status"][MISSED_DATABASE_MARK].as_str();
 
     // The reported state can mislead: a task on a node that is down keeps its last one, such as `running`. The
     // marks are not Docker's. We add them to a snapshot, for what only the times of its tasks show.
     let (state, error) =
         match TaskActivity::new(reported, desired, down_nodes.contains(text("/NodeID"))) {
             // Swarm still wants this task, but its node is down.
-            TaskActivity::Stranded => (TaskState::Orphaned, NODE_DOWN),
+            TaskActivity::Stranded => (TaskState::Orphaned, TaskError::NodeDown),
             // This one was asked to stop, and its node is down, so it can't report the end.
-            TaskActivity::Ended if reported <= TaskState::Running => (TaskState::Orphaned, ""),
-            _ if value["Status"][INTERRUPTED_MARK] == true => (TaskState::Shutdown, ""),
-            _ if value["Status"][BETWEEN_CRASHES_MARK] == true => (reported, BETWEEN_CRASHES),
-            _ => (reported, text("/Status/Err")),
+            TaskActivity::Ended if reported <= TaskState::Running => {
+                (TaskState::Orphaned, TaskError::None)
+            }
+            _ if value["Status"][INTERRUPTED_MARK] == true => {
+                (TaskState::Shutdown, TaskError::None)
+            }
+            _ if value["Status"][BETWEEN_CRASHES_MARK] == true => {
+                (reported, TaskError::BetweenCrashes)
+            }
+            _ => (reported, TaskError::reported(text("/Status/Err"), missed_database)),
         };
 
     RunningTask {
@@ -184,7 +204,7 @@ pub(super) fn read(
         node: text("/NodeID").to_owned(),
         state,
         desired,
-        error: database_outage::with_cause(error, value),
+        error: error.to_string(),
         template: value.get("Spec").and_then(template).map(Box::new),
     }
 }

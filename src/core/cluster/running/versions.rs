@@ -133,7 +133,7 @@ impl<'a> ServiceVersions<'a> {
             && task.template.is_some()
             && self.expectation.lifetime == Lifetime::Server
             && self.service.update.starts_with("rollback");
-        caused_rollback || self.expectation.is_failure(task.state, &task.error)
+        caused_rollback || self.expectation.is_failure(task.state, task.error())
     }
 
     /// Returns the tasks that serve, or that served until they were replaced, the oldest first.

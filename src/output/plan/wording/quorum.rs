@@ -68,7 +68,7 @@ pub(in crate::output::plan) fn lost_nodes(plan: &Plan) -> Option<String> {
     let is_silent = |at: &u32| {
         let node = &plan.cluster.nodes[*at as usize];
         node.state.value == NodeStatus::Unknown
-            && (node.has_vote() || !plan.quorum.managers.contains(at))
+            && (node.is_reachable() || !plan.quorum.managers.contains(at))
     };
     let (silent, down): (Vec<u32>, Vec<u32>) =
         plan.cluster.down_nodes().map(|it| it as u32).partition(is_silent);

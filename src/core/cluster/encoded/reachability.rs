@@ -1,0 +1,76 @@
+//! Whether the other managers can reach a manager, stored as an entry of [`Node::label_places`].
+
+use crate::cluster::{Node, NodeStatus};
+use crate::source::{Named, Spanned};
+
+// These can't be mistaken for labels, whose names have no `=`.
+const REACHABLE: &str = "Reachability=reachable";
+const UNREACHABLE: &str = "Reachability=unreachable";
+
+/// Whether a manager takes part in the quorum. Only a running swarm says so.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Reachability {
+    Reachable,
+    Unreachable,
+}
+
+impl Reachability {
+    fn of_entry(entry: &Named<Spanned<String>>) -> Option<Self> {
+        match entry.name.value.as_str() {
+            REACHABLE => Some(Self::Reachable),
+            UNREACHABLE => Some(Self::Unreachable),
+            _ => None,
+        }
+    }
+}
+
+impl Node {
+    /// Returns the reachability of a manager if it contradicts the state of the node. For example, that state is
+    /// unknown for some seconds after an election.
+    #[doc(hidden)]
+    pub fn reachability(&self) -> Option<Reachability> {
+        self.label_places.iter().find_map(Reachability::of_entry)
+    }
+
+    /// Replaces the reachability. Set the state of the node first.
+    #[doc(hidden)]
+    pub fn set_reachability(&mut self, reachability: Reachability) {
+        self.label_places.retain(|it| Reachability::of_entry(it).is_none());
+
+        // Users of the library can see the entry, so omit it if the state says the same.
+        let is_ready = self.state.value == NodeStatus::Ready;
+        let name = match reachability {
+            Reachability::Reachable if !is_ready => REACHABLE,
+            Reachability::Unreachable if is_ready => UNREACHABLE,
+            _ => return,
+        };
+        let name = Spanned::new(name.to_owned(), self.role.place);
+        self.label_places.push(Named { name, value: Spanned::default() });
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Reachability::{Reachable, Unreachable};
+    use super::{Node, NodeStatus};
+
+    #[test]
+    fn the_last_reachability_counts() {
+        for (state, implied, contrary) in [
+            (NodeStatus::Ready, Reachable, Unreachable),
+            (NodeStatus::Unknown, Unreachable, Reachable),
+        ] {
+            let mut node = Node::default();
+            node.state.value = state;
+
+            node.set_reachability(contrary);
+            assert_eq!(node.reachability(), Some(contrary));
+            assert_eq!(node.is_reachable(), contrary == Reachable);
+
+            node.set_reachability(implied);
+            assert_eq!(node.is_reachable(), implied == Reachable);
+            assert!(node.label_places.is_empty());
+        }
+    }
+}
