@@ -1,11 +1,11 @@
 //! Finds the problems that comparing specs cannot show: services that are down, updates that have not
 //! finished, and services outside any stack.
 
-use swarm_plan_core::cluster::TaskError;
 use swarm_plan_core::cluster::running::{
     DeployedState, RunningService, RunningTask, Shortfall, lost_managers, lost_workers,
 };
 use swarm_plan_core::cluster::snapshot::Snapshot;
+use swarm_plan_core::cluster::{TaskError, UpdateState};
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 
@@ -80,11 +80,11 @@ pub(super) fn missing(
 
 /// Describes an update after which tasks may run another version than the spec of their service.
 fn unfinished_update(service: &RunningService) -> Option<String> {
-    let state = match service.update.as_str() {
-        "updating" => "its update has not finished",
-        "paused" => "its update is paused",
-        "rollback_started" => "its rollback has not finished",
-        "rollback_paused" => "its rollback is paused",
+    let state = match service.update_state() {
+        Some(UpdateState::Updating) => "its update has not finished",
+        Some(UpdateState::Paused) => "its update is paused",
+        Some(UpdateState::RollbackStarted) => "its rollback has not finished",
+        Some(UpdateState::RollbackPaused) => "its rollback is paused",
         _ if service.is_half_updated() => "its update has not finished",
         _ => return None,
     };

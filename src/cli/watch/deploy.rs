@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+use swarm_plan_core::cluster::UpdateState;
 use swarm_plan_core::watch::Service;
 
 use crate::cli::args::{GlobalArgs, StackArgs};
@@ -107,7 +108,10 @@ impl<'a> WatchedDeploy<'a> {
     ) -> WatchedRelease {
         let was_run = self.has_command();
         let created = services.iter().filter(|it| !before.has(it));
-        let paused = before.services.iter().filter(|it| was_run && it.update == "paused");
+        let paused = before
+            .services
+            .iter()
+            .filter(|it| was_run && it.update_state() == Some(UpdateState::Paused));
         let swarm = self.engine.selection();
         let title = self.title(services);
 

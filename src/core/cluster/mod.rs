@@ -22,6 +22,7 @@ pub mod quorum;
 pub mod running;
 pub mod snapshot;
 pub mod subnet;
+pub(crate) mod update_state;
 
 #[doc(hidden)]
 pub use encoded::{Reachability, TaskError};
@@ -31,6 +32,8 @@ pub use object::{
     Defaults, Network, Service, Settings, Sharing, Task, TaskState, Volume, VolumeAvailability,
 };
 pub use problem::{Kind, Problem, Twice};
+#[doc(hidden)]
+pub use update_state::UpdateState;
 
 use crate::cluster::running::DeployedState;
 use crate::source::{Named, Spanned};

@@ -2,11 +2,11 @@
 //!
 //! `SwarmKit`: `manager/controlapi/service.go`.
 
-use crate::cluster::TaskState;
+use crate::cluster::{TaskState, UpdateState};
 use crate::rollout::run::RolloutRun;
 use crate::rollout::scenario::Action;
 use crate::rollout::state::Notification;
-use crate::rollout::timeline::{RolloutEventKind, Status, UpdateState};
+use crate::rollout::timeline::{RolloutEventKind, Status};
 use crate::swarm::spec::{ServiceSpec, Specs};
 use crate::swarm::validate;
 

@@ -1,9 +1,8 @@
 //! Detects when an update to a crashing version has settled into a restart loop, so that the
 //! simulation can stop early.
 
-use crate::cluster::TaskState;
+use crate::cluster::{TaskState, UpdateState};
 use crate::rollout::run::RolloutRun;
-use crate::rollout::timeline::UpdateState;
 
 /// Watches one service. Assumes that only its newest version fails, and that nodes and specs do not
 /// change.

@@ -43,6 +43,7 @@ mod tests;
 mod timeline;
 mod updater;
 
+pub use crate::cluster::update_state::UpdateState;
 pub use container::{Behaviour, Containers, Fault, FaultKind};
 pub use dead_end::{DeadEnd, DeadEndKind, PATIENCE, dead_ends};
 pub use dirty::{Effect, effect};
@@ -51,7 +52,6 @@ pub use scenario::{Action, Older, Scenario, Start, Step, listed, running};
 pub use settled::Settled;
 pub use timeline::{
     Event, Left, RolloutEventKind, RolloutSummary, SlotOrNode, Status, Stuck, TaskName, Timeline,
-    UpdateState,
 };
 
 // The released API also has these names.

@@ -2,9 +2,9 @@
 //!
 //! `SwarmKit`: `manager/orchestrator/replicated/services.go`.
 
-use crate::cluster::{Availability, Node, NodeStatus, TaskState};
+use crate::cluster::{Availability, Node, NodeStatus, TaskState, UpdateState};
 use crate::rollout::run::{MOST_TASKS, RolloutRun};
-use crate::rollout::timeline::{SlotOrNode, UpdateState};
+use crate::rollout::timeline::SlotOrNode;
 use crate::rollout::updater::UpdateSlot;
 use crate::scheduler::{Replica, by_priority};
 

@@ -1,6 +1,6 @@
 //! The managers' state: services, specs, tasks and nodes, and every operation that changes it.
 
-use crate::cluster::{Cluster, Node, TaskState};
+use crate::cluster::{Cluster, Node, TaskState, UpdateState};
 use crate::rollout::agent::AgentState;
 use crate::rollout::clock::SimulationClock;
 use crate::rollout::conflict_index::ConflictIndex;
@@ -8,7 +8,7 @@ use crate::rollout::scenario::{Action, Older, Scenario, Start};
 use crate::rollout::settled::{Settled, SettledService};
 use crate::rollout::task::{RolloutService, RolloutTask, SpecVersion};
 use crate::rollout::timeline::{
-    Event, RolloutEventKind, RolloutSummary, SlotOrNode, Status, TaskName, UpdateState,
+    Event, RolloutEventKind, RolloutSummary, SlotOrNode, Status, TaskName,
 };
 use crate::scheduler::{Demand, Live, NetworkDrivers, State, TieBreaker};
 use crate::source::Named;

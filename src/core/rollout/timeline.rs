@@ -1,8 +1,7 @@
 //! The result of a simulation: all events, and a summary for each service.
 
-use crate::cluster::TaskState;
+use crate::cluster::{TaskState, UpdateState};
 use crate::sentence::Sentence;
-use std::fmt;
 use std::rc::Rc;
 
 /// The record of a simulated rollout.
@@ -80,41 +79,6 @@ pub struct Status {
     pub message: String,
     /// The task that caused this status. Its name completes the message.
     pub task: Option<u32>,
-}
-
-/// Swarm's states of an update.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum UpdateState {
-    /// No update has started since the service was last changed.
-    #[default]
-    None,
-    Updating,
-    Paused,
-    Completed,
-    RollbackStarted,
-    RollbackPaused,
-    RollbackCompleted,
-}
-
-impl UpdateState {
-    /// Whether Swarm does nothing more until the service is changed again.
-    pub fn is_over(self) -> bool {
-        !matches!(self, Self::None | Self::Updating | Self::RollbackStarted)
-    }
-}
-
-impl fmt::Display for UpdateState {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::None => "",
-            Self::Updating => "UPDATING",
-            Self::Paused => "PAUSED",
-            Self::Completed => "COMPLETED",
-            Self::RollbackStarted => "ROLLBACK_STARTED",
-            Self::RollbackPaused => "ROLLBACK_PAUSED",
-            Self::RollbackCompleted => "ROLLBACK_COMPLETED",
-        })
-    }
 }
 
 /// The summary of a rollout for one service.

@@ -2,11 +2,11 @@
 //!
 //! `SwarmKit`: `manager/orchestrator/update/updater.go`.
 
-use crate::cluster::TaskState;
+use crate::cluster::{TaskState, UpdateState};
 use crate::rollout::clock::{Timer, millis};
 use crate::rollout::run::RolloutRun;
 use crate::rollout::task::RolloutService;
-use crate::rollout::timeline::{SlotOrNode, Status, UpdateState};
+use crate::rollout::timeline::{SlotOrNode, Status};
 use crate::swarm::spec::{ServiceSpec, UpdateConfig};
 use rustc_hash::{FxHashMap, FxHashSet};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -133,7 +133,7 @@ impl RolloutRun<'_> {
             return;
         }
         // A paused update stays paused until the service is updated again, which clears its status.
-        if matches!(state, UpdateState::Paused | UpdateState::RollbackPaused) {
+        if state.is_paused() {
             return;
         }
 

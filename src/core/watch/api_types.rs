@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use crate::cluster::running::activity;
 use crate::cluster::running::times::between;
-use crate::cluster::{TaskError, TaskState};
+use crate::cluster::{TaskError, TaskState, UpdateState};
 use crate::swarm::convert::NAMESPACE_LABEL;
 
 /// A service at one moment.
@@ -129,6 +129,12 @@ impl Service {
             },
             iteration: number("/JobStatus/JobIteration/Index").unwrap_or_default(),
         })
+    }
+
+    /// Returns the state of the last update, or `None` if Swarm reports one that we don't know.
+    #[doc(hidden)]
+    pub fn update_state(&self) -> Option<UpdateState> {
+        UpdateState::read(&self.update)
     }
 
     pub fn is_job(&self) -> bool {

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
+use crate::cluster::UpdateState;
 use crate::cluster::running::expectation::{TaskExpectation, always_restarts};
 use crate::cluster::running::times::{between, deployed_at, predates, unix_millis};
 use crate::cluster::running::{TaskActivity, activity, without_nulls};
@@ -143,7 +144,7 @@ impl WatchContext {
     pub(super) fn has_recent_update(&self, service: &Service) -> bool {
         let end = self.completed_at.get(&service.id).and_then(Option::as_deref);
         let age = end.and_then(|it| between(it, &self.last_change));
-        !service.update.is_empty() && age.is_none_or(|it| it <= SAME_DEPLOY)
+        service.update_state() != Some(UpdateState::None) && age.is_none_or(|it| it <= SAME_DEPLOY)
     }
 
     pub(super) fn earlier(&self, service: &Service) -> PreviousSpecState {

@@ -10,7 +10,7 @@ use crate::cluster::running::activity::NO_NODE;
 use crate::cluster::running::expectation::{
     STARTUP, TaskExpectation, has_recovered, is_failed_pull,
 };
-use crate::cluster::{TaskError, TaskState};
+use crate::cluster::{TaskError, TaskState, UpdateState};
 use crate::swarm::lifetime::Lifetime;
 use crate::watch::failure::{FailureCount, awaits_subnet, is_distant_run, max_tasks, name, slot};
 use crate::watch::{
@@ -324,7 +324,10 @@ impl<'a> ServiceView<'a> {
 
     /// A task of the current update whose node went down before it ran. Swarm replaces it, but the update keeps waiting.
     fn lost_while_starting(&self) -> Option<&'a Task> {
-        if !matches!(self.service.update.as_str(), "updating" | "rollback_started") {
+        if !matches!(
+            self.service.update_state(),
+            Some(UpdateState::Updating | UpdateState::RollbackStarted)
+        ) {
             return None;
         }
         self.tasks.iter().copied().find(|it| {
@@ -425,7 +428,7 @@ impl<'a> ServiceView<'a> {
             earlier,
             rollback: context.rollback(service),
             spec: context.spec(service),
-            is_rolling_back: service.update.starts_with("rollback"),
+            is_rolling_back: service.update_state().is_some_and(UpdateState::is_rollback),
             has_recent_update: context.has_recent_update(service),
             image: service.image.clone(),
             is_one_shot: lifetime == Lifetime::OneShot || !self.completed.is_empty(),
@@ -480,19 +483,19 @@ impl<'a> ServiceView<'a> {
     /// run, but not yet for long enough.
     fn state(&self, history: &ServiceObservations, now: u64) -> State {
         let is_pending = has_lasted(history.pending, MAX_PENDING, now);
-        match self.service.update.as_str() {
+        match self.service.update_state() {
             // Swarm also pauses an update if a task that is meant to exit, such as a migration, succeeds quickly.
-            "paused" if self.has_succeeded(history) => return State::Converged,
-            "paused" => return State::Paused,
-            "rollback_completed" => return State::RolledBack,
-            "rollback_paused" => return State::RollbackPaused,
+            Some(UpdateState::Paused) if self.has_succeeded(history) => return State::Converged,
+            Some(UpdateState::Paused) => return State::Paused,
+            Some(UpdateState::RollbackCompleted) => return State::RolledBack,
+            Some(UpdateState::RollbackPaused) => return State::RollbackPaused,
             // A rollback whose task finds no node can wait forever, so report the wait instead.
-            "rollback_started" if is_pending => return State::Pending,
-            "rollback_started" => return State::RollingBack,
+            Some(UpdateState::RollbackStarted) if is_pending => return State::Pending,
+            Some(UpdateState::RollbackStarted) => return State::RollingBack,
             _ => {}
         }
 
-        let is_updating = self.service.update == "updating";
+        let is_updating = self.service.update_state() == Some(UpdateState::Updating);
         if let Some(state) = self.failure(history, is_updating, now) {
             return state;
         }
@@ -580,7 +583,8 @@ impl<'a> ServiceView<'a> {
         if self.service.is_job() {
             return 0;
         }
-        let was_monitored = self.service.update == "completed" && self.service.reacts;
+        let was_monitored =
+            self.service.update_state() == Some(UpdateState::Completed) && self.service.reacts;
         if was_monitored { MIN_MONITOR } else { self.service.monitor.max(MIN_MONITOR) }
     }
 

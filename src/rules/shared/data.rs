@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 
+use swarm_plan_core::cluster::UpdateState;
 use swarm_plan_core::cluster::running::RunningService;
 use swarm_plan_core::image::upgrade::VersionJump;
 use swarm_plan_core::image::{self, RecognizedImage};
@@ -128,6 +129,8 @@ pub(crate) fn before_failed_release(service: &RunningService) -> Option<ServiceS
     match versions.last_good() {
         Some(good) => Some(service.made_from(good)),
         // Swarm also forgets the good tasks of a version that fails months later, but its update is not paused.
-        None => service.previous.clone().filter(|_| service.update == "paused"),
+        None => {
+            service.previous.clone().filter(|_| service.update_state() == Some(UpdateState::Paused))
+        }
     }
 }

@@ -12,7 +12,7 @@ use crate::cluster::running::expectation::{
 use crate::cluster::running::times::unix_millis;
 use crate::cluster::running::without_nulls;
 use crate::cluster::snapshot::{Snapshot, is_same, text};
-use crate::cluster::{TaskError, TaskState};
+use crate::cluster::{TaskError, TaskState, UpdateState};
 use crate::swarm::lifetime::Lifetime;
 
 /// The field in the status of a task with which a snapshot marks it as between two crashes.
@@ -62,7 +62,8 @@ fn was_interrupted(task: &Value, successor: &Value, service: &Value) -> bool {
 /// Whether a task follows crashes of its version among the `earlier` ones of its slot, and has not outlived them. It
 /// may still run, or may have been replaced.
 fn is_between_crashes(task: &Value, earlier: &[&mut Value], service: &Value, now: u64) -> bool {
-    let is_paused = text(service, "/UpdateStatus/State").ends_with("paused");
+    let update = UpdateState::read(&text(service, "/UpdateStatus/State"));
+    let is_paused = update.is_some_and(UpdateState::is_paused);
     let (age, min_crashes) = match state(task) {
         // A single crash is no loop, unless it has stopped the update.
         TaskState::Running => (age_at(task, now), if is_paused { 1 } else { 2 }),

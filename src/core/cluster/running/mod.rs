@@ -30,8 +30,8 @@ use rustc_hash::FxHashMap;
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-use crate::cluster::TaskError;
 use crate::cluster::snapshot::Snapshot;
+use crate::cluster::{TaskError, UpdateState};
 use crate::memo::Memo;
 use crate::swarm::convert::{NAMESPACE_LABEL, id_of};
 use crate::swarm::newer::Api;
@@ -93,12 +93,18 @@ pub struct RunningService {
 }
 
 impl RunningService {
+    /// Returns the state of the last update, or `None` if Swarm reports one that we don't know.
+    #[doc(hidden)]
+    pub fn update_state(&self) -> Option<UpdateState> {
+        UpdateState::read(&self.update)
+    }
+
     /// Whether the last update did not finish, so that some tasks may run the previous version.
     pub fn is_half_updated(&self) -> bool {
-        match self.update.as_str() {
-            "completed" | "rollback_completed" => false,
+        match self.update_state() {
+            Some(UpdateState::Completed | UpdateState::RollbackCompleted) => false,
             // Another deploy clears the state of an update that hangs.
-            "" => {
+            Some(UpdateState::None) => {
                 self.previous.is_some()
                     && !self.spec.mode.is_job()
                     && self.outdated_tasks().next().is_some()

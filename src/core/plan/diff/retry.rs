@@ -1,7 +1,7 @@
 //! Recognizes the deploy of a version that has failed before.
 
-use crate::cluster::TaskState;
 use crate::cluster::running::{RunningTask, ServiceVersions, VersionState, shortfall};
+use crate::cluster::{TaskState, UpdateState};
 use crate::image;
 use crate::plan::diff::services::ServicePair;
 use crate::plan::diff::{Change, Outcome, Remark, ServiceNote, tasks};
@@ -251,7 +251,7 @@ fn brings_back_replaced_image(pair: &ServicePair) -> bool {
 }
 
 fn was_rolled_back(pair: &ServicePair) -> bool {
-    pair.old.update.starts_with("rollback")
+    pair.old.update_state().is_some_and(UpdateState::is_rollback)
 }
 
 /// Whether the deploy may send the version that a rollback has given up: it is the same, or Swarm no longer

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use swarm_plan_core::cluster::TaskState;
 use swarm_plan_core::cluster::running::{DeployedState, RunningService};
+use swarm_plan_core::cluster::{TaskState, UpdateState};
 use swarm_plan_core::swarm::lifetime::calls;
 
 /// Returns the names of the services that are down, and that a crashing service calls, also through others. The most
@@ -11,7 +11,7 @@ use swarm_plan_core::swarm::lifetime::calls;
 pub(super) fn down<'a>(service: &'a RunningService, swarm: &'a DeployedState) -> Vec<&'a str> {
     // No other service is to blame for a task whose program never started.
     let versions = service.versions();
-    let tasks = if service.update == "rollback_completed" {
+    let tasks = if service.update_state() == Some(UpdateState::RollbackCompleted) {
         Vec::from_iter(versions.last_failure())
     } else {
         versions.tasks_of(&service.spec.task_template)

@@ -1,6 +1,6 @@
 //! Finds the data that an undo would put at risk, by the criteria of `data-left-behind` and `image-major-jump`.
 
-use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::cluster::{Cluster, UpdateState};
 use swarm_plan_core::plan::local_volumes;
 use swarm_plan_core::plan::undo::{UndoMethod, UndoTarget};
 use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
@@ -39,7 +39,8 @@ fn dropped_mount<'a>(target: &UndoTarget<'a>) -> Option<&'a Mount> {
     };
 
     // After a completed update, Swarm may have forgotten the tasks that wrote to it.
-    let is_history_lost = service.update == "completed" && !target.has_served;
+    let is_history_lost =
+        service.update_state() == Some(UpdateState::Completed) && !target.has_served;
     let was_written = |mount: &&Mount| {
         is_history_lost
             || versions.served().any(|it| has(&service.made_from(versions.version_of(it)), mount))

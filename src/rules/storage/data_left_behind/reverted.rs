@@ -1,5 +1,6 @@
 //! Recognizes a deploy that takes a running service back to the storage that it used before.
 
+use swarm_plan_core::cluster::UpdateState;
 use swarm_plan_core::cluster::running::{RunningService, VersionState};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
@@ -54,7 +55,7 @@ impl RevertedMove {
         // Swarm's previous spec shows where the data was before the last deploy, but only if it was in use. It doesn't
         // count after a rollback, where it is the version that was given up, or if that version has failed.
         let previous = service.previous.as_ref().filter(|it| {
-            !service.update.starts_with("rollback")
+            !service.update_state().is_some_and(UpdateState::is_rollback)
                 && versions.state(&it.task_template) != VersionState::Failed
         });
         if previous.is_some_and(is_destination) {
