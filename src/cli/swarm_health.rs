@@ -8,6 +8,7 @@ use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::cluster::{TaskError, UpdateState};
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
+use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::{masked_task_error, missing_tasks};
@@ -18,7 +19,11 @@ use crate::rules::advice::{SuggestedAction, Workload, force_restart_advice};
 ///
 /// A service can belong to no stack, lack tasks, have a task that may stay pending forever, or have an unfinished
 /// update. It appears once for each problem.
-pub(super) fn troubles(swarm: &SwarmSelection, running: &DeployedState) -> Vec<(String, String)> {
+pub(super) fn troubles(
+    swarm: &SwarmSelection,
+    running: &DeployedState,
+    shared_paths: &SharedPaths,
+) -> Vec<(String, String)> {
     let mut found = Vec::new();
     for (name, service) in &running.services {
         if !service.spec.labels.contains_key(NAMESPACE_LABEL) {
@@ -29,15 +34,17 @@ pub(super) fn troubles(swarm: &SwarmSelection, running: &DeployedState) -> Vec<(
         }
 
         let shortfall = service.shortfall_among(None, Some(running));
-        found.extend(shortfall.map(|it| (name.clone(), missing(swarm, service, &it))));
+        found
+            .extend(shortfall.map(|it| (name.clone(), missing(swarm, service, &it, shared_paths))));
 
         if service.tasks.iter().flat_map(|it| &it.all).any(RunningTask::may_be_forgotten) {
             let restart = SuggestedCommand::restart_service(swarm, name);
             found.push((
                 name.clone(),
-                SuggestedAction::Restart(Workload::of_spec(&service.spec)).sentence_with_caveats(
-                    format!("once a node can take its task, run `{restart}`"),
-                ),
+                SuggestedAction::Restart(Workload::of_spec(&service.spec, shared_paths))
+                    .sentence_with_caveats(format!(
+                        "once a node can take its task, run `{restart}`"
+                    )),
             ));
         }
 
@@ -62,20 +69,23 @@ pub(super) fn missing(
     swarm: &SwarmSelection,
     service: &RunningService,
     shortfall: &Shortfall,
+    shared_paths: &SharedPaths,
 ) -> String {
     let error = shortfall.error.as_deref().map(masked_task_error);
     let text = missing_tasks(shortfall.running, shortfall.desired, error.as_deref());
     if shortfall.is_given_up {
-        return format!("{text}; {}", force_restart_advice(swarm, &service.spec));
+        return format!("{text}; {}", force_restart_advice(swarm, &service.spec, shared_paths));
     }
     if !shortfall.has_ended {
         return text;
     }
 
-    SuggestedAction::Restart(Workload::of_spec(&service.spec)).sentence_with_caveats(format!(
-        "{text}; run `{}`, and use `condition: any`",
-        SuggestedCommand::restart_service(swarm, &service.spec.name)
-    ))
+    SuggestedAction::Restart(Workload::of_spec(&service.spec, shared_paths)).sentence_with_caveats(
+        format!(
+            "{text}; run `{}`, and use `condition: any`",
+            SuggestedCommand::restart_service(swarm, &service.spec.name)
+        ),
+    )
 }
 
 /// Describes an update after which tasks may run another version than the spec of their service.

@@ -268,6 +268,19 @@ impl StackDeploy {
         nodes
     }
 
+    /// Returns the `shared-paths` in the inventories of `deploys`, for advice about a whole running swarm.
+    pub(crate) fn read_shared_paths<'a>(
+        deploys: impl IntoIterator<Item = &'a Self>,
+    ) -> SharedPaths {
+        let workspace = Workspace::disk();
+        let mut shared_paths = SharedPaths::default();
+        for mut deploy in deploys.into_iter().cloned() {
+            deploy.read_unknown_to_swarm(&workspace);
+            shared_paths.extend(&deploy.swarm.shared_paths);
+        }
+        shared_paths
+    }
+
     /// Keeps the `shared-paths` and the firewalls of the inventory, before a swarm or a snapshot replaces it. Docker does
     /// not know them. An inventory that cannot be read has none.
     pub(crate) fn read_unknown_to_swarm(&mut self, workspace: &Workspace) {

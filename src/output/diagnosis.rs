@@ -7,6 +7,7 @@ use std::sync::Arc;
 use serde::Serialize;
 use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::cluster::TaskError;
+use swarm_plan_core::value::shared_paths::SharedPaths;
 use swarm_plan_core::value::shell;
 use swarm_plan_core::watch::{Cause, EndedServer, HealthFailure, Progress, ProgressDetails};
 
@@ -44,6 +45,8 @@ pub(crate) struct WatchEvidence {
     pub(crate) file_options: Vec<String>,
     /// The swarm that suggested commands reach.
     pub(crate) swarm: Arc<SwarmSelection>,
+    /// The directories that a restarted task finds on every node.
+    pub(crate) shared_paths: SharedPaths,
 }
 
 impl WatchEvidence {
@@ -157,7 +160,7 @@ fn explain_details(
 
     if let Some(reason) = own.ended {
         let same = known.filter(|(_, details)| details.ended == Some(reason));
-        return Some(ended(&evidence.swarm, reason, same));
+        return Some(ended(evidence, reason, same));
     }
 
     let health = own.health?;
@@ -192,13 +195,14 @@ fn known_texts(swarm: &SwarmSelection, cause: &Cause) -> Vec<[String; 3]> {
 
 /// Returns the meaning, the cause and the remedy of a server that has exited with 0.
 fn ended<'a>(
-    swarm: &SwarmSelection,
+    evidence: &WatchEvidence,
     reason: EndedServer,
     services: impl Iterator<Item = (&'a String, &'a ProgressDetails)>,
 ) -> [String; 3] {
     let restart = |(name, details): (&String, &ProgressDetails)| {
-        let losses = SuggestedAction::Restart(Workload::of_spec(&details.spec)).losses();
-        let command = format!("`{}`", SuggestedCommand::restart_service(swarm, name));
+        let workload = Workload::of_spec(&details.spec, &evidence.shared_paths);
+        let losses = SuggestedAction::Restart(workload).losses();
+        let command = format!("`{}`", SuggestedCommand::restart_service(&evidence.swarm, name));
         losses.iter().fold(command, |text, loss| format!("{text} ({loss})"))
     };
     let commands: Vec<String> = services.map(restart).collect();

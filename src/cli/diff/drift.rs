@@ -9,6 +9,7 @@ use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::plan::diff::Outcome;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::value::namespace::Namespace;
+use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::analysis::verdict::Entry;
 use crate::change::history::provenance;
@@ -30,6 +31,7 @@ use crate::rules;
 pub(super) struct SwarmOverview {
     running: DeployedState,
     swarm: Arc<SwarmSelection>,
+    shared_paths: SharedPaths,
     /// The nodes, stacks and services that need attention, each with the words that follow its name.
     troubles: Vec<(String, String)>,
     /// The host names of the workers that are down. They don't count for `--exit-code`.
@@ -42,11 +44,13 @@ impl SwarmOverview {
         let running = running(pairs)?;
         let snapshot = snapshot(pairs)?;
         let swarm = args.live.engine.selection();
+        let shared_paths =
+            StackDeploy::read_shared_paths(pairs.iter().filter_map(|it| it.new.as_ref()));
 
-        let mut troubles = troubles(&swarm, &running);
+        let mut troubles = troubles(&swarm, &running, &shared_paths);
         troubles.extend(of_managers(snapshot));
         let lost_workers = of_workers(snapshot).into_iter().collect();
-        Some(Self { running, swarm, troubles, lost_workers })
+        Some(Self { running, swarm, shared_paths, troubles, lost_workers })
     }
 
     /// Builds the overview that `diff --live` prints for a whole swarm, and adds it to `change`.
@@ -120,7 +124,8 @@ impl SwarmOverview {
             if let Some(ended) = rules::ended_server(service, diff)
                 && self.troubles.iter().all(|(troubled, _)| troubled != name)
             {
-                self.troubles.push((name.to_owned(), missing(&self.swarm, service, &ended)));
+                let text = missing(&self.swarm, service, &ended, &self.shared_paths);
+                self.troubles.push((name.to_owned(), text));
             }
         }
 

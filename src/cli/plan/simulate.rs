@@ -85,7 +85,8 @@ impl<'p> SimulatedSwarm<'p> {
             // The first four reasons leave open how many tasks run, or where.
             has_unknown: !unknown_placement.is_empty()
                 || source.half_read().is_some()
-|| recovery_varies || !failures.possible_losses(&plan).is_empty()
+                || recovery_varies
+                || !failures.possible_losses(&plan).is_empty()
                 // This one is a known fact, but needs the same status. A global service that matches no node has no
                 // pending task, so the plan alone would seem to work.
                 || plan.without_node().next().is_some(),
@@ -134,6 +135,7 @@ impl<'p> SimulatedSwarm<'p> {
 
         SwarmPlan {
             plan: &self.plan,
+            facts: planned.swarm.whole().facts(),
             failures: &self.failures,
             selection,
             // The list is only filled if the plan covers several stacks.

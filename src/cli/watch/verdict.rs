@@ -107,6 +107,7 @@ pub(super) fn add_evidence(
 
     evidence.refusals = refusals(end, &deploy.engine);
     evidence.file_options = deploy.file_options();
+    evidence.shared_paths = StackDeploy::read_shared_paths(stacks);
 }
 
 /// Returns why each node refuses the pending tasks, by service. A swarm that cannot be read gives no
@@ -156,10 +157,11 @@ pub(super) fn remarks(
 
     // Swarm may stop trying to place a task that was pending when its service was deployed again.
     for (name, details) in evidence.details.iter().filter(|(_, it)| it.may_be_forgotten) {
-        let restart =
-            SuggestedAction::Restart(Workload::of_spec(&details.spec)).sentence_with_caveats(
-                format!("run `{}`", SuggestedCommand::restart_service(&evidence.swarm, name)),
-            );
+        let workload = Workload::of_spec(&details.spec, &evidence.shared_paths);
+        let restart = SuggestedAction::Restart(workload).sentence_with_caveats(format!(
+            "run `{}`",
+            SuggestedCommand::restart_service(&evidence.swarm, name)
+        ));
         notes.push(WatchNote::Forgotten { service: name.clone(), restart });
     }
 

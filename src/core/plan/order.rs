@@ -61,6 +61,7 @@ struct OrderFixes<'b> {
     positions: &'b [DeployPosition],
     cluster: &'b Cluster,
     options: &'b Options,
+    shared_paths: &'b SharedPaths,
 }
 
 /// A reservable resource, with the step in which to lower its reservation.
@@ -85,8 +86,9 @@ pub(super) fn remedies(
     cluster: &Cluster,
     options: &Options,
     matters: &OrderMatters,
+    shared_paths: &SharedPaths,
 ) -> Vec<Remedy> {
-    let fixes = OrderFixes { wanted, positions, cluster, options };
+    let fixes = OrderFixes { wanted, positions, cluster, options, shared_paths };
     let schedule = scheduler::schedule(wanted, cluster, options);
     // Each remedy repeats the search of orders, which is too slow above `MAX_SIZE` nodes and tasks.
     let size =
@@ -159,7 +161,7 @@ impl OrderFixes<'_> {
     /// Suggests keeping a service without local data off a node that the affected service needs.
     fn keep_off(&self, affected: usize, schedule: &scheduler::Schedule) -> Option<Fix> {
         let own = schedule.services.get(affected)?;
-        let can_move = |spec: &ServiceSpec| node_local_storage(spec, &SharedPaths::NONE).is_empty();
+        let can_move = |spec: &ServiceSpec| node_local_storage(spec, self.shared_paths).is_empty();
         for node in schedule.near(own).map(|it| it.node).take(MAX_NODES) {
             let name = &self.cluster.nodes[node as usize].hostname.value;
             let others =

@@ -90,8 +90,10 @@ impl<'p, 'a> Planner<'p, 'a> {
         {
             let cluster = self.request.cluster;
             let positions = self.stacks.positions();
+            let shared_paths = &self.conditions.facts.shared_paths;
             plan.order_waits = order::waits(wanted, cluster, options, order);
-            plan.order_remedies = order::remedies(wanted, &positions, cluster, options, order);
+            plan.order_remedies =
+                order::remedies(wanted, &positions, cluster, options, order, shared_paths);
         }
     }
 

@@ -295,6 +295,7 @@ impl<'a> DiffJson<'a> {
             versions: diff.running.versions(),
             plan: reviewed.plan.map(|plan| PlanJson {
                 plan,
+                facts: &reviewed.review.facts,
                 swarm: &reviewed.review.swarm,
                 entrances: &reviewed.review.connections.entrances,
             }),

@@ -42,8 +42,13 @@ impl PlanData {
         let review = reviewed.review;
         let broken = reviewed.broken();
 
-        let mut data =
-            SwarmPage::data_of_diff(plan, &review.swarm, &review.connections.entrances, &broken)?;
+        let mut data = SwarmPage::data_of_diff(
+            plan,
+            &review.facts,
+            &review.swarm,
+            &review.connections.entrances,
+            &broken,
+        )?;
         data["label"] = stack.label.as_str().into();
         data["stops"] = reviewed.diff.halt.is_some().into();
         data["restarting"] = reviewed.restarting_services().collect();

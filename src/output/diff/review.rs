@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use swarm_plan_core::plan::diff::{Object, Outcome};
 use swarm_plan_core::source::Sources;
+use swarm_plan_core::swarm::facts::SpecFacts;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::verdict::ProblemAssessment;
@@ -71,6 +72,8 @@ pub(crate) struct DiffReview {
     pub routes: Vec<RouteChange>,
     /// The swarm that suggested commands reach.
     pub swarm: Arc<SwarmSelection>,
+    /// What is known about the new services besides their specs.
+    pub facts: SpecFacts,
 }
 
 impl DiffReview {

@@ -33,6 +33,7 @@ pub(in crate::output) use wording::{capitalized, left_out, nowhere, order_senten
 use std::collections::BTreeMap;
 
 use swarm_plan_core::plan::Plan;
+use swarm_plan_core::swarm::facts::SpecFacts;
 
 use crate::analysis::requests::InboundRoutes;
 use crate::deploy_tools::command::SwarmSelection;
@@ -50,12 +51,14 @@ pub(in crate::output) fn causes(plan: &Plan) -> Vec<String> {
 /// Returns the table of the services after the deploy of a diff. `broken` has what its errors break.
 pub(in crate::output) fn placement_table(
     plan: &Plan,
+    facts: &SpecFacts,
     entrances: &InboundRoutes,
     broken: &BTreeMap<String, DisprovedPart>,
 ) -> ColumnTable {
     let simulation = SwarmPlan::of_simulation(plan, SwarmSelection::DEFAULT);
     let (table, _) =
-        report::ServiceTable::new(&SwarmPlan { broken, entrances, ..simulation }).layout(true);
+        report::ServiceTable::new(&SwarmPlan { facts, broken, entrances, ..simulation })
+            .layout(true);
     table
 }
 

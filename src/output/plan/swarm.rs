@@ -7,6 +7,7 @@ use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::Service;
 use swarm_plan_core::plan::failure_effect::FailureModel;
 use swarm_plan_core::stack::Object;
+use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::unknown::ServiceUnknowns;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
@@ -16,12 +17,15 @@ use crate::deploy_tools::command::SwarmSelection;
 use crate::output::reported_finding::DisprovedPart;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::{Connections, ReportedFinding};
+use crate::rules::advice::RemedyWriter;
 use crate::rules::advice::dependents::{Caller, Dependents, PublicRoute};
 
 /// The simulation of one swarm, with what the files of its stacks add to it.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct SwarmPlan<'a> {
     pub plan: &'a Plan<'a>,
+    /// What the specs don't say, such as which images are missing and which directories are shared.
+    pub facts: &'a SpecFacts,
     pub failures: &'a FailureModel,
     /// The swarm that suggested commands reach.
     pub selection: &'a SwarmSelection,
@@ -83,6 +87,7 @@ impl<'a> SwarmPlan<'a> {
         static NO_LINKS: LazyLock<FailureModel> = LazyLock::new(FailureModel::default);
         Self {
             plan,
+            facts: SpecFacts::NONE,
             failures: &NO_LINKS,
             selection,
             stacks: &[],
@@ -102,6 +107,16 @@ impl<'a> SwarmPlan<'a> {
             network_users: &[],
             connections: &NO_CONNECTIONS,
             entrances: InboundRoutes::NONE,
+        }
+    }
+
+    /// Returns the writer of the remedies for the service with this index.
+    pub(super) fn remedy_writer(&self, service: usize) -> RemedyWriter<'a> {
+        RemedyWriter {
+            plan: self.plan,
+            swarm: self.selection,
+            shared_paths: &self.facts.shared_paths,
+            service: &self.plan.services[service],
         }
     }
 

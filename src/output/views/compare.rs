@@ -197,6 +197,7 @@ fn review(
             .flat_map(|it| it.committed_values.clone())
             .collect(),
         unshown_edits: change.unshown_edits.clone(),
+        facts: prepared.facts.clone(),
         // Docker rejected the old version, and accepts the new one. Replacing one rejection with another is no fix.
         fixes_rejection: (is_old_refused
             || old.fixed_rejection.is_some()

@@ -97,7 +97,8 @@ impl SafeDeployOrder {
         if order.shows_steps {
             let swarm = inputs.deploy.swarm_selection().cloned().unwrap_or_default();
             // Following the steps can be unsafe, as after a failed migration. Say why instead of printing them.
-            order.listings = if let Some(reason) = hazard(&updated, diff, dependencies, &swarm) {
+            let hazard = hazard(&updated, diff, dependencies, &swarm, &prepared.facts.shared_paths);
+            order.listings = if let Some(reason) = hazard {
                 let label = inputs.deploy.label();
                 vec![format!("There are no steps for {label}, because {reason}.").into()]
             } else {

@@ -6,6 +6,7 @@ use swarm_plan_core::cluster::running::VersionState;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, RetryKind};
 use swarm_plan_core::plan::is_system_path;
 use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
+use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::deploy_tools::command::SwarmSelection;
 use crate::rules::advice::force_restart_advice;
@@ -17,9 +18,10 @@ pub(super) fn hazard(
     diff: &Diff,
     dependencies: &Dependencies,
     swarm: &SwarmSelection,
+    shared_paths: &SharedPaths,
 ) -> Option<String> {
     failing_version(diff)
-        .or_else(|| unfinished_migration(updated, diff, dependencies, swarm))
+        .or_else(|| unfinished_migration(updated, diff, dependencies, swarm, shared_paths))
         .or_else(|| member_that_stays_down(diff, dependencies))
         .or_else(|| second_writer(diff))
 }
@@ -68,6 +70,7 @@ fn unfinished_migration(
     diff: &Diff,
     dependencies: &Dependencies,
     swarm: &SwarmSelection,
+    shared_paths: &SharedPaths,
 ) -> Option<String> {
     let migrations = dependencies.migrations_before(updated.iter().copied().collect());
     let mut unchanged_migrations =
@@ -79,7 +82,7 @@ fn unfinished_migration(
         match service.versions().current() {
             VersionState::Failed => Some(format!(
                 "the migration {name} has failed: {}",
-                force_restart_advice(swarm, &service.spec)
+                force_restart_advice(swarm, &service.spec, shared_paths)
             )),
             VersionState::Serves if service.may_complete() => {
                 Some(format!("the migration {name} still runs: wait until it has ended"))

@@ -95,7 +95,7 @@ impl WatchEvidence {
             if versions.current() == VersionState::Failed && versions.serving().next().is_some() {
                 sentences.push(format!("While {name} is failing, each deploy of this version will stop another working old task."));
             } else if has_no_attempt || service.shortfall(None).is_some_and(|it| it.is_given_up) {
-                let advice = force_restart_advice(&self.swarm, &service.spec);
+                let advice = force_restart_advice(&self.swarm, &service.spec, &self.shared_paths);
                 sentences.push(format!(
                     "Deploying the same version will not run {name} again: {advice}."
                 ));

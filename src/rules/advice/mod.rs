@@ -35,6 +35,7 @@ use swarm_plan_core::stack::{Object, Service, Stack};
 use swarm_plan_core::swarm::lifetime;
 use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
 use swarm_plan_core::unused::{ObjectUsers, Unused};
+use swarm_plan_core::value::shared_paths::SharedPaths;
 use swarm_plan_core::watch::{Progress, ProgressDetails};
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
@@ -66,7 +67,7 @@ pub(crate) enum SuggestedAction<'a> {
         context: &'a RuleContext<'a>,
     },
     /// Remove a service, which the next deploy creates again.
-    Recreate(&'a ServiceSpec),
+    Recreate(&'a ServiceSpec, &'a SharedPaths),
     /// Remove a config, a secret or a network.
     RemoveObject(&'a Unused, &'a ObjectUsers<'a>),
     /// Remove a stack.
@@ -142,6 +143,7 @@ pub(crate) enum SuggestedAction<'a> {
         nodes: &'a [u32],
         cluster: &'a Cluster,
         services: Vec<&'a ServiceSpec>,
+        shared_paths: &'a SharedPaths,
     },
 }
 
@@ -157,14 +159,14 @@ impl SuggestedAction<'_> {
         match self {
             Self::Remove(spec, others) => {
                 losses.extend(routes::of_removed([*spec], others));
-                losses.extend(Workload::of_spec(spec).data_in_task());
+                losses.extend(workload::data_in_task(spec));
             }
             Self::RemoveOrphan { spec, others, diff, context } => {
                 losses.extend(callers_of_orphan(spec, diff, context));
                 losses.extend(SuggestedAction::Remove(spec, others).losses());
             }
-            Self::Recreate(spec) => {
-                let service = Workload::of_spec(spec);
+            Self::Recreate(spec, shared_paths) => {
+                let service = Workload::of_spec(spec, shared_paths);
                 losses.push(ActionCost::DownUntilDeploy(spec.name.clone()));
                 losses.extend(routes::of_service(spec));
                 losses.extend(service.data_in_task().or_else(|| service.data_of_unpinned()));
@@ -245,8 +247,8 @@ impl SuggestedAction<'_> {
                 );
             }
             Self::RestartAlways(place) => losses.extend(of_anchor(*place, "restart_policy")),
-            Self::ChangeNodes { change, nodes, cluster, services } => {
-                losses.extend(change.loss(nodes, cluster, services));
+            Self::ChangeNodes { change, nodes, cluster, services, shared_paths } => {
+                losses.extend(change.loss(nodes, cluster, services, shared_paths));
             }
         }
 
@@ -283,11 +285,15 @@ pub(crate) fn stack_placeholder_hint(guessed_stack: Option<&str>) -> &'static st
 }
 
 /// Returns the advice for a service whose tasks have failed for good, so that no deploy of the same spec starts them.
-pub(crate) fn force_restart_advice(swarm: &SwarmSelection, spec: &ServiceSpec) -> String {
+pub(crate) fn force_restart_advice(
+    swarm: &SwarmSelection,
+    spec: &ServiceSpec,
+    shared_paths: &SharedPaths,
+) -> String {
     // Docker's own waiting takes the end of a migration for a failure.
     let command =
         SuggestedCommand::docker(swarm, "service update --force --detach").argument(&spec.name);
-    SuggestedAction::Restart(Workload::of_spec(spec))
+    SuggestedAction::Restart(Workload::of_spec(spec, shared_paths))
         .sentence_with_caveats(format!("once the cause is fixed, run `{command}`"))
 }
 
@@ -308,15 +314,14 @@ fn of_joining(service: &Service, call: Option<&ServiceCall>, stack: &Stack) -> O
 
 /// Returns the cost of replacing the tasks of a healthy service.
 fn of_spread(service: &plan::Service, moves: &[plan::DisplacedTask]) -> Vec<ActionCost> {
-    let workload = Workload::of_spec(service.spec);
     let update = service.spec.update_config.as_ref().filter(|it| !it.starts_first());
     let at_once = update.map_or(1, |it| it.parallelism);
 
     let losses = [
         (at_once == 0 || service.wanted() <= at_once).then_some(ActionCost::AllTasks),
         moves.iter().find_map(|it| it.left_behind.first()).cloned().map(ActionCost::DataOnNode),
-        workload.data_in_task(),
-        workload.host_port.map(ActionCost::Address),
+        workload::data_in_task(service.spec),
+        workload::first_host_port(service.spec).map(ActionCost::Address),
     ];
     losses.into_iter().flatten().collect()
 }

@@ -4,11 +4,13 @@ use swarm_plan_core::cluster::{Cluster, Node};
 use swarm_plan_core::plan::{DisplacedTask, Hit, Outcome, Plan};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::constraint::Role;
+use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::models::constraints::constraints;
 use crate::models::message_format::{backticked_path, closest_spelling};
 use crate::rules::advice::dependents::{AffectedDependents, Dependents};
+use crate::rules::advice::workload::data_in_task;
 use crate::rules::advice::{ActionCost, Workload};
 
 /// A change of a node, after which Swarm stops the tasks whose constraints it no longer meets.
@@ -31,6 +33,7 @@ impl NodeChange<'_> {
         nodes: &[u32],
         cluster: &Cluster,
         services: &[&ServiceSpec],
+        shared_paths: &SharedPaths,
     ) -> Option<ActionCost> {
         // Only nodes that accept tasks can be lost or kept as a place for a service.
         let ready = cluster.nodes.iter().zip(0..).filter(|(node, _)| node.is_ready());
@@ -52,7 +55,8 @@ impl NodeChange<'_> {
             let keeps_node = unchanged_nodes.iter().any(|(node, _)| fits(node))
                 || changed.iter().any(|(_, after)| fits(after));
             if keeps_node {
-                data_left_behind = data_left_behind.or_else(|| Workload::of_spec(spec).local_data);
+                data_left_behind =
+                    data_left_behind.or_else(|| Workload::of_spec(spec, shared_paths).local_data);
             } else if !without_node.contains(&spec.name) {
                 without_node.push(spec.name.clone());
             }
@@ -103,7 +107,7 @@ impl Drain<'_> {
                 places: task.left_behind.clone(),
             });
         }
-        losses.extend(Workload::of_spec(plan.services[hit.service].spec).data_in_task());
+        losses.extend(data_in_task(plan.services[hit.service].spec));
 
         // Fewer tasks run in the end than before the drain.
         if restored < hit.before {

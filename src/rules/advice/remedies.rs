@@ -4,6 +4,7 @@ use swarm_plan_core::amount::{format_cpus, format_cpus_with_unit, format_memory,
 use swarm_plan_core::cluster::Node;
 use swarm_plan_core::plan::{Fix, Plan, Remedy, Service};
 use swarm_plan_core::plural::format_count;
+use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::models::constraints::constraints;
@@ -19,6 +20,7 @@ const MAX_OFFERED: usize = 3;
 pub(crate) struct RemedyWriter<'a> {
     pub plan: &'a Plan<'a>,
     pub swarm: &'a SwarmSelection,
+    pub shared_paths: &'a SharedPaths,
     /// The service whose tasks wait.
     pub service: &'a Service<'a>,
 }
@@ -49,7 +51,7 @@ impl RemedyWriter<'_> {
     /// Whether a fix neither moves data nor stops other tasks. The simulation only shows that the waiting tasks get
     /// nodes.
     pub(crate) fn is_safe(self, fix: &Fix) -> bool {
-        let workload = Workload::of_spec(self.service.spec);
+        let workload = self.workload(self.service);
         let has_data = workload.node_with_data().is_some();
         match fix {
             Fix::Label { nodes, labels } => {
@@ -172,17 +174,18 @@ impl RemedyWriter<'_> {
                 let text = format!("run {} instead of {now}", format_count(*most, "replica"));
                 // Tasks that are pending have nothing to lose.
                 if self.service.running() as u64 > *most {
-                    scale_down(self.service).sentence_with_caveats(text)
+                    self.scale_down(self.service).sentence_with_caveats(text)
                 } else {
                     text
                 }
             }
-            Fix::OtherReplicas { service, now, most } => scale_down(&plan.services[*service])
-                .sentence_with_caveats(format!(
+            Fix::OtherReplicas { service, now, most } => {
+                self.scale_down(&plan.services[*service]).sentence_with_caveats(format!(
                     "run {} of {} instead of {now}",
                     format_count(*most, "replica"),
                     name_of(service)
-                )),
+                ))
+            }
             Fix::StopFirst { least: 0, of: 1 } => {
                 "use `order: stop-first`; the service will be down while its task restarts"
                     .to_owned()
@@ -193,7 +196,7 @@ impl RemedyWriter<'_> {
             Fix::OneAtATime => "set `deploy.update_config.parallelism: 1`".to_owned(),
             Fix::KeepOff { service, node } => {
                 let host = &plan.cluster.nodes[*node as usize].hostname.value;
-                SuggestedAction::Move(Workload::of_spec(plan.services[*service].spec))
+                SuggestedAction::Move(self.workload(&plan.services[*service]))
                     .sentence_with_caveats(format!(
                         "add the constraint `node.hostname != {host}` to {}",
                         name_of(service)
@@ -225,7 +228,7 @@ impl RemedyWriter<'_> {
         let update = label_command(self.swarm, labels);
         if let Some((name, value)) = meant {
             format!("correct the constraint to `node.labels.{name} == {value}`")
-        } else if let Some(node) = Workload::of_spec(self.service.spec).node_with_data() {
+        } else if let Some(node) = self.workload(self.service).node_with_data() {
             format!("label {node}: {update} NODE")
         } else {
             let text = self
@@ -233,6 +236,14 @@ impl RemedyWriter<'_> {
                 .sentence_with_caveats("correct the constraint, or else change the label");
             format!("{text}: {}", self.label_commands(nodes, labels))
         }
+    }
+
+    fn workload(self, service: &Service) -> Workload {
+        Workload::of_spec(service.spec, self.shared_paths)
+    }
+
+    fn scale_down(self, service: &Service) -> SuggestedAction<'static> {
+        SuggestedAction::ScaleDown(self.workload(service).on_several_nodes())
     }
 
     fn labeling<'s>(
@@ -246,6 +257,7 @@ impl RemedyWriter<'_> {
             nodes,
             cluster: self.plan.cluster,
             services,
+            shared_paths: self.shared_paths,
         }
     }
 }
@@ -261,10 +273,6 @@ fn is_drastic(fix: &Fix) -> bool {
         Fix::Replicas { now, most } => most < now / 2,
         _ => false,
     }
-}
-
-fn scale_down(service: &Service) -> SuggestedAction<'static> {
-    SuggestedAction::ScaleDown(Workload::of_spec(service.spec).on_several_nodes())
 }
 
 /// Returns a suffix such as ` (4 CPUs, 8 GiB)`, or an empty string if the size of the node is unknown.

@@ -55,13 +55,12 @@ impl Workload {
     }
 
     /// Takes the spec of a service, and assumes that a constraint on a name or a label leaves it one node.
-    pub(crate) fn of_spec(spec: &ServiceSpec) -> Self {
-        let local = node_local_storage(spec, &SharedPaths::NONE);
+    pub(crate) fn of_spec(spec: &ServiceSpec, shared_paths: &SharedPaths) -> Self {
+        let local = node_local_storage(spec, shared_paths);
         let is_local = |mount: &&spec::Mount| {
             local.iter().any(|it| it.trim_end_matches('/') == storage(mount))
         };
         let mut written = spec.task_template.container_spec.mounts.iter().filter(is_local);
-        let mut ports = spec.endpoint_spec.iter().flat_map(|it| &it.ports);
         let is_pinned = constraints(spec).iter().any(pins);
 
         Self {
@@ -70,12 +69,10 @@ impl Workload {
                 Some(path) => file_extension(path).is_none().then(|| it.target.clone()),
                 None => Some(it.source.clone()),
             }),
-            has_data_in_task: DataDirectory::of(spec).is_some_and(|it| it.mount.is_none()),
+            has_data_in_task: data_in_task(spec).is_some(),
             has_several_nodes: !is_pinned,
             is_global: matches!(spec.mode, Mode::Global(_)),
-            host_port: ports
-                .find(|it| !it.is_ingress() && it.published_port > 0)
-                .map(|it| it.published_port),
+            host_port: first_host_port(spec),
         }
     }
 
@@ -102,6 +99,18 @@ impl Workload {
         (self.has_data_in_task || self.has_several_nodes && self.local_data.is_some())
             .then_some(ActionCost::DataOfReplicas)
     }
+}
+
+/// Returns the cost of replacing a task of a data store whose data is on no mount.
+pub(super) fn data_in_task(spec: &ServiceSpec) -> Option<ActionCost> {
+    let is_unmounted = DataDirectory::of(spec).is_some_and(|it| it.mount.is_none());
+    is_unmounted.then(|| ActionCost::DataInTask(spec.name.clone()))
+}
+
+/// Returns a port that a service publishes only at the address of its node.
+pub(super) fn first_host_port(spec: &ServiceSpec) -> Option<u32> {
+    let mut ports = spec.endpoint_spec.iter().flat_map(|it| &it.ports);
+    ports.find(|it| !it.is_ingress() && it.published_port > 0).map(|it| it.published_port)
 }
 
 /// Whether the files of a mount go with its volume, unlike those on a file server or in a directory of the node.

@@ -28,6 +28,11 @@ pub(super) fn tried_help(
     if has_unknown_constraint(service) {
         remedies.retain(|it| !matches!(it.fix, Fix::Label { .. }));
     }
-    RemedyWriter { plan, swarm: &context.swarm_selection(), service: &plan.services[index] }
-        .help(&remedies)
+    RemedyWriter {
+        plan,
+        swarm: &context.swarm_selection(),
+        shared_paths: &deployment.stack.context.shared_paths,
+        service: &plan.services[index],
+    }
+    .help(&remedies)
 }

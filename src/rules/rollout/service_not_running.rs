@@ -114,7 +114,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         }
 
         let trouble = trouble_of_new_tasks(change, context)
-            .or_else(|| trouble_of_kept_tasks(change, diff, context));
+            .or_else(|| trouble_of_kept_tasks(change, diff, deployment, context));
         let Some((Trouble { message, help, is_retried }, span)) = trouble.zip(change.span) else {
             continue;
         };
@@ -188,7 +188,12 @@ fn trouble_of_new_tasks(change: &Change, context: &RuleContext) -> Option<Troubl
 
 /// Describes a service that lacks running tasks now, if the deploy does not bring them back, as when it sends the same
 /// crashing version again. Returns `None` if no task is missing because of an error.
-fn trouble_of_kept_tasks(change: &Change, diff: &Diff, context: &RuleContext) -> Option<Trouble> {
+fn trouble_of_kept_tasks(
+    change: &Change,
+    diff: &Diff,
+    deployment: &StackOnCluster,
+    context: &RuleContext,
+) -> Option<Trouble> {
     // A task without an error is still starting.
     let (running, desired) = change.remarks.iter().find_map(|it| match it {
         Remark::NotRunning { running, tasks, error: Some(_) } => Some((*running, *tasks)),
@@ -211,7 +216,8 @@ fn trouble_of_kept_tasks(change: &Change, diff: &Diff, context: &RuleContext) ->
         _ => format!("{name} is running only {running} of {}", format_count(desired, "task")),
     };
     let help = if is_given_up {
-        force_restart_advice(&context.swarm_selection(), &service.spec)
+        let shared_paths = &deployment.stack.context.shared_paths;
+        force_restart_advice(&context.swarm_selection(), &service.spec, shared_paths)
     } else if let Some(help) = help_for_down_callee(change, diff, context) {
         help
     } else {

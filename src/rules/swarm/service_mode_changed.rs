@@ -78,7 +78,7 @@ fn listed(deployment: &StackOnCluster, context: &mut RuleContext) {
         let swarm = context.swarm_selection();
         let finding = context.report(at, text);
         finding.service = Some(service.name.value.clone());
-        finding.help(help(&swarm, spec, None));
+        finding.help(help(&swarm, spec, deployment, None));
         context.quote_docker(message);
     }
 }
@@ -104,17 +104,29 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         let swarm = context.swarm_selection();
         let finding = context.report(span, message);
         finding.service.clone_from(&change.key);
-        finding.help(help(&swarm, spec, unconfirmed_stack_name(diff, deployment.stack)));
+        finding.help(help(
+            &swarm,
+            spec,
+            deployment,
+            unconfirmed_stack_name(diff, deployment.stack),
+        ));
         if let Some(error) = change.message() {
             context.quote_docker(error);
         }
     }
 }
 
-fn help(swarm: &SwarmSelection, spec: &ServiceSpec, guessed_stack: Option<&str>) -> Help {
-    SuggestedAction::Recreate(spec).help_with_caveats(format!(
-        "run `{}` first{}",
-        SuggestedCommand::remove_service(swarm, &spec.name, guessed_stack),
-        stack_placeholder_hint(guessed_stack)
-    ))
+fn help(
+    swarm: &SwarmSelection,
+    spec: &ServiceSpec,
+    deployment: &StackOnCluster,
+    guessed_stack: Option<&str>,
+) -> Help {
+    SuggestedAction::Recreate(spec, &deployment.stack.context.shared_paths).help_with_caveats(
+        format!(
+            "run `{}` first{}",
+            SuggestedCommand::remove_service(swarm, &spec.name, guessed_stack),
+            stack_placeholder_hint(guessed_stack)
+        ),
+    )
 }

@@ -434,8 +434,9 @@ fn optional_sections(reviewed: &ReviewedComparison, options: ReportOptions) -> D
     Details {
         timeline: review.order.timeline.clone(),
         listings,
-        placement: plan
-            .map(|it| placement_table(it, &review.connections.entrances, &reviewed.broken())),
+        placement: plan.map(|it| {
+            placement_table(it, &review.facts, &review.connections.entrances, &reviewed.broken())
+        }),
         plan: None,
     }
 }

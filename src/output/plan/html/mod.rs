@@ -11,6 +11,7 @@ use std::io::{self, Write};
 use serde_json::{Value, json};
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plural::format_count;
+use swarm_plan_core::swarm::facts::SpecFacts;
 use termcolor::{NoColor, WriteColor};
 
 use crate::analysis::requests::InboundRoutes;
@@ -50,11 +51,13 @@ impl SwarmPage {
     /// Returns the `plan` and the `answer` that the sections need on the page of a diff.
     pub(in crate::output) fn data_of_diff(
         plan: &Plan,
+        facts: &SpecFacts,
         swarm: &SwarmSelection,
         entrances: &InboundRoutes,
         broken: &BTreeMap<String, DisprovedPart>,
     ) -> io::Result<Value> {
-        let planned = SwarmPlan { broken, entrances, ..SwarmPlan::of_simulation(plan, swarm) };
+        let planned =
+            SwarmPlan { facts, broken, entrances, ..SwarmPlan::of_simulation(plan, swarm) };
         let document: Value = serde_json::from_str(&document(&planned)?)?;
         Ok(json!({ "plan": document, "answer": answer(&SwarmSummary::new(&planned), None) }))
     }

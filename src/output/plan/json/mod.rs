@@ -29,8 +29,8 @@ use crate::output::plan::{SwarmPlan, wording};
 use crate::output::reported_finding::verdict_word;
 #[cfg(test)]
 use crate::output::schema;
-use crate::rules::advice::RemedyWriter;
 use swarm_plan_core::plan::{self, Plan};
+use swarm_plan_core::swarm::facts::SpecFacts;
 
 use crate::masking::escape::write_json;
 use crate::output::status_symbols::StatusSymbol;
@@ -197,7 +197,7 @@ pub(super) fn write(planned: &SwarmPlan, out: &mut dyn WriteColor) -> io::Result
     let verdict = wording::verdict(&planned.showing_nodes());
     let document = Document {
         connections: planned.connections,
-        plan: plan_fields(planned.plan, planned.selection, planned.entrances, &verdict),
+        plan: plan_fields(planned, &verdict),
         assumed_nodes: planned.assumed_nodes.is_some(),
         safe_order: wording::safe_order(planned),
         other_swarms: &[],
@@ -214,18 +214,22 @@ pub(super) fn write(planned: &SwarmPlan, out: &mut dyn WriteColor) -> io::Result
 /// A plan inside another document. Its fields are computed only when it is serialized.
 pub(in crate::output) struct PlanJson<'a> {
     pub(in crate::output) plan: &'a Plan<'a>,
+    pub(in crate::output) facts: &'a SpecFacts,
     pub(in crate::output) swarm: &'a SwarmSelection,
     pub(in crate::output) entrances: &'a InboundRoutes,
 }
 
 impl Serialize for PlanJson<'_> {
     fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let verdict = wording::verdict(&SwarmPlan::of_simulation(self.plan, self.swarm));
-        plan_fields(self.plan, self.swarm, self.entrances, &verdict).serialize(serializer)
+        let Self { plan, facts, swarm, entrances } = *self;
+        let simulation = SwarmPlan { facts, ..SwarmPlan::of_simulation(plan, swarm) };
+        let verdict = wording::verdict(&simulation);
+        plan_fields(&SwarmPlan { entrances, ..simulation }, &verdict).serialize(serializer)
     }
 }
 
-fn order<'a>(plan: &'a Plan, swarm: &SwarmSelection) -> Option<Order<'a>> {
+fn order<'a>(planned: &SwarmPlan<'a>) -> Option<Order<'a>> {
+    let plan = planned.plan;
     let order = plan.order.as_ref()?;
     let names = |them: &[usize]| them.iter().map(|it| plan.services[*it].name).collect();
 
@@ -243,7 +247,7 @@ fn order<'a>(plan: &'a Plan, swarm: &SwarmSelection) -> Option<Order<'a>> {
         remedies: plan
             .order_remedies
             .iter()
-            .map(|it| RemedyWriter { plan, swarm, service: &plan.services[waiting] }.line(it))
+            .map(|it| planned.remedy_writer(waiting).line(it))
             .collect(),
     })
 }
@@ -278,11 +282,10 @@ fn job<'a>(plan: &'a Plan, job: &plan::Job) -> Job<'a> {
 
 /// Converts each part of a plan to its JSON form.
 fn plan_fields<'a>(
-    plan: &'a Plan,
-    swarm: &SwarmSelection,
-    entrances: &InboundRoutes,
+    planned: &SwarmPlan<'a>,
     verdict: &'a wording::PlanConclusion,
 ) -> PlanFields<'a> {
+    let plan = planned.plan;
     PlanFields {
         schema: SCHEMA,
         version: env!("CARGO_PKG_VERSION"),
@@ -291,10 +294,10 @@ fn plan_fields<'a>(
         placement: placement::tasks(plan),
         leaving: placement::leaving(plan),
         services: placement::services(plan),
-        pending: plan.pending.iter().map(|it| PendingJson::new(plan, swarm, it)).collect(),
-        order: order(plan, swarm),
+        pending: plan.pending.iter().map(|it| PendingJson::new(planned, it)).collect(),
+        order: order(planned),
         nodes: node::nodes(plan),
-        update: plan.updates.iter().map(|it| update::update(plan, swarm, entrances, it)).collect(),
+        update: plan.updates.iter().map(|it| update::update(planned, it)).collect(),
         jobs: plan.jobs.iter().map(|it| job(plan, it)).collect(),
         assumptions: Assumptions {
             pull_ms: plan.assumptions.pull,

@@ -1,12 +1,10 @@
 //! Pending tasks and their reasons in the JSON output of `plan`.
 
 use serde::Serialize;
-use swarm_plan_core::plan::{self, Plan};
+use swarm_plan_core::plan;
 use swarm_plan_core::sentence::Sentence;
 
-use crate::deploy_tools::command::SwarmSelection;
-use crate::output::plan::wording;
-use crate::rules::advice::RemedyWriter;
+use crate::output::plan::{SwarmPlan, wording};
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
@@ -60,7 +58,8 @@ struct FailedFilter {
 impl<'a> PendingJson<'a> {
     /// Converts the pending tasks of one service to JSON: Swarm's own messages, what each group of nodes lacks, and the
     /// remedies. Commands in the remedies reach `swarm`.
-    pub(super) fn new(plan: &'a Plan, swarm: &SwarmSelection, pending: &'a plan::Pending) -> Self {
+    pub(super) fn new(planned: &SwarmPlan<'a>, pending: &'a plan::Pending) -> Self {
+        let plan = planned.plan;
         let message = |(text, tasks): (&'a Sentence, usize)| Message { text, tasks };
         let reason = |group: &'a plan::Reason| RejectedNodes {
             nodes: group.nodes.iter().map(|it| plan.node(*it)).collect(),
@@ -79,8 +78,7 @@ impl<'a> PendingJson<'a> {
             reasons: pending.reasons.iter().map(reason).collect(),
             remedies: (pending.remedies.iter())
                 .map(|it| Remedy {
-                    text: RemedyWriter { plan, swarm, service: &plan.services[pending.service] }
-                        .line(it),
+                    text: planned.remedy_writer(pending.service).line(it),
                     leaves: it.leaves,
                 })
                 .collect(),

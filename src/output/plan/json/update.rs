@@ -6,9 +6,7 @@ use swarm_plan_core::rollout::{DeadEndKind, UpdateState};
 use swarm_plan_core::sentence::Sentence;
 
 use crate::analysis::requests::{InboundRoutes, RequestPath};
-use crate::deploy_tools::command::SwarmSelection;
-use crate::output::plan::wording;
-use crate::rules::advice::RemedyWriter;
+use crate::output::plan::{SwarmPlan, wording};
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
@@ -145,12 +143,8 @@ struct Crash<'a> {
 }
 
 /// Converts a simulated update to its JSON form.
-pub(super) fn update<'p>(
-    plan: &'p Plan,
-    swarm: &SwarmSelection,
-    entrances: &InboundRoutes,
-    update: &'p plan::Update,
-) -> UpdateJson<'p> {
+pub(super) fn update<'p>(planned: &SwarmPlan<'p>, update: &'p plan::Update) -> UpdateJson<'p> {
+    let SwarmPlan { plan, entrances, .. } = *planned;
     let step = |step: &plan::Step| Step {
         at_ms: step.at,
         task: wording::place(plan, update, step.place),
@@ -189,9 +183,7 @@ pub(super) fn update<'p>(
         remedies: update
             .remedies
             .iter()
-            .map(|it| {
-                RemedyWriter { plan, swarm, service: &plan.services[update.service] }.line(it)
-            })
+            .map(|it| planned.remedy_writer(update.service).line(it))
             .collect(),
         less_is_no_help: update.less_is_no_help,
     }

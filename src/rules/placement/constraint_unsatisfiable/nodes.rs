@@ -8,6 +8,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::constraint::{Key, Operator, Role};
+use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::models::constraints::with_spaces;
 use crate::models::constraints::{ParsedConstraint, parsed_constraints};
@@ -301,8 +302,13 @@ fn activation(
         .remedies
         .iter()
         .find(|it| matches!(it.fix, Fix::Activate { .. }))?;
-    RemedyWriter { plan, swarm: &context.swarm_selection(), service: &plan.services[index] }
-        .command(&remedy.fix)
+    RemedyWriter {
+        plan,
+        swarm: &context.swarm_selection(),
+        shared_paths: &deployment.stack.context.shared_paths,
+        service: &plan.services[index],
+    }
+    .command(&remedy.fix)
 }
 
 /// Returns the help that adds a `label`, given as a name and a value, to a node. It is the same for all services of the
@@ -327,8 +333,9 @@ fn labeling(
         .flat_map(|it| &it.services)
         .map(|it| it.spec)
         .filter(needs_label);
+    let shared_paths = &deployment.stack.context.shared_paths;
     let with_data: Vec<_> =
-        specs.filter(|it| Workload::of_spec(it).node_with_data().is_some()).collect();
+        specs.filter(|it| Workload::of_spec(it, shared_paths).node_with_data().is_some()).collect();
 
     let general = format!(
         "run `{} NODE`",
@@ -342,11 +349,15 @@ fn labeling(
         )
         .into();
     }
-    tried_labeling(label, context).unwrap_or(general).into()
+    tried_labeling(label, shared_paths, context).unwrap_or(general).into()
 }
 
 /// Returns the help that gives a `label` to enough nodes for the service that needs the most.
-fn tried_labeling(label: &(String, String), context: &RuleContext) -> Option<String> {
+fn tried_labeling(
+    label: &(String, String),
+    shared_paths: &SharedPaths,
+    context: &RuleContext,
+) -> Option<String> {
     let plan = &context.simulation?.remedies(Shortage::Now)?;
     let remedies = plan
         .pending
@@ -359,8 +370,13 @@ fn tried_labeling(label: &(String, String), context: &RuleContext) -> Option<Str
         _ => None,
     });
     let (_, service, fix) = labelings.max_by_key(|(nodes, ..)| *nodes)?;
-    RemedyWriter { plan, swarm: &context.swarm_selection(), service: &plan.services[service] }
-        .instruction(fix)
+    RemedyWriter {
+        plan,
+        swarm: &context.swarm_selection(),
+        shared_paths,
+        service: &plan.services[service],
+    }
+    .instruction(fix)
 }
 
 /// Returns the values that the nodes have for the key of a constraint.
