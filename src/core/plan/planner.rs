@@ -160,12 +160,13 @@ impl<'p, 'a> Planner<'p, 'a> {
 
     /// Marks the services whose new tasks the nodes reject.
     pub(super) fn record_rejections(&self, placed: &mut PlacedServices, plan: &mut Plan) {
+        let facts = self.conditions.facts;
         for service in &mut placed.services {
-            rejected::record(service, self.request.cluster, self.conditions.facts);
+            rejected::record(service, self.request.cluster, facts);
         }
 
         // The simulation assumes that new tasks start, so its timeline is wrong if they are rejected.
-        plan.updates.retain(|it| !(it.is_deploy && placed.services[it.service].is_rejected()));
+        plan.updates.retain(|it| !(it.is_deploy && placed.services[it.service].is_rejected(facts)));
     }
 
     /// Adds the result of each loss of nodes, including the one that the user asked about.

@@ -87,7 +87,7 @@ fn node_sections(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
     details(out, "Nodes", |out| {
         mermaid::nodes(plan, out)?;
         writeln!(out)?;
-        let (nodes, _) = human::nodes(plan);
+        let (nodes, _) = human::nodes(plan, planned.facts);
         table(&nodes, out)
     })?;
 

@@ -210,7 +210,7 @@ fn mark(planned: &SwarmPlan, row: &ServiceRow) -> Option<Mark> {
     }
     // The task count of a row only has a status if some tasks will not run.
     if row.tasks.status.is_some() {
-        let runs = service.running() > 0 && !service.is_rejected();
+        let runs = service.running() > 0 && !service.is_rejected(planned.facts);
         return if runs {
             failure_mark("fails", "tasks are pending")
         } else {

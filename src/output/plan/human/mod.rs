@@ -83,8 +83,8 @@ fn optional_sections(
             PlanSection::Updates => update::write(planned, page)?,
             PlanSection::Failures => failure::write(plan, selection, planned.fault(), page)?,
             PlanSection::Nodes => match &plan.what_if {
-                Some(failure) => node::write_after(plan, failure, page)?,
-                None => node::write(plan, page)?,
+                Some(failure) => node::write_after(plan, planned.facts, failure, page)?,
+                None => node::write(plan, planned.facts, page)?,
             },
             PlanSection::Addresses => limits::write_addresses(plan, planned.fault(), page)?,
             PlanSection::Capacity => limits::write_capacities(plan, page)?,

@@ -7,6 +7,7 @@ use std::io;
 use swarm_plan_core::amount::{format_cpus, memory_next_to};
 use swarm_plan_core::plan::{Failure, Load, Plan, Share};
 use swarm_plan_core::plural::format_count;
+use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::value::constraint::Role;
 
 use crate::output::plan::page::TerminalPage;
@@ -18,12 +19,12 @@ use crate::output::text::join_abbreviated;
 /// The maximum number of rows.
 const SHOWN: usize = 60;
 
-pub(super) fn write(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
+pub(super) fn write(plan: &Plan, facts: &SpecFacts, page: &mut TerminalPage) -> io::Result<()> {
     if plan.cluster.nodes.is_empty() {
         return Ok(());
     }
 
-    write_table(plan, page)?;
+    write_table(plan, facts, page)?;
     write_limits(plan, page)?;
     write_busy_managers(plan, page)?;
     write_reasons(plan, page)?;
@@ -33,18 +34,19 @@ pub(super) fn write(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
 /// Writes the tasks that each node has after the `failure` of `--down` or `--drain`.
 pub(super) fn write_after(
     plan: &Plan,
+    facts: &SpecFacts,
     failure: &Failure,
     page: &mut TerminalPage,
 ) -> io::Result<()> {
     let after = plan.after(failure);
     page.blank()?;
     page.title(&format!("The nodes after {}:", wording::lost(plan, &failure.lost)))?;
-    write_table(&after, page)?;
+    write_table(&after, facts, page)?;
     write_limits(&after, page)
 }
 
-fn write_table(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
-    let (table, more) = nodes(plan);
+fn write_table(plan: &Plan, facts: &SpecFacts, page: &mut TerminalPage) -> io::Result<()> {
+    let (table, more) = nodes(plan, facts);
     page.blank()?;
     page.table(&table)?;
     if more > 0 {
@@ -54,10 +56,10 @@ fn write_table(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
 }
 
 /// Returns the table that names the tasks on each node, and the number of nodes that it leaves out.
-pub(in crate::output::plan) fn nodes(plan: &Plan) -> (ColumnTable, usize) {
+pub(in crate::output::plan) fn nodes(plan: &Plan, facts: &SpecFacts) -> (ColumnTable, usize) {
     let mut tasks: BTreeMap<u32, BTreeMap<&str, usize>> = BTreeMap::new();
     for service in &plan.services {
-        for node in wording::nodes_of(service).filter(|it| (*it as usize) < SHOWN) {
+        for node in wording::nodes_of(service, facts).filter(|it| (*it as usize) < SHOWN) {
             *tasks.entry(node).or_default().entry(service.name).or_default() += 1;
         }
     }

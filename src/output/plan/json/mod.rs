@@ -293,7 +293,7 @@ fn plan_fields<'a>(
         summary: summary(plan, verdict),
         placement: placement::tasks(plan),
         leaving: placement::leaving(plan),
-        services: placement::services(plan),
+        services: placement::services(plan, planned.facts),
         pending: plan.pending.iter().map(|it| PendingJson::new(planned, it)).collect(),
         order: order(planned),
         nodes: node::nodes(plan),

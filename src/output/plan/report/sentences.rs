@@ -64,7 +64,7 @@ pub(super) fn about_services(planned: &SwarmPlan, services: &ServiceTable) -> Ve
     // Leave out a service whose row promises no nodes, because its tasks are rejected or it shows constraints instead.
     let varying: Vec<_> = services
         .rows()
-        .filter(|it| it.service.varies && !it.service.is_rejected())
+        .filter(|it| it.service.varies && !it.service.is_rejected(planned.facts))
         .filter(|it| planned.constraints_in_place_of_nodes(it.service).is_none())
         .map(|it| planned.name_of(it.service))
         .collect();
@@ -146,8 +146,8 @@ pub(super) fn about_swarm(planned: &SwarmPlan) -> Vec<String> {
     }
     if !planned.hides_nodes() {
         // A service without a key is in none of the planned stacks, but its tasks take up room on the nodes.
-        let foreign_tasks: usize =
-            plan.services.iter().filter(|it| it.key.is_none()).map(wording::running).sum();
+        let foreign = plan.services.iter().filter(|it| it.key.is_none());
+        let foreign_tasks: usize = foreign.map(|it| wording::running(it, planned.facts)).sum();
         // The count is that of the plan without a failure, so the answer to `--down` or `--drain` omits it.
         if foreign_tasks > 0 && plan.what_if.is_none() {
             sentences.push(format!(

@@ -140,6 +140,7 @@ impl<'a> ServiceTable<'a> {
     /// Returns one row that sums up all services of a stack, for a table that would otherwise be too long. It has the
     /// total of their tasks, their nodes, and which of them an update interrupts.
     fn stack_row(&self, stack: &str, rows: &[ServiceRow]) -> Vec<TableCell> {
+        let SwarmPlan { plan, facts, .. } = self.planned;
         let services = || rows.iter().map(|it| it.service);
         // If the real nodes are unknown, the column for them has what the services need from a node.
         let (tasks, nodes) = if self.planned.hides_nodes() {
@@ -148,10 +149,13 @@ impl<'a> ServiceTable<'a> {
         } else {
             let tasks = format!(
                 "{}/{}",
-                services().map(running).sum::<usize>(),
+                services().map(|it| running(it, facts)).sum::<usize>(),
                 services().map(Service::wanted).sum::<u64>()
             );
-            (tasks, wording::placement(self.planned.plan, services().flat_map(wording::nodes_of)))
+            (
+                tasks,
+                wording::placement(plan, services().flat_map(|it| wording::nodes_of(it, facts))),
+            )
         };
 
         let interrupted: Vec<_> = rows
@@ -198,31 +202,30 @@ pub(in crate::output::plan) fn table_after(
     let mut table = ColumnTable::new(&["SERVICE", "BEFORE", "AFTER", "NODES AFTER"], &[]);
     for ServiceRow { index, service, tasks, .. } in services.rows() {
         let hit = failure.hit_of(*index);
-        let after = hit.map_or_else(
-            || tasks.clone(),
-            |it| task_count_after(service, failure, it, planned.fault()),
-        );
+        let after =
+            hit.map_or_else(|| tasks.clone(), |it| task_count_after(service, failure, it, planned));
 
-        let moves = if service.is_rejected() { &[] } else { failure.moves_of(*index) };
-        let kept =
-            wording::nodes_of(service).filter(|node| !moves.iter().any(|it| it.from == *node));
+        let moves = if service.is_rejected(planned.facts) { &[] } else { failure.moves_of(*index) };
+        let kept = wording::nodes_of(service, planned.facts)
+            .filter(|node| !moves.iter().any(|it| it.from == *node));
         let nodes = wording::placement(planned.plan, kept.chain(wording::targets(moves)));
         table.rows.push(vec![service.name.into(), tasks.clone(), after, nodes.into()]);
     }
     table
 }
 
-/// Returns the running and the desired tasks after the recovery from a failure. Missing tasks and lost data get the status `fault`.
+/// Returns the running and the desired tasks after the recovery from a failure. Missing tasks and lost data are marked.
 fn task_count_after(
     service: &Service,
     failure: &Failure,
     hit: &Hit,
-    fault: StatusSymbol,
+    planned: &SwarmPlan,
 ) -> TableCell {
+    let fault = planned.fault();
     // A global service needs no task on a node that is gone.
     let gone = failure.moves_of(hit.service).iter().filter(|it| it.outcome == Outcome::Gone);
     let wanted = service.wanted().saturating_sub(gone.count() as u64).max(1);
-    let left = hit.after.min(running(service)) as u64;
+    let left = hit.after.min(running(service, planned.facts)) as u64;
 
     if left < wanted {
         TableCell::with_status(&format!("{left}/{wanted} {}", fault.sign()), fault)

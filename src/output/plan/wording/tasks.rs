@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use swarm_plan_core::plan::{DisplacedTask, Failure, Outcome, Plan, Service, is_running};
 use swarm_plan_core::plural::format_count;
+use swarm_plan_core::swarm::facts::SpecFacts;
 
 use crate::output::text::join_abbreviated;
 
@@ -18,14 +19,18 @@ pub(in crate::output::plan) fn replaces(plan: &Plan) -> bool {
 }
 
 /// Returns the number of tasks that run after the deploy.
-pub(in crate::output::plan) fn running(service: &Service) -> usize {
+pub(in crate::output::plan) fn running(service: &Service, facts: &SpecFacts) -> usize {
     let down = service.down.as_ref().map_or(0, |it| it.tasks.saturating_sub(it.running) as usize);
-    if service.is_rejected() { 0 } else { service.running().saturating_sub(down) }
+    if service.is_rejected(facts) { 0 } else { service.running().saturating_sub(down) }
 }
 
 /// Returns the node of each running task.
-pub(in crate::output::plan) fn nodes_of(service: &Service) -> impl Iterator<Item = u32> {
-    let running = service.tasks.iter().filter(|it| is_running(it) && !service.is_rejected());
+pub(in crate::output::plan) fn nodes_of(
+    service: &Service,
+    facts: &SpecFacts,
+) -> impl Iterator<Item = u32> {
+    let is_rejected = service.is_rejected(facts);
+    let running = service.tasks.iter().filter(move |it| is_running(it) && !is_rejected);
     running.filter_map(|it| it.node)
 }
 

@@ -283,7 +283,7 @@ pub(in crate::output) fn left_out(plan: &Plan) -> Option<String> {
 
 /// One clause for each kind of problem.
 fn causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
-    let problems = planned.plan.problems();
+    let problems = planned.plan.problems_with(planned.facts);
     let mut causes = Vec::new();
     for them in problems.chunk_by(|one, other| one.cause == other.cause) {
         let Some(first) = them.first() else { continue };
