@@ -8,7 +8,7 @@ use crate::plan::OneShot;
 use crate::plan::assumptions::TaskConditions;
 use crate::plan::service::{Service, is_running};
 use crate::plan::{Plan, Policy, Quorum, load};
-use crate::scheduler::{Next, NodeLossSimulator, Options};
+use crate::scheduler::{INSUFFICIENT_RESOURCES, Next, NodeLossSimulator, Options};
 use crate::sentence::Sentence;
 use crate::swarm::local_data::node_local_storage;
 use crate::swarm::spec::{Mode, ServiceSpec};
@@ -77,7 +77,39 @@ pub enum Outcome {
     Gone,
 }
 
+/// Why no node accepts the replacement of a task.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PendingCause {
+    /// Eligible nodes exist, but none has room for another task.
+    NodesFull,
+    NoEligibleNode,
+}
+
+/// How a node is lost.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum LossKind {
+    Down,
+    Drained,
+}
+
 impl Outcome {
+    /// Returns why the task stays pending, if it does.
+    #[doc(hidden)]
+    pub fn pending_cause(&self) -> Option<PendingCause> {
+        match self {
+            Self::Pending(_, true) => Some(PendingCause::NodesFull),
+            Self::Pending(_, false) => Some(PendingCause::NoEligibleNode),
+            _ => None,
+        }
+    }
+
+    /// Whether a node turns the task away because of its reservations. [`PendingCause::NodesFull`] also covers other
+    /// limits, such as a host port that is taken.
+    pub(super) fn lacks_resources(&self) -> bool {
+        matches!(self, Self::Pending(message, _) if message.contains(INSUFFICIENT_RESOURCES))
+    }
+
     /// Returns Swarm's message if the task stays pending.
     pub fn message(&self) -> Option<&Sentence> {
         match self {
@@ -233,14 +265,14 @@ fn zone_and_host_losses(cluster: &Cluster) -> Vec<Lost> {
 
 /// Returns the fate of a task whose node is down or drained, or `None` if it keeps running. `next` is
 /// the replacement in its slot.
-fn outcome(mode: &Mode, has_quorum: bool, is_down: bool, next: Option<&Next>) -> Option<Outcome> {
+fn outcome(mode: &Mode, has_quorum: bool, kind: LossKind, next: Option<&Next>) -> Option<Outcome> {
     if !has_quorum {
         return Some(Outcome::NoQuorum);
     }
 
     match mode {
         // On a drained node, a job's task runs to completion.
-        Mode::ReplicatedJob(_) => is_down.then_some(Outcome::NotMoved),
+        Mode::ReplicatedJob(_) => (kind == LossKind::Down).then_some(Outcome::NotMoved),
         Mode::Global(_) | Mode::GlobalJob(_) => Some(Outcome::Gone),
         Mode::Replicated(_) => Some(match next {
             Some(Next::On(node)) => Outcome::To(*node),
@@ -359,9 +391,9 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
         for task in tasks.iter().map(|(_, at)| &service.tasks[*at]) {
             let Some(from) = task.node else { continue };
             let successor = task.slot.and_then(|slot| successors.get(&(index, slot)));
-            let is_down = down.contains(&from);
+            let kind = if down.contains(&from) { LossKind::Down } else { LossKind::Drained };
             // `None` means that the task keeps running, as that of a replicated job does on a drained node.
-            let Some(outcome) = outcome(&service.spec.mode, failure.has_quorum, is_down, successor)
+            let Some(outcome) = outcome(&service.spec.mode, failure.has_quorum, kind, successor)
             else {
                 continue;
             };
@@ -394,8 +426,8 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
         let is_finished = matches!(service.spec.mode, Mode::GlobalJob(_)) && lost_count == *before;
         if lost_count > 0 && !is_finished {
             let at_once = before - lost_count;
-            let back_after =
-                (moved_count > 0).then(|| self.back_after(service.spec, !down.is_empty()));
+            let slowest = if down.is_empty() { LossKind::Drained } else { LossKind::Down };
+            let back_after = (moved_count > 0).then(|| self.back_after(service.spec, slowest));
             let after = at_once + moved_count;
             failure.hits.push(Hit { service: index, before: *before, at_once, after, back_after });
         }
@@ -403,12 +435,15 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
 
     /// Returns the milliseconds until a replacement task runs. Swarm prepares it during the restart
     /// delay or, on a drained node, while the old task stops.
-    fn back_after(&self, spec: &ServiceSpec, is_down: bool) -> u64 {
+    fn back_after(&self, spec: &ServiceSpec, kind: LossKind) -> u64 {
         let usual = self.conditions.usual(spec);
         let delay = spec.task_template.restart_policy.as_ref().and_then(|it| it.delay);
         let delay = delay
             .map_or(DEFAULT_RESTART_DELAY, |it| u64::try_from(it).unwrap_or_default() / 1_000_000);
-        let (noticed, delay) = if is_down { (DETECTION_DELAY, delay) } else { (0, usual.stop) };
+        let (noticed, delay) = match kind {
+            LossKind::Down => (DETECTION_DELAY, delay),
+            LossKind::Drained => (0, usual.stop),
+        };
         noticed.saturating_add(delay.max(usual.prepare)).saturating_add(usual.start)
     }
 

@@ -183,8 +183,8 @@ impl FailureModel {
                 let stops =
                     Outage::of(plan, failure, hit).is_some_and(|it| it != Outage::FewerTasks);
                 // The selected services may have taken the room that another one lacks.
-                let is_crowded_out =
-                    competes && failure.moves_of(hit.service).iter().any(lacks_room);
+                let is_crowded_out = competes
+                    && failure.moves_of(hit.service).iter().any(|it| it.outcome.lacks_resources());
                 if selected.contains(&hit.service)
                     || is_crowded_out
                     || concerned.contains(&hit.service)
@@ -276,10 +276,6 @@ impl FailureModel {
         let possible = plan.what_if.iter().flat_map(|it| self.effect(plan, it).possible);
         possible.filter(|(_, it)| it.is_at_risk()).map(|(service, _)| service).collect()
     }
-}
-
-fn lacks_room(task: &DisplacedTask) -> bool {
-    task.outcome.message().is_some_and(|it| it.to_string().contains("insufficient resources"))
 }
 
 /// Whether a service loses a port in host mode, and leaves no task pending.

@@ -86,6 +86,8 @@ pub use deploy::refusal;
 #[doc(hidden)]
 pub use deploy::replaces_all_tasks;
 pub use explain_placement::{Spread, Why};
+#[doc(hidden)]
+pub use failure::PendingCause;
 pub use failure::{DisplacedTask, Failure, Hit, Lost, Outcome};
 pub use fix::{Fix, Remedy};
 #[doc(hidden)]

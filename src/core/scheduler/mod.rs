@@ -67,6 +67,7 @@ pub(crate) use explain::no_suitable_node;
 pub use explain::{Refusal, Room, Verdict};
 pub use filter::{Candidate, Filter, UnmetNodeRequirement};
 pub use filters::ALL as FILTERS;
+pub(crate) use filters::INSUFFICIENT_RESOURCES;
 pub use generic::{Left, Named, Pool};
 pub use group::Pass;
 #[cfg(test)]

@@ -11,6 +11,8 @@ mod ready;
 mod resource;
 mod volume;
 
+pub(crate) use resource::INSUFFICIENT_RESOURCES;
+
 use crate::scheduler::filter::Filter;
 
 /// The index of the `max_replicas_per_node` filter. Only the volume filter runs after it.

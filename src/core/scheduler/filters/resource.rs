@@ -6,6 +6,9 @@ use crate::scheduler::demand::Demand;
 use crate::scheduler::filter::{Candidate, Filter, UnmetNodeRequirement, count};
 use crate::scheduler::generic;
 
+/// The words with which Swarm's message for a pending task names this filter.
+pub(crate) const INSUFFICIENT_RESOURCES: &str = "insufficient resources";
+
 pub(super) const FILTER: Filter = Filter {
     name: "resources",
     applies: |it| it.reserves(),
@@ -17,8 +20,8 @@ pub(super) const FILTER: Filter = Filter {
     },
     lacks,
     explain: |nodes| {
-        let one = "insufficient resources on 1 node";
-        count(nodes, one, "insufficient resources on ", " nodes")
+        let start = format!("{INSUFFICIENT_RESOURCES} on ");
+        count(nodes, &format!("{start}1 node"), &start, " nodes")
     },
     changes: true,
 };

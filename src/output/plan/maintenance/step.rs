@@ -8,7 +8,7 @@ use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::cluster::Availability;
 use swarm_plan_core::cluster::running::VersionState;
 use swarm_plan_core::plan::maintenance::{self};
-use swarm_plan_core::plan::{DisplacedTask, Hit, Outcome, Plan};
+use swarm_plan_core::plan::{DisplacedTask, Hit, Outcome, PendingCause, Plan};
 use swarm_plan_core::plural::format_count;
 
 use crate::analysis::outcome::DeployStatus;
@@ -391,10 +391,10 @@ impl<'a> Effect<'a> {
         }
 
         if self.drained < self.before {
-            let reason = moves.iter().find_map(|it| match it.outcome {
-                Outcome::Pending(_, is_full) if is_full => Some(", as the other nodes are full"),
-                Outcome::Pending(..) => Some(", as no other node is suitable"),
-                _ => None,
+            let cause = moves.iter().find_map(|it| it.outcome.pending_cause());
+            let reason = cause.map(|it| match it {
+                PendingCause::NodesFull => ", as the other nodes are full",
+                PendingCause::NoEligibleNode => ", as no other node is suitable",
             });
             let end = if self.restored > self.drained {
                 format!("until {node} returns")

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use swarm_plan_core::cluster::TaskState;
-use swarm_plan_core::plan::{DisplacedTask, Failure, Lost, Outcome, Plan};
+use swarm_plan_core::plan::{DisplacedTask, Failure, Lost, Outcome, PendingCause, Plan};
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::constraints::with_spaces;
@@ -47,8 +47,8 @@ pub(in crate::output::plan) fn reason(plan: &Plan, task: &DisplacedTask) -> Opti
             join_with_and(&volumes)
         )),
         Outcome::To(_) => Some(format!("{} stays on {home}", join_with_and(&volumes))),
-        Outcome::Pending(.., is_full) => {
-            let others = others(plan, task, *is_full);
+        Outcome::Pending(..) => {
+            let others = others(plan, task);
             let data = if volumes.is_empty() {
                 String::new()
             } else {
@@ -81,9 +81,9 @@ fn node_with_data(plan: &Plan, task: &DisplacedTask) -> u32 {
 }
 
 /// Explains why no other node can run the task.
-fn others(plan: &Plan, task: &DisplacedTask, is_full: bool) -> String {
+fn others(plan: &Plan, task: &DisplacedTask) -> String {
     let service = &plan.services[task.service];
-    if is_full {
+    if task.outcome.pending_cause() == Some(PendingCause::NodesFull) {
         let needs = needs(service.spec).map(|it| format!("{it} free"));
         let needs = needs.unwrap_or_else(|| "room for it".to_owned());
         return format!("no other node has {needs}");
@@ -161,10 +161,13 @@ fn fates(plan: &Plan, failure: &Failure) -> Vec<String> {
 
 /// Returns the sort rank and the description of a task's outcome.
 fn fate(task: &DisplacedTask) -> (u8, &'static str) {
+    let are_nodes_full = task.outcome.pending_cause() == Some(PendingCause::NodesFull);
     match (&task.outcome, task.left_behind.is_empty()) {
         (Outcome::To(_), true) => (7, "replaced on other nodes"),
         (Outcome::To(_), false) => (6, "replaced on other nodes without the data"),
-        (Outcome::Pending(.., true), true) => (0, "pending, because the other nodes are full"),
+        (Outcome::Pending(..), true) if are_nodes_full => {
+            (0, "pending, because the other nodes are full")
+        }
         (Outcome::Pending(..), true) => (1, "pending, because no other node is suitable"),
         (Outcome::Pending(..), false) => (2, "down until the node with the data returns"),
         (Outcome::NoQuorum, _) => (3, "not replaced"),
