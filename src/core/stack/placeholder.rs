@@ -4,6 +4,9 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+/// The word before a name whose value the deploy computes anew.
+const RENEWED: &str = "new ";
+
 /// The names whose values are unknown. Any other `${NAME}` is plain text, as `$${NAME}` produces it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Placeholders(BTreeSet<String>);
@@ -78,10 +81,15 @@ impl Placeholders {
     pub fn renewed(&self, text: &str) -> String {
         let mut renewed = text.to_owned();
         for range in self.ranges(text).collect::<Vec<_>>().into_iter().rev() {
-            renewed.insert_str(range.start + 2, "new ");
+            renewed.insert_str(range.start + "${".len(), RENEWED);
         }
         renewed
     }
+}
+
+/// Reverses [`Placeholders::renewed`]: `site_${new TAG}` becomes `site_${TAG}`.
+pub(super) fn without_renewal(text: &str) -> String {
+    text.replace(&["${", RENEWED].concat(), "${")
 }
 
 /// Whether `text` consists of these pieces in order, with anything between them.

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use crate::source::{Files, Span, ValueLocation};
 use crate::stack::candidates::Candidates;
-use crate::stack::placeholder::Placeholders;
+use crate::stack::placeholder::{Placeholders, without_renewal};
 
 /// Which inputs of a deploy are unknown. With the default, all are known: a variable that is not set
 /// is unset, and a file that is not there is missing.
@@ -145,6 +145,12 @@ impl UnknownValues {
     pub(super) fn add_whole(&mut self, span: Span, text: String) {
         self.parts.insert(span);
         self.texts.insert(span, text);
+    }
+
+    /// Whether a text from the specs has an unknown value or key. A literal `${NAME}`, written as `$${NAME}`, is known.
+    pub(crate) fn occur_in(&self, text: &str) -> bool {
+        let mut keys = self.keys.iter().filter_map(|it| self.texts.get(it));
+        self.names.occur_in(&without_renewal(text)) || keys.any(|it| text.contains(it))
     }
 
     /// Returns the whole string at a place, if the value there is unknown.

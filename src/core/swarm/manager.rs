@@ -74,7 +74,7 @@ fn network_problems(stack: &Stack, specs: &Specs) -> Vec<Problem> {
                 Refused::Subnet { subnet, .. } | Refused::Address { subnet, .. } => subnet,
                 _ => &spec.name,
             };
-            let is_unknown = !stack.unknown_value_spans.is_empty() && refused.contains("${");
+            let is_unknown = stack.unknown_values.occur_in(refused);
             if is_unknown || is_from_guessed_name(stack, &refusal, &spec.name, &spec.labels) {
                 continue;
             }

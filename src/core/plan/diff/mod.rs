@@ -79,11 +79,11 @@ impl Request<'_> {
             return None;
         }
 
+        let unknown = &self.stack.unknown_values;
         refusals.into_iter().find(|refusal| {
             let is_of_name =
-                matches!(refusal.reason, Refused::ObjectName(..)) && name.contains("${");
-            let depends_on_variable = !self.stack.unknown_value_spans.is_empty()
-                && (is_of_name || refusal.to_string().contains("${"));
+                matches!(refusal.reason, Refused::ObjectName(..)) && unknown.occur_in(name);
+            let depends_on_variable = is_of_name || unknown.occur_in(&refusal.to_string());
             !depends_on_variable && !is_from_guessed_name(self.stack, refusal, name, labels)
         })
     }
