@@ -8,11 +8,10 @@ use serde::Serialize;
 use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::cluster::TaskError;
 use swarm_plan_core::value::shared_paths::SharedPaths;
-use swarm_plan_core::value::shell;
 use swarm_plan_core::watch::{Cause, EndedServer, HealthFailure, Progress, ProgressDetails};
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
-use crate::output::explain::matches;
+use crate::output::explain::{log_command, matches};
 use crate::output::plan::{NodeRefusal, TerminalPage};
 use crate::output::text::{comma_list_abbreviated, join_with_and};
 use crate::output::watch::release::WatchedRelease;
@@ -87,10 +86,10 @@ pub(super) struct Diagnosis<'a> {
 
 impl<'a> Diagnosis<'a> {
     /// Completes the command that reads a log, if only one service has the error.
-    fn name_service_of_log(&mut self) {
+    fn name_service_of_log(&mut self, swarm: &SwarmSelection) {
         if let [service] = self.services[..] {
-            let command = format!("service logs {}", shell::argument(service));
-            self.remedy = self.remedy.replace("service logs SERVICE", &command);
+            let command = log_command(swarm, Some(service));
+            self.remedy = self.remedy.replace(&log_command(swarm, None), &command);
         }
     }
 
@@ -134,7 +133,7 @@ pub(super) fn diagnoses<'a>(
     }
 
     for diagnosis in &mut diagnoses {
-        diagnosis.name_service_of_log();
+        diagnosis.name_service_of_log(&evidence.swarm);
     }
     diagnoses
 }

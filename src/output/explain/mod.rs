@@ -43,10 +43,14 @@ pub struct Entry {
     /// The cause, if the message has only one.
     #[serde(default)]
     why: String,
+    /// Whether `why` explains the role of variables, so that it also holds for a message with an empty value.
+    #[serde(default)]
+    covers_variables: bool,
     /// The possible causes, if the message does not show which one applies.
     #[serde(default)]
     causes: Vec<String>,
-    /// The remedy. A command for a manager starts with `{docker}`, and one for a single node with `docker`.
+    /// The remedy. A command for a manager starts with `{docker}`, and one for a single node with `docker`. `{logs}`
+    /// is the command that reads a service's log.
     #[serde(rename = "do")]
     todo: String,
     /// What the remedy can cost, if it removes, restarts or moves something.
@@ -122,13 +126,9 @@ pub(crate) struct ExplanationMatch {
 }
 
 impl ExplanationMatch {
-    /// Gives an unset variable as the cause of an empty value, unless the explanation has that already.
+    /// Gives an unset variable as the cause of an empty value.
     fn suspect_variable(&mut self) {
         let Explanation { means, why, todo, .. } = &mut self.explanation;
-        if why.contains("variable") || !self.causes.is_empty() {
-            return;
-        }
-
         *means = means.replace("``", "`\"\"`");
         *why = "The value is empty, probably because a variable is not set. Docker then uses an \
                 empty string, and it does not read `.env`."
@@ -137,6 +137,13 @@ impl ExplanationMatch {
                  default, as in `${NAME:-VALUE}`."
             .into();
     }
+}
+
+/// Returns the command that reads the log of a `service`, with a placeholder if that is unknown.
+pub(crate) fn log_command(swarm: &SwarmSelection, service: Option<&str>) -> String {
+    SuggestedCommand::docker(swarm, "service logs")
+        .argument(service.unwrap_or("SERVICE"))
+        .to_string()
 }
 
 /// Whether a message, or the start of the text `after` it, shows an empty value.
@@ -207,7 +214,8 @@ impl Entry {
         let message = &text[range.start..end];
 
         let mut explained = self.explain(swarm, message, words);
-        if self.rule.is_some() && has_empty_value(message, &text[end..]) {
+        let has_own_cause = self.covers_variables || !self.causes.is_empty();
+        if self.rule.is_some() && !has_own_cause && has_empty_value(message, &text[end..]) {
             explained.suspect_variable();
         }
         explained
@@ -232,8 +240,10 @@ impl Entry {
             format!("There are several possible causes. {}", causes.join(" "))
         };
 
-        let mut remedy =
-            self.todo.replace("{docker}", &SuggestedCommand::client(swarm).to_string());
+        let mut remedy = self
+            .todo
+            .replace("{docker}", &SuggestedCommand::client(swarm).to_string())
+            .replace("{logs}", &log_command(swarm, None));
         // `cost` warns that the remedy removes, restarts or moves something.
         remedy.extend(self.cost.iter().flat_map(|it| [" ", it]));
         let explanation = Explanation {
