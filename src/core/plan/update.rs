@@ -73,6 +73,7 @@ impl Update {
             steps: timeline.steps(&spec.name, tasks),
             tracks: timeline.tracks(&spec.name),
             shared: if overlaps {
+                // Overlapping tasks also collide on storage that all nodes share.
                 node_local_storage(spec, &SharedPaths::NONE)
             } else {
                 Vec::new()
