@@ -1,6 +1,7 @@
 //! Matches message templates such as `network "{name}" is declared as external`.
 
 use std::ops::Range;
+use std::sync::OnceLock;
 
 use regex::Regex;
 use swarm_plan_core::value::shell;
@@ -28,7 +29,11 @@ const MIN_END_LETTERS: usize = 15;
 /// A message template compiled to a regular expression.
 #[derive(Debug, Default)]
 pub(super) struct MessagePattern {
-    regex: Option<Regex>,
+    expression: String,
+    /// The longest text that every match contains. There are hundreds of templates, so each is compiled only when an
+    /// input has this text.
+    literal: String,
+    regex: OnceLock<Option<Regex>>,
     names: Vec<String>,
 }
 
@@ -55,7 +60,7 @@ fn capture_group(before: &str, name: &str, after: &str) -> &'static str {
 }
 
 impl MessagePattern {
-    /// Compiles a template into a regular expression with a capture group for each placeholder.
+    /// Converts a template to a regular expression with a capture group for each placeholder.
     ///
     /// A template is a known error message with placeholders such as `{name}`. Each run of whitespace in it becomes one
     /// space. `names` has the placeholders in the order of their groups.
@@ -63,6 +68,7 @@ impl MessagePattern {
         let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
         let mut regex = String::new();
         let mut names = Vec::new();
+        let mut literals = Vec::new();
         let mut rest = text.as_str();
 
         // Accept either case for the first letter: it is often lowercase if one error wraps
@@ -76,6 +82,7 @@ impl MessagePattern {
             regex.push_str(&regex::escape(before));
             regex.push_str(capture_group(before, name, after));
             names.push(name.to_owned());
+            literals.push(before);
             rest = after;
         }
 
@@ -87,7 +94,10 @@ impl MessagePattern {
         };
         regex.push_str(&regex::escape(words));
         regex.push_str(punctuation);
-        Self { regex: Regex::new(&regex).ok(), names }
+        literals.push(words);
+
+        let literal = literals.into_iter().max_by_key(|it| it.len()).unwrap_or_default().to_owned();
+        Self { expression: regex, literal, regex: OnceLock::new(), names }
     }
 
     /// Returns the ends of a template that start with a literal word and are still distinctive, longest
@@ -103,7 +113,12 @@ impl MessagePattern {
 
     /// Returns the range and the captured values of each match in `text`.
     pub(super) fn find<'a>(&'a self, text: &'a str) -> Vec<(Range<usize>, Captures<'a>)> {
-        let Some(regex) = &self.regex else { return Vec::new() };
+        if !text.contains(&self.literal) {
+            return Vec::new();
+        }
+
+        let compiled = self.regex.get_or_init(|| Regex::new(&self.expression).ok());
+        let Some(regex) = compiled else { return Vec::new() };
         let found = regex.captures_iter(text).take(MAX_MATCHES).filter_map(|captures| {
             let whole = captures.get(0)?.range();
             let words = captures.iter().skip(1).map(|it| it.map_or("", |it| it.as_str()));
