@@ -13,12 +13,33 @@ use swarm_plan::source::{NoFiles, SourceId, Sources};
 use swarm_plan::stack::StackProblemDetails;
 use swarm_plan::stack::environment::Environment;
 
-use crate::support::{Case, Findings, Repository, examples, read, root, rule_fixtures, wording};
+use crate::support::{
+    Case, Example, Findings, Repository, examples, read, root, rule_fixtures, wording,
+};
 
 /// Each fixture with the findings of all rules. Several tests read them.
 static CHECKED: LazyLock<BTreeMap<PathBuf, Findings>> = LazyLock::new(|| {
     rule_fixtures().into_iter().map(|it| (it.clone(), fixture(&it).check())).collect()
 });
+
+/// The examples on each rule's page, with the findings of all rules.
+pub static CHECKED_EXAMPLES: LazyLock<BTreeMap<&str, Vec<(Example, Findings)>>> =
+    LazyLock::new(|| {
+        let check = |example: Example| {
+            let findings = example.case.clone().all_rules().check();
+            (example, findings)
+        };
+        let pages = rules::ALL.iter().map(|it| (it.rule.id, examples(&it.documentation())));
+        pages.map(|(id, examples)| (id, examples.into_iter().map(check).collect())).collect()
+    });
+
+/// Returns each fixture and each example, with the findings of all rules.
+pub fn checked_cases() -> impl Iterator<Item = (Case, &'static [Diagnostic])> {
+    let fixtures = CHECKED.iter().map(|(path, findings)| (fixture(path), findings));
+    let examples = CHECKED_EXAMPLES.values().flatten();
+    let examples = examples.map(|(example, findings)| (example.case.clone().all_rules(), findings));
+    fixtures.chain(examples).map(|(case, findings)| (case, &findings.analysis.diagnostics[..]))
+}
 
 /// Returns the findings in all rule fixtures.
 pub fn all_findings() -> impl Iterator<Item = &'static Diagnostic> {
@@ -156,15 +177,14 @@ fn documented_examples_trigger_the_expected_rules() {
     let mut wrong = String::new();
     for entry in rules::ALL {
         let id = entry.rule.id;
-        let examples = examples(&entry.documentation());
+        let examples = &CHECKED_EXAMPLES[id];
         for is_good in [false, true] {
-            if !examples.iter().any(|it| it.is_good == is_good) {
+            if !examples.iter().any(|(it, _)| it.is_good == is_good) {
                 let verdict = if is_good { "good" } else { "bad" };
                 writeln!(wrong, "\n{id} has no {verdict} example: see src/rules/mod.rs").unwrap();
             }
         }
-        for example in examples {
-            let found = example.case.all_rules().check();
+        for (example, found) in examples {
             let mut reported: BTreeSet<_> = found.rules().into_iter().collect();
             let as_promised = if example.is_good {
                 let mut all = found.analysis.diagnostics.iter();

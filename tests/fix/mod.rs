@@ -15,6 +15,7 @@ use swarm_plan::output::write_diff;
 use swarm_plan::rule::Preset;
 use swarm_plan::rules;
 
+use crate::rules::checked_cases;
 use crate::support::{Case, Sweep, examples, expect_file, root, rule_fixtures};
 
 /// Returns every rule fixture and every example of a rule page, with a name for error messages.
@@ -112,9 +113,7 @@ const REVEALED: &[&str] = &["env-file-missing", "image-reference-invalid"];
 fn every_fix_of_a_fixture_is_applied() {
     let mut offered = BTreeSet::new();
     let mut applied = BTreeSet::new();
-    for (_, case) in cases() {
-        let case = case.all_rules();
-        let found = case.check().analysis.diagnostics;
+    for (case, found) in checked_cases() {
         offered.extend(found.iter().filter(|it| it.fix.is_some()).map(|it| it.rule));
         if found.iter().all(|it| it.fix.is_none() || applied.contains(it.rule)) {
             continue;

@@ -4,7 +4,8 @@ use swarm_plan::diagnostic::Safety;
 use swarm_plan::rules;
 use swarm_plan::stack::verdict;
 
-use crate::support::{examples, read, root};
+use crate::rules::CHECKED_EXAMPLES;
+use crate::support::{read, root};
 
 /// Returns the "Automatic fix" cell of a rule's page.
 fn promised_fix(rule: &str) -> String {
@@ -17,10 +18,12 @@ fn promised_fix(rule: &str) -> String {
 fn safe_fixes_keep_the_specs_and_pages_name_their_fixes() {
     let mut compared = 0;
     for entry in rules::ALL {
-        for example in examples(&entry.documentation()) {
+        for (example, checked) in &CHECKED_EXAMPLES[entry.rule.id] {
             let name = format!("an example of {}:\n{}", entry.rule.id, example.text);
-            let case = example.case.all_rules();
-            let before = case.check_files().analysis;
+            let case = example.case.clone().all_rules();
+            // Fixes apply to the files, whatever was committed before.
+            let of_files = case.is_change().then(|| case.check_files());
+            let before = &of_files.as_ref().unwrap_or(checked).analysis;
             let safe = case.fix(Safety::Safe);
 
             if verdict(&before.stack.problems).is_none() {

@@ -4,7 +4,6 @@
 use std::collections::BTreeSet;
 
 use swarm_plan::diagnostic::Diagnostic;
-use swarm_plan::rules;
 use swarm_plan::source::Unreadable;
 use swarm_plan::source::{Sources, Span, ValueLocation};
 use swarm_plan::stack::check::{Segment, Violation, ViolationKind};
@@ -22,7 +21,8 @@ use swarm_plan::value::{
     cast, constraint, cpus, duration, env_file, image, mount, restart, shlex, size,
 };
 
-use crate::support::{Case, examples, rule_fixtures, wording};
+use crate::rules::checked_cases;
+use crate::support::wording;
 
 /// Words for which there is a plainer one.
 const FORBIDDEN: &[&str] = &[
@@ -390,11 +390,7 @@ fn findings_are_worded_plainly() {
         let problem = Problem::at(fact, Span::default()).refused(Release::default(), Step::Manager);
         findings.extend(wording(&problem, &sources));
     }
-    let pages = rules::ALL.iter().flat_map(|it| examples(&it.documentation()));
-    let fixtures = rule_fixtures().into_iter().map(|it| Case::fixture(&it));
-    for case in pages.map(|it| it.case).chain(fixtures) {
-        findings.extend(case.all_rules().check().analysis.diagnostics);
-    }
+    findings.extend(checked_cases().flat_map(|(_, found)| found).cloned());
     let mut wrong = BTreeSet::new();
     for finding in findings {
         let help = finding.help.as_deref().unwrap_or_default();

@@ -32,7 +32,7 @@ use swarm_plan::stack::{self, Problem, Stack};
 use swarm_plan::swarm::convert::{self, Existing};
 
 pub use dice::Dice;
-pub use examples::examples;
+pub use examples::{Example, examples};
 pub use git::{commit, git, repository};
 pub use repository::{CommandOutput, Repository};
 pub use sweep::Sweep;
