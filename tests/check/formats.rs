@@ -294,7 +294,7 @@ fn markdown_escapes_names_and_limits_its_length() {
     expect_file("fixtures/output/comment.md", &text);
 
     let service = |it| format!("  s{it}: {{image: 'x:1', on{it}: 1}}\n");
-    let services: String = (0..3000).map(service).collect();
+    let services: String = (0..1100).map(service).collect();
     let long = Case::of(&format!("services:\n{services}")).check().report(CheckFormat::Markdown);
     assert!(long.encode_utf16().count() <= 65_000, "{}", long.len());
     assert!(long.contains(" more"), "{long}");

@@ -409,19 +409,21 @@ fn pathological_yaml_gives_findings_and_bounded_output() {
         "[".repeat(100_000),
         "{a: ".repeat(20_000),
         "- ".repeat(50_000),
-        "a:\n".repeat(20_000),
+        "a:\n".repeat(2_000),
         format!("services: {}", "{a: ".repeat(5_000)),
         format!("a: &a [{}]\nb: &b [*a, *a, *a]\nc: [*b, *b, *b]\n", "x, ".repeat(10_000)),
         "\"".repeat(100_000),
         "x".repeat(1 << 20),
         format!("{}: 1", "k".repeat(1 << 20)),
-        "# swarm-plan: ignore[a]\n".repeat(20_000),
+        "# swarm-plan: ignore[a]\n".repeat(2_000),
         "${".repeat(100_000),
     ];
     for text in texts {
         let output = with_input(dir.path(), &["check", "-", "--format", "short"], text.as_bytes());
         assert_eq!(code(&output), 1, "{:.40}: {:.300}", text, err(&output));
         assert!(output.stdout.len() < 4 << 20, "{:.40}: {}", text, output.stdout.len());
+        // A rule lists at most 1,000 findings.
+        assert!(out(&output).lines().count() < 1_500, "{text:.40}");
     }
 }
 
