@@ -40,8 +40,8 @@ pub(super) fn adapt(
     }
 
     // Keep what the deploy tool has added to the running services, because it will add that again. This needs a real
-    // swarm, which `is_whole` indicates. A state that is built from earlier stack files has no such additions.
-    if running.is_whole {
+    // swarm. A state that is built from earlier stack files has no such additions.
+    if running.is_real_swarm() {
         context.method.keep_additions(specs, stack, running, context.request.stack_name);
     }
     // Unless `--resolve-image` is `always`, Docker keeps the running image if the file's image is unchanged.

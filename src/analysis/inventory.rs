@@ -34,7 +34,7 @@ impl<'a> Inventory<'a> {
     /// Takes the nodes of `cluster` if it has any.
     pub(crate) fn new(cluster: Option<&'a Cluster>, signs: NodeSigns) -> Self {
         match cluster.filter(|it| !it.nodes.is_empty()) {
-            Some(cluster) if cluster.running.as_ref().is_some_and(|it| it.is_whole) => {
+            Some(cluster) if cluster.running.as_ref().is_some_and(|it| it.is_real_swarm()) => {
                 Self::Live(cluster)
             }
             Some(cluster) => Self::Given(cluster),
@@ -148,7 +148,7 @@ pub(super) fn name_file<'a>(
     context: &DeployContext,
 ) {
     let Some(path) = context.inventory_path else { return };
-    if context.running().is_some_and(|it| it.is_whole) {
+    if context.running().is_some_and(|it| it.is_real_swarm()) {
         return;
     }
 

@@ -25,7 +25,7 @@ use crate::analysis::swarm::SwarmMember;
 pub(super) struct SimulatedStack {
     pub member: Arc<SwarmMember>,
     /// Whether it includes the services whose unknown values decide how much room they take.
-    pub is_whole: bool,
+    pub includes_unknown_sizes: bool,
     /// Whether its rows are read. Otherwise it only takes room, and its updates are not simulated.
     pub is_shown: bool,
     /// Only stacks with the same number are known to be deployed in the order of their parts.
@@ -384,15 +384,16 @@ impl Input {
 fn deployed_stacks(parts: &[SimulatedStack]) -> DeployedStacks<'_> {
     // If deploys add to one stack, the last one that has a service decides.
     let mut names = FxHashSet::default();
-    let stacks = parts.iter().rev().map(|SimulatedStack { member, is_whole, .. }| {
-        let services = member
-            .specs
-            .services
-            .iter()
-            .filter(|(key, _)| *is_whole || !member.uncertain.contains(*key));
-        let services = services.filter(|&(_, spec)| names.insert(&spec.name));
-        services.map(|(key, spec)| (key.as_str(), spec)).collect()
-    });
+    let stacks =
+        parts.iter().rev().map(|SimulatedStack { member, includes_unknown_sizes, .. }| {
+            let services = member
+                .specs
+                .services
+                .iter()
+                .filter(|(key, _)| *includes_unknown_sizes || !member.uncertain.contains(*key));
+            let services = services.filter(|&(_, spec)| names.insert(&spec.name));
+            services.map(|(key, spec)| (key.as_str(), spec)).collect()
+        });
 
     let mut services: Vec<_> = stacks.collect();
     services.reverse();

@@ -94,7 +94,7 @@ impl Scale {
         // With `diff --live --new`, find the services that are already down and that the deploy leaves alone. That
         // needs the state of a whole swarm. In all other cases, `outage` is empty.
         let outage = if self.old_side == (OldSide::Swarm { excuses_outage: true })
-            && diff.running.is_whole
+            && diff.running.is_real_swarm()
         {
             ExistingOutage::of(diff)
         } else {

@@ -17,7 +17,7 @@ use crate::deploy::{
     DeployInputs, ParseCache, StackDeploy, Workspace, neighbors, shared_simulation,
 };
 use crate::output::Rejection;
-use crate::output::views::planned::PlannedSwarm;
+use crate::output::views::planned::{PlannedSwarm, PlanningOptions};
 
 /// Where the nodes of a swarm come from.
 pub(super) enum NodeSource {
@@ -25,7 +25,7 @@ pub(super) enum NodeSource {
     File {
         path: PathBuf,
         /// Whether all of its keys were understood.
-        is_whole: bool,
+        is_fully_understood: bool,
     },
     /// Holds their number in words, such as `one node`.
     Assumed(String),
@@ -39,7 +39,7 @@ impl NodeSource {
 
     /// Returns the path of the inventory, if it has keys that were not understood.
     pub(super) fn half_read(&self) -> Option<&Path> {
-        if let Self::File { path, is_whole: false } = self { Some(path) } else { None }
+        if let Self::File { path, is_fully_understood: false } = self { Some(path) } else { None }
     }
 }
 
@@ -142,14 +142,13 @@ pub(super) fn nodes(
         return Err(Error::Told);
     }
     let cluster = inputs.cluster.take().map(Arc::unwrap_or_clone).ok_or(Error::Told)?;
-    // A mistake in the inventory can drop a value without making the file unusable. This `is_whole` says that no value
-    // was lost. It is unrelated to `running.is_whole` below, which says that the services of all stacks are known.
-    let is_whole = !is_half_read(&inputs, deploys);
+    // A mistake in the inventory can drop a value without making the file unusable.
+    let is_fully_understood = !is_half_read(&inputs, deploys);
     let shared_paths = inputs.deploy.swarm.shared_paths.clone();
     deploys.inventory = Some(inputs);
 
     // A running or saved swarm already shows what the other stacks use, so they need not be simulated.
-    if cluster.running.as_ref().is_some_and(|it| it.is_whole) {
+    if cluster.running.as_ref().is_some_and(|it| it.is_real_swarm()) {
         deploys.all.retain(|(_, is_chosen)| *is_chosen);
     }
 
@@ -163,7 +162,7 @@ pub(super) fn nodes(
     if needs_assumed_nodes(&cluster, args) {
         return Ok(with_assumed_nodes(cluster, deploys));
     }
-    Ok((cluster, NodeSource::File { path, is_whole }))
+    Ok((cluster, NodeSource::File { path, is_fully_understood }))
 }
 
 /// Whether the `inventory` has lost a value, or is a table that lacks something which one of the `deploys` needs.
@@ -236,13 +235,11 @@ pub(super) fn judge(
     args: &StackArgs,
     inspect: impl FnMut(&JudgedStack),
 ) -> Result<(PlannedSwarm, Vec<Rejection>), Error> {
-    let mut planned = PlannedSwarm::new(
-        deploys,
-        cluster,
-        source.assumed().is_some(),
-        args.show_secrets,
-        inspect,
-    )?;
+    let options = PlanningOptions {
+        nodes_are_assumed: source.assumed().is_some(),
+        show_secrets: args.show_secrets,
+    };
+    let mut planned = PlannedSwarm::new(deploys, cluster, options, inspect)?;
 
     let rejected = std::mem::take(&mut planned.rejected).into_iter();
     Ok((planned, rejected.map(|it| refusal::rejection(it, args)).collect()))

@@ -121,10 +121,11 @@ fn keep_variables(container: &mut ContainerSpec, old: &ContainerSpec) {
 fn keep_encrypted_names(specs: &mut Specs, running: &DeployedState) {
     for secret in &mut specs.secrets {
         let content = secret.data.bytes().unwrap_or_default();
-        // Skip the secret unless both hold: the old side is a real swarm (`is_whole`), and the file has SOPS's marker
+        // Skip the secret unless both hold: the old side is a real swarm, and the file has SOPS's marker
         // for an encrypted value. An earlier Git revision needs no help, because its name is also a hash of encrypted
         // content.
-        if !running.is_whole || memchr::memmem::find(&content, b"ENC[AES256_GCM,").is_none() {
+        if !running.is_real_swarm() || memchr::memmem::find(&content, b"ENC[AES256_GCM,").is_none()
+        {
             continue;
         }
 

@@ -43,13 +43,12 @@ const PLAIN: Behavior = Behavior {
     load: load_unchanged,
 };
 
-const fn flags(prune: bool, with_registry_auth: bool) -> DeployFlags {
-    DeployFlags {
-        prune: Some(prune),
-        resolve_image: Some(ResolveImage::Always),
-        with_registry_auth: Some(with_registry_auth),
-    }
-}
+/// The flags of a tool that is known to keep Docker's defaults.
+const DEFAULT_FLAGS: DeployFlags = DeployFlags {
+    prune: Some(false),
+    resolve_image: Some(ResolveImage::Always),
+    with_registry_auth: Some(false),
+};
 
 /// Defines [`Tool`] with one variant for each row.
 macro_rules! tools {
@@ -90,7 +89,7 @@ tools! {
     /// Dokploy 0.30.2. It rewrites the file as YAML 1.2, which turns `mode: 0400` into a decimal number.
     Dokploy => Behavior {
         name: "dokploy",
-        flags: flags(true, true),
+        flags: DeployFlags { prune: Some(true), with_registry_auth: Some(true), ..DEFAULT_FLAGS },
         has_own_variables: true,
         generated_env_file: Some(".env"),
         adds_label: dokploy::adds_label,
@@ -101,7 +100,7 @@ tools! {
     /// Komodo 2.3.2. It sends credentials only if the stack has a registry account.
     Komodo => Behavior {
         name: "komodo",
-        flags: DeployFlags { with_registry_auth: None, ..flags(false, false) },
+        flags: DeployFlags { with_registry_auth: None, ..DEFAULT_FLAGS },
         has_own_variables: true,
         generated_env_file: Some(".env"),
         ..PLAIN
@@ -109,7 +108,7 @@ tools! {
     /// swarm-cd 1.10.0. Its variables are those of its own process.
     SwarmCd => Behavior {
         name: "swarm-cd",
-        flags: flags(false, true),
+        flags: DeployFlags { with_registry_auth: Some(true), ..DEFAULT_FLAGS },
         has_own_variables: true,
         object_name: Some(names::swarm_cd),
         load: template::load,
@@ -118,7 +117,7 @@ tools! {
     /// doco-cd 0.110.1.
     DocoCd => Behavior {
         name: "doco-cd",
-        flags: flags(true, true),
+        flags: DeployFlags { prune: Some(true), with_registry_auth: Some(true), ..DEFAULT_FLAGS },
         object_name: Some(names::doco_cd),
         adds_label: |label, _| label.starts_with("cd.doco."),
         ..PLAIN
@@ -126,7 +125,7 @@ tools! {
     /// The module `docker_stack` of community.docker 5.2.2.
     Ansible => Behavior {
         name: "ansible",
-        flags: flags(false, false),
+        flags: DEFAULT_FLAGS,
         load: ansible::load,
         ..PLAIN
     },

@@ -52,7 +52,7 @@ pub(crate) fn overwritten<'a>(
 
 /// Returns the changed fields that might hold a manual change worth keeping. Only these need a search of the history.
 pub(crate) fn candidates<'a>(change: &'a Change, diff: &Diff) -> Vec<&'a Field> {
-    let is_of_real_service = diff.running.is_whole && change.object == Object::Service;
+    let is_of_real_service = diff.running.is_real_swarm() && change.object == Object::Service;
     let Some(service) = diff.running.services.get(&change.name).filter(|_| is_of_real_service)
     else {
         return Vec::new();

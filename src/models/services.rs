@@ -54,7 +54,7 @@ pub(crate) fn services_key_span(stack: &Stack) -> Option<Span> {
 
 /// Returns the name of the stack if it is a guess that no swarm confirms.
 pub(crate) fn unconfirmed_stack_name<'a>(diff: &Diff<'a>, stack: &Stack) -> Option<&'a str> {
-    (stack.unknown.name && !diff.running.is_whole).then_some(diff.name)
+    (stack.unknown.name && !diff.running.is_real_swarm()).then_some(diff.name)
 }
 
 /// Returns the service's name in backticks.

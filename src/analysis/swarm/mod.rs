@@ -205,17 +205,17 @@ impl SwarmModel {
         })
     }
 
-    /// Simulates the stacks with these indexes, each with its [`SimulatedStack::is_whole`].
+    /// Simulates the stacks with these indexes, each with its [`SimulatedStack::includes_unknown_sizes`].
     fn simulate(&self, parts: impl Iterator<Item = (usize, bool)>) -> Simulation {
         // The stacks of one run share a sequence, which is numbered after the first of them.
         let mut first_of_run = BTreeMap::new();
-        let parts = parts.map(|(at, is_whole)| SimulatedStack {
+        let parts = parts.map(|(at, includes_unknown_sizes)| SimulatedStack {
             sequence: self.entries[at]
                 .run
                 .as_ref()
                 .map_or(at, |run| *first_of_run.entry(run).or_insert(at)),
             member: Arc::clone(&self.entries[at].member),
-            is_whole,
+            includes_unknown_sizes,
             is_shown: self.focus.as_ref().is_none_or(|it| it.contains(&at)),
         });
         Simulation::new(parts.collect(), &self.before)

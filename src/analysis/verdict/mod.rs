@@ -72,7 +72,7 @@ pub(crate) struct DeployFailure {
 
 /// Why a command fails.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Reason {
+pub(crate) enum FailureReason {
     Deploy(DeployFailure),
     /// A finding reaches this level of `--fail-on`.
     Threshold(Severity),
@@ -89,7 +89,7 @@ pub(crate) enum Reason {
 #[derive(Clone, Debug)]
 pub(crate) struct Verdict {
     status: DeployStatus,
-    reason: Option<Reason>,
+    reason: Option<FailureReason>,
     tolerated: Option<DeployFailure>,
 }
 
@@ -166,7 +166,7 @@ impl Verdict {
         // These objections ask whether something differs, so they say nothing about the state of the stacks.
         let status = match reason {
             None
-            | Some(Reason::Objection(
+            | Some(FailureReason::Objection(
                 Objection::Changes | Objection::OtherChanges | Objection::PendingFixes,
             )) => entries.iter().map(|it| it.weight.status_if_passing()).max().unwrap_or_default(),
             Some(_) => DeployStatus::Fails,
@@ -204,7 +204,7 @@ impl Verdict {
     }
 
     /// Returns why the command fails, or `None` if it passes.
-    pub(crate) fn reason(&self) -> Option<&Reason> {
+    pub(crate) fn reason(&self) -> Option<&FailureReason> {
         self.reason.as_ref()
     }
 
@@ -215,11 +215,13 @@ impl Verdict {
 
     fn explanation(&self) -> String {
         match (&self.reason, self.status) {
-            (Some(Reason::Deploy(it)), _) => {
+            (Some(FailureReason::Deploy(it)), _) => {
                 format!("the deploy of {} would not succeed", it.stacks.join(", "))
             }
-            (Some(Reason::Threshold(level)), _) => format!("a finding reaches --fail-on {level}"),
-            (Some(Reason::Objection(it)), _) => {
+            (Some(FailureReason::Threshold(level)), _) => {
+                format!("a finding reaches --fail-on {level}")
+            }
+            (Some(FailureReason::Objection(it)), _) => {
                 format!("no problem fails the command, which still fails for the reason {it:?}")
             }
             (None, DeployStatus::Works) => "no problem affects the result".to_owned(),
@@ -229,16 +231,16 @@ impl Verdict {
 }
 
 /// Returns the reason that matters most to the author of a change. `failing` has the deploys that fail the command.
-fn reason_to_fail(entries: &[Entry], failing: &[&Entry], policy: Policy) -> Option<Reason> {
+fn reason_to_fail(entries: &[Entry], failing: &[&Entry], policy: Policy) -> Option<FailureReason> {
     let deploy = worst_failure(failing);
     let is_reached = entries.iter().any(|it| policy.reaches_threshold(it.weight));
     let threshold = if is_reached { policy.fail_on } else { None };
 
     match (deploy, threshold) {
-        (Some(deploy), _) if deploy.blame >= Blame::Past => Some(Reason::Deploy(deploy)),
-        (_, Some(level)) => Some(Reason::Threshold(level)),
-        (Some(deploy), None) => Some(Reason::Deploy(deploy)),
-        (None, None) => policy.objection.map(Reason::Objection),
+        (Some(deploy), _) if deploy.blame >= Blame::Past => Some(FailureReason::Deploy(deploy)),
+        (_, Some(level)) => Some(FailureReason::Threshold(level)),
+        (Some(deploy), None) => Some(FailureReason::Deploy(deploy)),
+        (None, None) => policy.objection.map(FailureReason::Objection),
     }
 }
 
@@ -263,7 +265,8 @@ fn worst_failure(entries: &[&Entry]) -> Option<DeployFailure> {
 #[cfg(test)]
 mod tests {
     use super::{
-        Blame, Effect, Entry, FailingDeploys, Objection, Policy, ProblemAssessment, Reason, Verdict,
+        Blame, Effect, Entry, FailingDeploys, FailureReason, Objection, Policy, ProblemAssessment,
+        Verdict,
     };
     use crate::analysis::outcome::DeployStatus;
     use crate::rules::framework::diagnostic::Severity;
@@ -288,7 +291,7 @@ mod tests {
     #[test]
     fn only_findings_of_the_change_reach_the_threshold() {
         let policy = Policy::of_check(Severity::Warning);
-        let reason = Reason::Threshold(Severity::Warning);
+        let reason = FailureReason::Threshold(Severity::Warning);
         assert_eq!(verdict(Effect::Risk, Blame::Change, policy).reason(), Some(&reason));
         assert!(!verdict(Effect::Risk, Blame::Deploy, policy).fails());
     }

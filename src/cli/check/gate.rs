@@ -4,7 +4,7 @@ use std::path::Path;
 
 use termcolor::NoColor;
 
-use crate::analysis::verdict::{Objection, Reason};
+use crate::analysis::verdict::{FailureReason, Objection};
 use crate::cli::args::GlobalArgs;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
@@ -97,7 +97,7 @@ impl<'a> CiGate<'a> {
         // job that fails for a finding keeps the exit code for findings. `Told` means that the error is already
         // printed.
         let is_only_incomplete =
-            checked.verdict.reason() == Some(&Reason::Objection(Objection::UnreadableInput));
+            checked.verdict.reason() == Some(&FailureReason::Objection(Objection::UnreadableInput));
         if findings.is_incomplete || is_only_incomplete {
             return terminal.finish().and(Err(Error::Told));
         }

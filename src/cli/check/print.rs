@@ -6,7 +6,7 @@ use std::time::Instant;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
-use crate::analysis::verdict::{Reason, Verdict};
+use crate::analysis::verdict::{FailureReason, Verdict};
 use crate::cli::args::GlobalArgs;
 use crate::cli::check::arguments::{Arguments, CheckSection};
 use crate::cli::check::checked_stack::CheckedStack;
@@ -131,7 +131,7 @@ impl<'a> CheckPrinter<'a> {
         if self.format.is_document() && !findings.is_incomplete {
             return true;
         }
-        if self.global.quiet && !matches!(verdict.reason(), Some(Reason::Threshold(_))) {
+        if self.global.quiet && !matches!(verdict.reason(), Some(FailureReason::Threshold(_))) {
             return false;
         }
 

@@ -196,7 +196,7 @@ impl Arguments {
     }
 
     /// Whether the whole swarm is compared with the repository.
-    pub(super) fn is_whole(&self) -> bool {
+    pub(super) fn compares_whole_swarm(&self) -> bool {
         self.live.live && !self.names_stack() && !self.is_saved()
     }
 

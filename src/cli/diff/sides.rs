@@ -191,7 +191,7 @@ fn against_swarm(
     neighbors::link(&mut deploys, others, workspace);
 
     // `diff --live` without a stack describes the whole swarm, even if the repository has only one stack.
-    let is_overview = args.is_whole() && args.is_for_people();
+    let is_overview = args.compares_whole_swarm() && args.is_for_people();
     let one = deploys.len() == 1 && !is_overview;
     let pair = |new| StackPair::new(old.clone(), Some(new));
     Ok(Sides {

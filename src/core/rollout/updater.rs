@@ -49,7 +49,7 @@ pub(super) enum FailureAction {
 
 /// The way in which an updater ends its work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Outcome {
+enum UpdateEnd {
     Completed,
     Paused,
     /// A rollback has failed, and its own failure action is `rollback`.
@@ -57,7 +57,7 @@ enum Outcome {
     RolledBack,
 }
 
-impl Outcome {
+impl UpdateEnd {
     /// Returns the next state of a service, and the start of Swarm's message.
     fn status(self, is_rolling_back: bool) -> (UpdateState, &'static str) {
         match (self, is_rolling_back) {
@@ -128,7 +128,7 @@ impl RolloutRun<'_> {
         // No slot needs work, so an update or a rollback that was in progress is complete.
         if slots.is_empty() {
             if matches!(state, UpdateState::Updating | UpdateState::RollbackStarted) {
-                self.conclude(service, Outcome::Completed, None);
+                self.conclude(service, UpdateEnd::Completed, None);
             }
             return;
         }
@@ -213,7 +213,7 @@ impl RolloutRun<'_> {
         let Some(outcome) = updater.count_failure(task, self.state.clock.now) else { return };
 
         // After a failed rollback, Swarm goes on and reports the update as completed.
-        updater.is_stopped |= outcome != Outcome::RollbackFailed;
+        updater.is_stopped |= outcome != UpdateEnd::RollbackFailed;
         self.conclude(updater.service, outcome, Some(task));
 
         if updater.phase == UpdatePhase::Watching {
@@ -270,7 +270,7 @@ impl RolloutRun<'_> {
     fn end(&mut self, updater: &mut Updater) {
         updater.phase = UpdatePhase::Over;
         if !updater.is_stopped {
-            self.conclude(updater.service, Outcome::Completed, None);
+            self.conclude(updater.service, UpdateEnd::Completed, None);
         }
     }
 }
@@ -338,7 +338,7 @@ impl<'a> Updater<'a> {
 
     /// Counts a task that has failed at the time `now`, if it is still monitored. Returns the outcome
     /// if that exceeds `max_failure_ratio`.
-    fn count_failure(&mut self, task: u32, now: u64) -> Option<Outcome> {
+    fn count_failure(&mut self, task: u32, now: u64) -> Option<UpdateEnd> {
         let started = self.created_tasks.get(&task)?.unwrap_or(now);
         let counts = now - started <= self.monitor && self.failed.insert(task);
         let is_tolerated = self.failed.len() as f32 / self.slots.len() as f32 <= self.ratio;
@@ -348,9 +348,9 @@ impl<'a> Updater<'a> {
 
         match (self.action, self.is_rollback) {
             (FailureAction::Continue, _) => None,
-            (FailureAction::Pause, _) => Some(Outcome::Paused),
-            (FailureAction::Rollback, false) => Some(Outcome::RolledBack),
-            (FailureAction::Rollback, true) => Some(Outcome::RollbackFailed),
+            (FailureAction::Pause, _) => Some(UpdateEnd::Paused),
+            (FailureAction::Rollback, false) => Some(UpdateEnd::RolledBack),
+            (FailureAction::Rollback, true) => Some(UpdateEnd::RollbackFailed),
         }
     }
 }
@@ -358,9 +358,9 @@ impl<'a> Updater<'a> {
 impl RolloutRun<'_> {
     /// Reports the outcome of an update, which the task `failed` may have caused. A rollback also
     /// restores the previous spec, and does not happen without one.
-    fn conclude(&mut self, service: u32, outcome: Outcome, failed: Option<u32>) {
+    fn conclude(&mut self, service: u32, outcome: UpdateEnd, failed: Option<u32>) {
         let record = &mut self.state.services[service as usize];
-        let restored = if outcome == Outcome::RolledBack {
+        let restored = if outcome == UpdateEnd::RolledBack {
             let Some(previous) = record.previous.take() else { return };
             Some(previous)
         } else {

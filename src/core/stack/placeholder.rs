@@ -39,7 +39,7 @@ impl Placeholders {
     }
 
     /// Whether all of a text is one unknown value.
-    pub fn is_whole(&self, text: &str) -> bool {
+    pub fn is_single_placeholder(&self, text: &str) -> bool {
         self.ranges(text).next() == Some(0..text.len())
     }
 

@@ -187,7 +187,7 @@ fn name_running_services(findings: &mut [TrackedFinding], stack_name: &str) {
 
 /// Returns the names of the workers that a running swarm lists as down. A manager that is down has its own finding.
 fn dead_workers(cluster: &Cluster) -> Vec<String> {
-    if !cluster.running.as_ref().is_some_and(|it| it.is_whole) {
+    if !cluster.running.as_ref().is_some_and(|it| it.is_real_swarm()) {
         return Vec::new();
     }
 

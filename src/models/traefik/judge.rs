@@ -113,8 +113,10 @@ fn faults_of_view(view: &ProxyView, stack: &Stack) -> (Vec<TraefikFault>, Vec<Tr
     }
 
     // Faults are less certain if the proxy may run in another swarm, or with other options than those that we see.
-    let is_proxy_certain =
-        view.visible_proxy.as_ref().is_some_and(|it| it.is_tied && !it.proxy.is_doubtful);
+    let is_proxy_certain = view
+        .visible_proxy
+        .as_ref()
+        .is_some_and(|it| it.is_certainly_in_swarm && !it.proxy.is_doubtful);
     let label_faults =
         label_faults.into_iter().map(|it| limit_certainty(it, view, is_proxy_certain));
     let proxy_faults =

@@ -30,7 +30,7 @@ impl ProviderEntry {
 
     /// Whether the proxy certainly gets a definition of its labels, with the values that we see.
     fn certainly_defines(&self, node: &TraefikNode, stack: &Stack) -> bool {
-        self.is_tied
+        self.is_certainly_in_swarm
             && self.selection == ProviderSelection::Read
             && !self.is_dropped()
             && node.all().iter().all(|it| it.is_unknown() || self.is_fixed(&it.value_at, stack))

@@ -425,7 +425,7 @@ pub(crate) fn of_spec(spec: &ServiceSpec) -> Vec<Route> {
         stack: None,
         labels: &labels,
         has_tasks: true,
-        is_tied: true,
+        is_certainly_in_swarm: true,
     };
     RoutingTable::new(&[], &[member], "", &Stack::default()).routes
 }

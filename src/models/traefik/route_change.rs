@@ -189,7 +189,8 @@ impl<'s, 'a> Comparison<'s, 'a> {
         let edited: BTreeSet<String> = edited.map(|it| it.address.clone()).collect();
 
         let is_stranger = |id: &ServiceId| {
-            old.services.get(id).is_some_and(|it| !it.is_tied) && !is_edited(id, old, new)
+            old.services.get(id).is_some_and(|it| !it.is_certainly_in_swarm)
+                && !is_edited(id, old, new)
         };
         for routes in [&mut self.before.routes, &mut self.after.routes] {
             routes.retain(|it| !(edited.contains(&it.address) && it.owner.iter().any(is_stranger)));
@@ -301,7 +302,8 @@ fn closed_port(route: &Route, old: &RoutingState, new: &RoutingState) -> Option<
     let used =
         before.iter().filter(|(_, target)| targets.iter().any(|it| u32::from(*it) == **target));
     used.map(|(published, _)| *published).rfind(|port| {
-        let mut others = new.services.values().filter(|it| it.is_tied).flat_map(|it| &it.ports);
+        let mut others =
+            new.services.values().filter(|it| it.is_certainly_in_swarm).flat_map(|it| &it.ports);
         !after.contains_key(port) && !others.any(|it| it.contains_key(port))
     })
 }

@@ -46,7 +46,7 @@ pub(crate) struct RoutingService<'a> {
     /// The port in the container behind each published one. `None` if that is not known.
     pub ports: Option<BTreeMap<u32, u32>>,
     /// Whether it certainly runs in this swarm.
-    pub is_tied: bool,
+    pub is_certainly_in_swarm: bool,
     /// Whether it belongs to the stack from which the swarm is seen. Another stack can have the same name.
     is_own: bool,
 }
@@ -56,7 +56,8 @@ impl<'a> RoutingService<'a> {
     /// its published ports.
     ///
     /// `tie` is `None` for a service of the checked stack. For one of another stack, it is the evidence that both
-    /// stacks run in the same swarm. The weakest, `Named`, only makes that probable, so it doesn't set `is_tied`.
+    /// stacks run in the same swarm. The weakest, `Named`, only makes that probable, so it doesn't set
+    /// `is_certainly_in_swarm`.
     fn of(service: &'a Service, tie: Option<SameSwarmEvidence>) -> Self {
         // Pairs of a published and a target port. A pair is `None` if either comes from an unknown variable.
         let ports = service.ports.iter().filter(|it| it.published.is_some()).map(|port| {
@@ -83,7 +84,7 @@ impl<'a> RoutingService<'a> {
             // `None` means that the ports are unknown. One unknown port is enough, and so is the host's network, on
             // which ports need not be published.
             ports: if may_have_other_ports { None } else { ports.collect() },
-            is_tied: tie != Some(SameSwarmEvidence::Named),
+            is_certainly_in_swarm: tie != Some(SameSwarmEvidence::Named),
             is_own: tie.is_none(),
         }
     }
@@ -102,7 +103,7 @@ impl<'a> RoutingService<'a> {
                 .any(|it| is_label(it)),
             has_unknown_replicas: false,
             ports: Some(ports.map(|it| (it.published_port, it.target_port)).collect()),
-            is_tied: true,
+            is_certainly_in_swarm: true,
             is_own,
         }
     }
@@ -171,7 +172,7 @@ impl<'a> RoutingState<'a> {
                 let revealed = new.map(|it| diff::revealed(spec, it));
                 old.services
                     .insert(id, RoutingService::of_spec(revealed.as_ref().unwrap_or(spec), true));
-            } else if diff.running.is_whole {
+            } else if diff.running.is_real_swarm() {
                 let running = RoutingService::of_spec(spec, false);
                 self.services.insert(id.clone(), running.clone());
                 old.services.insert(id, running);
@@ -223,7 +224,7 @@ impl<'a> RoutingState<'a> {
             stack: (!it.is_own).then_some(&id.stack),
             labels: &it.labels,
             has_tasks: it.has_tasks,
-            is_tied: it.is_tied,
+            is_certainly_in_swarm: it.is_certainly_in_swarm,
         });
         let mut table =
             RoutingTable::new(&self.proxies, &members.collect::<Vec<_>>(), self.name, self.stack);
@@ -231,7 +232,7 @@ impl<'a> RoutingState<'a> {
         for seen in &self.proxies {
             table.disabled.add_proxy(&self.id_of(seen), &seen.proxy);
             // A proxy that reads no labels still serves the routes of its files.
-            if seen.is_tied && !seen.proxy.may_read_services() {
+            if seen.is_certainly_in_swarm && !seen.proxy.may_read_services() {
                 table.add(
                     &ProxyView::new(Some(seen.clone()), &[], self.stack),
                     self.name,

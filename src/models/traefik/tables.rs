@@ -73,10 +73,9 @@ pub(crate) fn traefik_routing_table(stack: &Stack) -> &Table {
         let others = others.map(|it| ProxyView::new(Some(it.clone()), &[], stack));
 
         let has_own = proxies.iter().any(|it| it.stack.is_none());
-        let of_containers = proxies
-            .iter()
-            .take(MAX_PROXIES)
-            .filter(|it| it.proxy.container_provider().is_some() && (it.is_tied || !has_own));
+        let of_containers = proxies.iter().take(MAX_PROXIES).filter(|it| {
+            it.proxy.container_provider().is_some() && (it.is_certainly_in_swarm || !has_own)
+        });
         let container_views =
             of_containers.map(|it| ProxyView::of_containers(it.clone(), stack)).collect();
         Table { views: views.collect(), other_views: others.collect(), container_views, proxies }
@@ -161,7 +160,7 @@ pub(super) fn proxies(own: &DerivedCache, stack: &Stack) -> Vec<VisibleProxy> {
     let own = own.proxies.iter().map(|it| VisibleProxy {
         proxy: Arc::clone(it),
         stack: None,
-        is_tied: true,
+        is_certainly_in_swarm: true,
     });
 
     let neighbors = stack.neighborhood();
@@ -187,7 +186,7 @@ pub(super) fn proxies(own: &DerivedCache, stack: &Stack) -> Vec<VisibleProxy> {
                 proxy,
                 stack: Some(other.stack.name.clone()),
                 // `Named`, the weakest evidence, doesn't make it certain that both stacks run in the same swarm.
-                is_tied: other.tie > SameSwarmEvidence::Named,
+                is_certainly_in_swarm: other.tie > SameSwarmEvidence::Named,
             }
         });
     own.chain(others).collect()
@@ -197,8 +196,9 @@ pub(super) fn proxies(own: &DerivedCache, stack: &Stack) -> Vec<VisibleProxy> {
 pub(super) fn readers(proxies: &[VisibleProxy]) -> Vec<Option<VisibleProxy>> {
     // A stack with its own proxy is more likely an alternative to another than its user.
     let has_own = proxies.iter().any(|it| it.stack.is_none());
-    let readers =
-        proxies.iter().filter(|it| it.proxy.may_read_services() && (it.is_tied || !has_own));
+    let readers = proxies
+        .iter()
+        .filter(|it| it.proxy.may_read_services() && (it.is_certainly_in_swarm || !has_own));
     let readers: Vec<_> = readers.cloned().map(Some).collect();
     if (1..=MAX_PROXIES).contains(&readers.len()) { readers } else { vec![None] }
 }

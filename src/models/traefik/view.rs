@@ -34,13 +34,13 @@ pub(crate) struct VisibleProxy {
     /// The name of its stack, if that is another one.
     pub stack: Option<String>,
     /// Whether it certainly runs in the same swarm.
-    pub is_tied: bool,
+    pub is_certainly_in_swarm: bool,
 }
 
 impl VisibleProxy {
     /// Whether it certainly runs in the same swarm, with the options that we see.
     pub(crate) fn is_known(&self) -> bool {
-        self.is_tied && self.proxy.is_known()
+        self.is_certainly_in_swarm && self.proxy.is_known()
     }
 }
 
@@ -63,14 +63,14 @@ pub(super) struct LabeledService<'a> {
     /// Whether it may have tasks. Traefik finds labels through them.
     pub has_tasks: bool,
     /// Whether it certainly runs in the same swarm.
-    pub is_tied: bool,
+    pub is_certainly_in_swarm: bool,
 }
 
 impl<'a> LabeledService<'a> {
     pub(super) fn of(service: &'a Named<Service>, stack: Option<&'a str>) -> Self {
         let labels = labels::written(service);
         let has_tasks = known_replica_count(service) != Some(0);
-        Self { service: &service.name, stack, labels, has_tasks, is_tied: true }
+        Self { service: &service.name, stack, labels, has_tasks, is_certainly_in_swarm: true }
     }
 }
 
@@ -84,7 +84,7 @@ pub(crate) struct ProviderEntry {
     pub labels: Arc<TraefikLabels>,
     pub selection: ProviderSelection,
     pub(super) has_tasks: bool,
-    pub(super) is_tied: bool,
+    pub(super) is_certainly_in_swarm: bool,
 }
 
 impl ProviderEntry {
@@ -285,7 +285,7 @@ impl ProxyView {
 
     fn add_neighbor(&mut self, other: IndexedService, stack: &Stack) {
         let mut member = LabeledService::of(&other.service.service, Some(&other.stack.name));
-        member.is_tied = other.tie > SameSwarmEvidence::Named;
+        member.is_certainly_in_swarm = other.tie > SameSwarmEvidence::Named;
         let labels = TraefikLabels::of_neighbor(other, self.version(), stack.neighborhood());
         self.add_decoded(&member, labels, stack);
     }
@@ -349,7 +349,7 @@ impl ProxyView {
             selection: ProviderSelection::of(&labels, member.labels, self),
             labels,
             has_tasks: member.has_tasks,
-            is_tied: member.is_tied,
+            is_certainly_in_swarm: member.is_certainly_in_swarm,
         };
 
         // Traefik can't detect the port of a Swarm service. With container labels, replicas on one node can instead

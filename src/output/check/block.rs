@@ -2,7 +2,7 @@
 
 use swarm_plan_core::source::Span;
 
-use crate::analysis::verdict::Reason;
+use crate::analysis::verdict::FailureReason;
 use crate::output::check::{CheckReport, ListedFinding};
 use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, IgnoreHint, OwnNames};
 use crate::output::outline::Outlines;
@@ -88,7 +88,7 @@ impl ListedFinding<'_> {
     /// Whether the finding fails this command, or will fail a CI job.
     fn needs_ignore_comment(self, report: &CheckReport) -> bool {
         let fail_on = match report.verdict.reason() {
-            Some(Reason::Threshold(level)) => *level,
+            Some(FailureReason::Threshold(level)) => *level,
             _ => Severity::Error,
         };
         self.severity >= fail_on || self.mark.facts.is_error_in_diff || report.options.shows_all

@@ -34,7 +34,7 @@ pub(crate) enum Downtime {
 
 impl Downtime {
     /// Whether all requests fail for some time.
-    pub(crate) fn is_whole(&self) -> bool {
+    pub(crate) fn fails_all_requests(&self) -> bool {
         matches!(self, Self::Whole(_) | Self::UntilRefresh(_) | Self::UntilRestartOf(_))
     }
 

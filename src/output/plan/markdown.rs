@@ -17,15 +17,15 @@ pub(super) fn write(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     summary.swarms.write_markdown(&summary.conclusion, out, |swarm, out| {
-        write_swarm(swarm, sections.is_whole(), out)
+        write_swarm(swarm, sections.shows_all_sections(), out)
     })
 }
 
 /// Writes the plan of one swarm as Markdown: the tables of services and nodes, and then the collapsed sections, such as
-/// the updates. If the report `is_whole`, a long table of services is not shortened.
+/// the updates. If the report `shows_all_sections`, a long table of services is not shortened.
 pub(super) fn write_swarm(
     swarm: &SwarmSummary,
-    is_whole: bool,
+    shows_all_sections: bool,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let planned = &swarm.planned;
@@ -35,7 +35,7 @@ pub(super) fn write_swarm(
         what_if(planned, failure, out)?;
         details(out, "Services", |out| table(&table_after(&swarm.services, failure), out))?;
     } else if !plan.services.is_empty() {
-        let (services, omission) = swarm.services.layout(is_whole);
+        let (services, omission) = swarm.services.layout(shows_all_sections);
         writeln!(out)?;
         table(&services, out)?;
         omission

@@ -44,7 +44,7 @@ impl ShownSections<'_> {
     }
 
     /// Whether the report has every section, and therefore leaves out no service or finding.
-    pub(super) fn is_whole(self) -> bool {
+    pub(super) fn shows_all_sections(self) -> bool {
         PlanSection::ALL.into_iter().all(|it| self.shows(it))
     }
 

@@ -18,7 +18,7 @@ use indexmap::IndexSet;
 use swarm_plan_core::plural::format_count;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
-use crate::analysis::verdict::{Effect, Objection, ProblemAssessment, Reason};
+use crate::analysis::verdict::{Effect, FailureReason, Objection, ProblemAssessment};
 use crate::output::check::ListedFinding;
 use crate::output::doubts::Doubts;
 use crate::output::text::{join_abbreviated, join_at_most};
@@ -52,7 +52,7 @@ impl CheckSummary {
         };
         sentences.extend(doubts.sentences(report.options.shows_all));
 
-        if report.verdict.reason() == Some(&Reason::Objection(Objection::UnreadableInput)) {
+        if report.verdict.reason() == Some(&FailureReason::Objection(Objection::UnreadableInput)) {
             verdict = format!("some inputs could not be read or fixed; {verdict}");
         }
         Self { status: report.verdict.status().into(), verdict, sentences }
@@ -68,7 +68,7 @@ fn printed<'a>(report: &'a CheckReport) -> impl Iterator<Item = ListedFinding<'a
 /// Returns `, and --fail-on is LEVEL` if the command fails without an error, or else an empty string.
 fn threshold(report: &CheckReport) -> String {
     match report.verdict.reason() {
-        Some(Reason::Threshold(level))
+        Some(FailureReason::Threshold(level))
             if report.findings().all(|it| it.severity < Severity::Error) =>
         {
             format!(", and --fail-on is {level}")

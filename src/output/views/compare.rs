@@ -184,7 +184,7 @@ fn review(
         is_untouched: old.impact.as_ref().is_some_and(|it| !it.is_touched),
         shares_files: prepared.stack.may_share_files(),
         // If no swarm confirms a guessed stack name, suggested commands have a placeholder for it.
-        is_name_guessed: prepared.stack.unknown.name && !diff.running.is_whole,
+        is_name_guessed: prepared.stack.unknown.name && !diff.running.is_real_swarm(),
         // These sentences mention the findings that comments ignore without naming them.
         asides: status_findings::asides(outcome, display_sources),
         not_checked: gaps,

@@ -119,7 +119,7 @@ impl SafeDeployOrder {
 /// Returns the names of the services that the deploy creates or may change.
 fn updated_services<'a>(diff: &'a Diff, stack: &Stack, inputs: &DeployInputs) -> BTreeSet<&'a str> {
     // Only a swarm shows which values the last deploy had.
-    let may_differ = if diff.running.is_whole {
+    let may_differ = if diff.running.is_real_swarm() {
         BTreeSet::new()
     } else {
         inputs.services_with_outside_values(stack)

@@ -64,17 +64,24 @@ pub(crate) struct PlannedSwarm {
     pub missing_objects: Vec<Object>,
 }
 
+/// How the stacks of a swarm are judged and shown.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct PlanningOptions {
+    /// Whether the nodes are a guess, and not the user's real ones.
+    pub nodes_are_assumed: bool,
+    /// Whether findings and calls are left unredacted.
+    pub show_secrets: bool,
+}
+
 impl PlannedSwarm {
     /// Judges the deploys on the nodes of `cluster`, and keeps what `plan` and `ports` show of each: its findings,
     /// calls and unchecked inputs.
     ///
-    /// `are_assumed` says that the nodes are not the user's real ones. A judgment only lives during its callback, so
-    /// a caller that needs more of it uses `inspect`.
+    /// A judgment only lives during its callback, so a caller that needs more of it uses `inspect`.
     pub(crate) fn new(
         deploys: SwarmDeploys,
         cluster: Cluster,
-        are_assumed: bool,
-        show_secrets: bool,
+        options: PlanningOptions,
         mut inspect: impl FnMut(&JudgedStack),
     ) -> Result<Self, InputError> {
         let names: Vec<String> = deploys.chosen().map(StackDeploy::stack_name).collect();
@@ -83,11 +90,11 @@ impl PlannedSwarm {
         let mut connections = Connections::default();
         let mut missing = BTreeSet::new();
 
-        let (swarm, rejected) = deploys.judge(cluster, are_assumed, |judged| {
+        let (swarm, rejected) = deploys.judge(cluster, options.nodes_are_assumed, |judged| {
             inspect(&judged);
             let JudgedStack { inputs, sources, prepared, status_findings, member, index, status } =
                 judged;
-            let hidden = (!show_secrets).then(|| inputs.secrets(sources, &prepared.stack));
+            let hidden = (!options.show_secrets).then(|| inputs.secrets(sources, &prepared.stack));
             let hidden = hidden.as_ref();
 
             // A finding about the nodes themselves points into the inventory, which is not among the stack's files.

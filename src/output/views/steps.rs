@@ -140,7 +140,7 @@ fn for_terminal(
     deploy: &StackDeploy,
 ) -> CaptionedLines {
     // If the stack's name is a guess and no swarm confirms it, the commands have the variable `STACK` in its place.
-    let is_guessed = stack.unknown.name && !diff.running.is_whole;
+    let is_guessed = stack.unknown.name && !diff.running.is_real_swarm();
     let name = (!is_guessed).then_some(diff.name);
     let guessed_name = is_guessed.then_some(diff.name);
 
@@ -188,7 +188,7 @@ fn for_terminal(
 /// works in PowerShell, a Makefile or a pipeline.
 fn for_script(steps: &[Step], diff: &Diff, stack: &Stack, deploy: &StackDeploy) -> CaptionedLines {
     // If the stack's name is a guess and no swarm confirms it, the commands have the variable `STACK` in its place.
-    let is_guessed = stack.unknown.name && !diff.running.is_whole;
+    let is_guessed = stack.unknown.name && !diff.running.is_real_swarm();
     let name = (!is_guessed).then_some(diff.name);
 
     let mut lines = Vec::new();

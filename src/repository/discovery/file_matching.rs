@@ -62,7 +62,8 @@ pub(super) struct DiscoveryFiles<'t> {
 pub(super) enum FileLookup {
     Has(String, SearchAmong),
     Matching(String, SearchAmong),
-    Below(String, bool),
+    FilesBelow(String),
+    DirectoriesBelow(String),
     Find(Query),
     Script(String),
     /// Whether a script is called with this word.
@@ -127,8 +128,9 @@ impl<'t> DiscoveryFiles<'t> {
         match lookup {
             FileLookup::Has(path, among) => hash_of(self.has(path, *among)),
             FileLookup::Matching(path, among) => hash_of(self.matching(path, *among)),
-            FileLookup::Below(path, folders) => {
-                hash_of(self.below(path, *folders).collect::<Vec<_>>())
+            FileLookup::FilesBelow(path) => hash_of(self.files_below(path).collect::<Vec<_>>()),
+            FileLookup::DirectoriesBelow(path) => {
+                hash_of(self.directories_below(path).collect::<Vec<_>>())
             }
             FileLookup::Find((folders, path, among)) => hash_of(self.find(folders, path, *among)),
             FileLookup::Script(path) => hash_of(self.scripts.get(path)),
@@ -503,14 +505,22 @@ impl<'t> DiscoveryFiles<'t> {
         Vec::new()
     }
 
-    /// Returns the files under `folder`, or the directories if `folders` is set, relative to
-    /// `folder`.
-    pub(super) fn below(&self, folder: &str, folders: bool) -> impl Iterator<Item = &str> {
-        self.note(|| FileLookup::Below(folder.to_owned(), folders));
-        let all = if folders { self.folders() } else { &self.tree.files };
+    /// Returns the files under `folder`, relative to it.
+    pub(super) fn files_below(&self, folder: &str) -> impl Iterator<Item = &str> {
+        self.note(|| FileLookup::FilesBelow(folder.to_owned()));
+        Self::paths_below(&self.tree.files, folder)
+    }
+
+    /// Returns the directories under `folder`, relative to it.
+    pub(super) fn directories_below(&self, folder: &str) -> impl Iterator<Item = &str> {
+        self.note(|| FileLookup::DirectoriesBelow(folder.to_owned()));
+        Self::paths_below(self.folders(), folder)
+    }
+
+    fn paths_below<'p>(sorted: &'p [String], folder: &str) -> impl Iterator<Item = &'p str> {
         let start = if folder.is_empty() { String::new() } else { format!("{folder}/") };
-        let first = all.partition_point(|it| it.as_str() < start.as_str());
-        all[first..].iter().map_while(move |it| it.strip_prefix(&start))
+        let first = sorted.partition_point(|it| it.as_str() < start.as_str());
+        sorted[first..].iter().map_while(move |it| it.strip_prefix(&start))
     }
 
     /// Returns all entries that match a path with unknown parts or glob characters.

@@ -100,7 +100,7 @@ pub(super) fn has_sample(world: &DiscoveryFiles, file: &str) -> bool {
     let own = |name: &str| {
         split_lowercase_words(name).into_iter().filter(|it| it != "env" && !is_sample(it))
     };
-    let mut siblings = world.below(path::folder(file), false).filter(|it| !it.contains('/'));
+    let mut siblings = world.files_below(path::folder(file)).filter(|it| !it.contains('/'));
     file.contains("env")
         && siblings.any(|it| {
             split_lowercase_words(it).iter().any(is_sample) && own(it).eq(own(path::name(file)))

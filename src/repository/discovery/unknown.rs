@@ -382,7 +382,7 @@ fn files_beside_copy(
     };
     let copies_similar_name = |file: &str| {
         world
-            .below(path::folder(file), false)
+            .files_below(path::folder(file))
             .any(|it| is_misspelling(path::name(file), it) && copies(script, it))
     };
     missing.retain(|file| !copies_directory(file) && !copies_similar_name(file));

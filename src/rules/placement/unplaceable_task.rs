@@ -147,12 +147,13 @@ fn report(
     // Docker deploys services in a random order, so a note says whether the simulation has tried all orders.
     let coverage = context.simulation.and_then(|it| it.search().coverage());
     // A change is not blamed for a shortage that the stack already had. `running` is the old side of the comparison: a
-    // real swarm if it `is_whole`, and otherwise a simulation of the earlier stack files.
+    // real swarm, or else a simulation of the earlier stack files.
     //
     // Suppose that only one of `web` and `api` fits, both before and after the change. The two simulations may leave
     // different services pending, which would look like a new problem. So with earlier files, the stack's total
     // decides: the shortage is old if it had pending tasks, and their number doesn't grow (`keeps_pending_count`).
-    let is_compared_with_files = deployment.cluster.running.as_ref().is_some_and(|it| !it.is_whole);
+    let is_compared_with_files =
+        deployment.cluster.running.as_ref().is_some_and(|it| !it.is_real_swarm());
     let is_old_shortage = is_compared_with_files
         && context.simulation.is_some_and(SimulationView::keeps_pending_count);
     let help = tried_help(Shortage::Now, service, deployment, context);

@@ -192,7 +192,7 @@ fn unavailable_databases<'a>(
     stores: &[RestartedService<'a>],
     diff: &'a Diff,
 ) -> BTreeMap<&'a str, Outage> {
-    let live = diff.running.services.values().filter(|_| diff.running.is_whole);
+    let live = diff.running.services.values().filter(|_| diff.running.is_real_swarm());
     let down = live.filter(|it| it.is_database() && it.is_down());
     let mut databases: BTreeMap<_, _> =
         down.map(|it| (it.spec.name.as_str(), outage_of(it, diff))).collect();

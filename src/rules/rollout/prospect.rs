@@ -137,7 +137,7 @@ pub(super) fn callees_in_other_stacks<'a>(
     caller: &str,
     diff: &'a Diff,
 ) -> impl Iterator<Item = &'a str> + use<'a> {
-    let key = Namespace(diff.name).key_of(caller).filter(|_| diff.running.is_whole);
+    let key = Namespace(diff.name).key_of(caller).filter(|_| diff.running.is_real_swarm());
     let spec = key.and_then(|it| diff.specs.services.get(it));
     let (running, stack) = (diff.running, diff.name);
 

@@ -105,7 +105,7 @@ struct Trouble {
 /// Reports each service that is not expected to run after the deploy, although `docker stack deploy` succeeds.
 ///
 /// Either its new tasks won't work, as with a version that has failed before, or the deploy keeps tasks that are
-/// failing now. `diff.running.is_whole` means that the comparison is with a real swarm, and not with earlier files.
+/// failing now.
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     for change in diff.changes() {
         // An unknown value, such as the tag in `app:${TAG}`, might repair the service.
@@ -126,13 +126,14 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         // A finding about a version that has failed in the real swarm (`retry`) can stop a CI job, and with it the
         // release of all other services. Offer a command that deploys only those, unless this deploy probably fixes the
         // failure.
-        let holds_up_others = diff.running.is_whole && change.retry().is_some() && !is_likely_fixed;
+        let holds_up_others =
+            diff.running.is_real_swarm() && change.retry().is_some() && !is_likely_fixed;
         let partial_release =
             holds_up_others.then(|| PartialRelease::of(diff, deployment.stack, context));
 
         // In a comparison of two versions of the files, a service that is the same in both had the problem before.
         // `of_every_restart_if` then keeps the finding from counting as new.
-        let predates_change = !diff.running.is_whole && change.fields.is_empty();
+        let predates_change = !diff.running.is_real_swarm() && change.fields.is_empty();
         // A likely fix lowers the finding to info, and any prospect adds its note. Both need `is_retried`, which says
         // that a further task might work if its surroundings change.
         let finding = context

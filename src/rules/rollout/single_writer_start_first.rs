@@ -165,7 +165,7 @@ fn under_former_name<'a>(
     if let Some(former) = &context.change_facts().former_stack {
         return specs.filter(|it| belongs_to_stack(&it.labels, &former.name)).collect();
     }
-    if !running.is_whole {
+    if !running.is_real_swarm() {
         return Vec::new();
     }
 

@@ -59,7 +59,7 @@ pub(crate) fn more_managers(count: usize, deployment: &StackOnCluster) -> String
     let services: Vec<_> = deployment.all.services.values().chain(running).collect();
     // Only the running swarm shows the services of the other stacks. Without it, a promotion might stop tasks that we
     // don't see, so the help stays general.
-    let knows_all = cluster.running.as_ref().is_some_and(|it| it.is_whole);
+    let knows_all = cluster.running.as_ref().is_some_and(|it| it.is_real_swarm());
 
     let promotion = workers.windows(count).take(MAX_CHOICES).find_map(|nodes| {
         let names =

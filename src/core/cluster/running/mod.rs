@@ -188,6 +188,12 @@ impl Content {
 }
 
 impl DeployedState {
+    /// Whether it was read from a running swarm or a snapshot, and not derived from earlier stack files.
+    #[doc(hidden)]
+    pub fn is_real_swarm(&self) -> bool {
+        self.is_whole
+    }
+
     /// Returns the state after deploying `specs` to an empty swarm. Content for which `is_known`
     /// returns false is recorded as unknown.
     ///

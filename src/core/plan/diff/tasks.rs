@@ -76,7 +76,7 @@ fn leaves_all_nodes(pair: &ServicePair) -> bool {
 fn depends_on_guessed_nodes(pair: &ServicePair, constraints: &[String]) -> bool {
     let Some(cluster) = pair.cluster else { return false };
     let is_simulated =
-        pair.old.tasks.is_none() && cluster.running.as_ref().is_some_and(|it| !it.is_whole);
+        pair.old.tasks.is_none() && cluster.running.as_ref().is_some_and(|it| !it.is_real_swarm());
     // A global service has a task on each of its nodes.
     if !is_simulated || wanted(&pair.old.spec).is_none() {
         return false;

@@ -34,7 +34,7 @@ impl Diff<'_> {
     /// not all services of the swarm are known.
     pub fn users(&self, left: &Left) -> Option<Vec<String>> {
         let running = self.running;
-        if left.object == Object::Service || !running.is_whole || running.unseen.services {
+        if left.object == Object::Service || !running.is_real_swarm() || running.unseen.services {
             return None;
         }
 

@@ -1,7 +1,7 @@
 //! Number conversions that match Docker's schema validator.
 
 /// Whether a number is finite and has no fractional part.
-pub(super) fn is_whole(number: f64) -> bool {
+pub(super) fn is_integer(number: f64) -> bool {
     number.is_finite() && number.fract() == 0.0
 }
 

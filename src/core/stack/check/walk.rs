@@ -9,7 +9,7 @@ use std::collections::HashMap;
 
 use crate::source::ValueLocation;
 use crate::stack::check::json::{TOP_LEVEL, canonical};
-use crate::stack::check::number::{is_whole, numerator};
+use crate::stack::check::number::{is_integer, numerator};
 use crate::stack::check::{Formats, Segment, Violation, ViolationKind};
 use crate::stack::keys::{KeyDoc, MapShape, Others, Record, Shape, TOP, Type};
 use crate::yaml::{Key, Map, Node, Value};
@@ -334,7 +334,7 @@ fn type_of(node: &Node) -> Type {
         Value::Null => Type::Null,
         Value::Bool(_) => Type::Bool,
         Value::Int(_) | Value::Uint(_) => Type::Integer,
-        Value::Float(it) if is_whole(*it) => Type::Integer,
+        Value::Float(it) if is_integer(*it) => Type::Integer,
         Value::Float(_) => Type::Number,
         Value::Timestamp(_) | Value::Text(_) => Type::Text,
         Value::List(_) => Type::List,

@@ -48,7 +48,7 @@ impl StackDecoder<'_> {
     fn unknown_port(&self, text: &str, place: ValueLocation) -> Port {
         let placeholders = &self.unknown.names;
         // A variable by itself can supply all parts.
-        let is_one_variable = placeholders.is_whole(text);
+        let is_one_variable = placeholders.is_single_placeholder(text);
 
         let (numbers, protocol) = text.split_once('/').unwrap_or((text, "tcp"));
         // Read from the right, because the address and the published port are optional. A published port of 0

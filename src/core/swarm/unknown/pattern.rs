@@ -93,7 +93,7 @@ fn may_be_same_command(pattern: &[Value], known: &[Value], names: &Placeholders)
 
     let Some(pattern_words) = words(pattern) else { return false };
     let Some(known_words) = words(known) else { return false };
-    pattern_words.iter().any(|it| names.is_whole(it))
+    pattern_words.iter().any(|it| names.is_single_placeholder(it))
         && !known.iter().any(|it| has_unknown(it, names))
         && names.may_equal(&pattern_words.join(" "), &known_words.join(" "))
 }

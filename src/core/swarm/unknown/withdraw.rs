@@ -150,7 +150,9 @@ impl<'a> Withdrawal<'a> {
         for name in container.capability_add.iter_mut().chain(&mut container.capability_drop) {
             // The converter has turned `${CAP}` into `CAP_${CAP}`. Undo that, because the value may be `ALL`, to which
             // Docker gives no prefix.
-            if let Some(rest) = name.strip_prefix("CAP_").filter(|it| self.names.is_whole(it)) {
+            if let Some(rest) =
+                name.strip_prefix("CAP_").filter(|it| self.names.is_single_placeholder(it))
+            {
                 *name = rest.to_owned();
             }
         }

@@ -228,7 +228,7 @@ fn mark(planned: &SwarmPlan, row: &ServiceRow) -> Option<Mark> {
     match (plan.update_of(row.index).filter(|it| it.is_deploy), &service.change) {
         (Some(update), _) if update.never_ends() => failure_mark("fails", "update cannot finish"),
         (Some(_), _) => {
-            let is_down = row.downtime.as_ref().is_some_and(Downtime::is_whole);
+            let is_down = row.downtime.as_ref().is_some_and(Downtime::fails_all_requests);
             mark(
                 if is_down { "restarts down" } else { "restarts" },
                 &format!("↻ {}", row.update.text),

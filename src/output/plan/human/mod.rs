@@ -34,7 +34,7 @@ pub(super) fn write_swarm(
     sections: ShownSections,
     page: &mut TerminalPage,
 ) -> io::Result<()> {
-    write_tables(swarm, sections.is_whole(), page)?;
+    write_tables(swarm, sections.shows_all_sections(), page)?;
     optional_sections(&swarm.planned, sections, page)?;
     page.blank()?;
     swarm.remarks.iter().try_for_each(|it| page.line(0, it))
@@ -43,9 +43,13 @@ pub(super) fn write_swarm(
 /// Writes the table of services and the table of nodes for one swarm. With `--down` or `--drain`, it writes the effect
 /// of that failure instead.
 ///
-/// If the report `is_whole`, every service gets a row. Otherwise, a long table is shortened, and a failure only lists
-/// the affected services.
-fn write_tables(swarm: &SwarmSummary, is_whole: bool, page: &mut TerminalPage) -> io::Result<()> {
+/// If the report `shows_all_sections`, every service gets a row. Otherwise, a long table is shortened, and a failure
+/// only lists the affected services.
+fn write_tables(
+    swarm: &SwarmSummary,
+    shows_all_sections: bool,
+    page: &mut TerminalPage,
+) -> io::Result<()> {
     let planned = &swarm.planned;
     page.blank()?;
     // If the nodes are made up and the report shows them, say so first.
@@ -57,10 +61,14 @@ fn write_tables(swarm: &SwarmSummary, is_whole: bool, page: &mut TerminalPage) -
     if let Some(lost) = &planned.plan.what_if {
         failure::write_asked(planned, lost, page)?;
         page.blank()?;
-        return if is_whole { page.table(&table_after(&swarm.services, lost)) } else { Ok(()) };
+        return if shows_all_sections {
+            page.table(&table_after(&swarm.services, lost))
+        } else {
+            Ok(())
+        };
     }
 
-    let (services, omission) = swarm.services.layout(is_whole);
+    let (services, omission) = swarm.services.layout(shows_all_sections);
     if services.rows.is_empty() {
         return Ok(());
     }

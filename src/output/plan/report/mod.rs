@@ -92,7 +92,7 @@ impl<'a> PlanReport<'a> {
         let advice: IndexSet<_> = swarms.contents().filter_map(SwarmSummary::advice).collect();
         let assumed = self.swarms.contents().find_map(|it| it.assumed_nodes);
 
-        let findings = self.swarms.findings(self.sections.is_whole(), findings);
+        let findings = self.swarms.findings(self.sections.shows_all_sections(), findings);
         let first_step = first_step(&findings);
 
         let conclusion = Conclusion {
@@ -141,7 +141,7 @@ impl<'a> PlanReport<'a> {
                 &mut TerminalPage { out: &mut out, width: self.width },
             ),
             PlanFormat::Markdown => {
-                markdown::write_swarm(swarm, self.sections.is_whole(), &mut out)
+                markdown::write_swarm(swarm, self.sections.shows_all_sections(), &mut out)
             }
             PlanFormat::Json | PlanFormat::Html => return None,
         };
@@ -202,7 +202,7 @@ fn findings(planned: &SwarmPlan) -> Vec<FindingBlock> {
 
 fn gaps(planned: &SwarmPlan, sections: ShownSections) -> NotChecked {
     let mut gaps = planned.not_checked.cloned().unwrap_or_default();
-    if !sections.is_whole() {
+    if !sections.shows_all_sections() {
         gaps.remove(GapKind::Images);
     }
     if planned.hides_nodes() {

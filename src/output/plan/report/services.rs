@@ -91,11 +91,15 @@ impl<'a> ServiceTable<'a> {
 
     /// Lays out the table of services, grouped by stack. The stacks that Docker rejects get one row each, at the end.
     ///
-    /// In a long table, a stack without problems shrinks to one row, unless the report `is_whole`. The second value is
-    /// then a sentence that says how to see its services.
-    pub(in crate::output::plan) fn layout(&self, is_whole: bool) -> (ColumnTable, Option<String>) {
+    /// In a long table, a stack without problems shrinks to one row, unless the report `shows_all_sections`. The second
+    /// value is then a sentence that says how to see its services.
+    pub(in crate::output::plan) fn layout(
+        &self,
+        shows_all_sections: bool,
+    ) -> (ColumnTable, Option<String>) {
         let has_several_stacks = self.stacks.len() + self.planned.rejected.len() > 1;
-        let is_long = !is_whole && self.stacks.len() > 1 && self.rows().count() > MANY_SERVICES;
+        let is_long =
+            !shows_all_sections && self.stacks.len() > 1 && self.rows().count() > MANY_SERVICES;
 
         let mut table = ColumnTable::new(&self.heads(), &[]);
         let mut first_shrunk = None;

@@ -228,7 +228,7 @@ pub(super) fn group_of_role(
     // For `ansible/roles/web`, look for YAML files in `ansible` and `ansible/playbooks`.
     let ansible_root = path::folder(path::folder(role));
     let files = world
-        .below(ansible_root, false)
+        .files_below(ansible_root)
         .filter(|it| matches!(path::folder(it), "" | "playbooks") && it.contains(".y"));
     let texts = files.filter_map(|it| read_script(world.tree, &path::join(ansible_root, it)));
 

@@ -114,7 +114,7 @@ fn possible_callers(
     let spellings = OWN_REPOSITORY.map(|it| format!("{it}{used}"));
 
     world
-        .below(directory, false)
+        .files_below(directory)
         .map(move |name| path::join(directory, name))
         .filter(move |file| {
             path::is_yaml(file) && chain.len() < MAX_LEVELS && !chain.contains(&file.as_str())

@@ -39,7 +39,7 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
 /// Returns the known variables of the module in a directory.
 fn module_values(world: &DiscoveryFiles, folder: &str) -> BTreeMap<String, String> {
     let mut values = BTreeMap::new();
-    for name in world.below(folder, false).filter(|it| !it.contains('/')) {
+    for name in world.files_below(folder).filter(|it| !it.contains('/')) {
         if matches!(name.rsplit_once('.'), Some((_, "tf" | "tfvars"))) {
             let text = read_script(world.tree, &path::join(folder, name)).unwrap_or_default();
             read(&text, &mut values);

@@ -33,7 +33,7 @@ impl OverwrittenVariables {
         if let Some(action) = own_path(text("uses")) {
             let folder = path::join("", action);
             files.extend(
-                world.below(&folder, false).take(MAX_FILES).map(|it| path::join(&folder, it)),
+                world.files_below(&folder).take(MAX_FILES).map(|it| path::join(&folder, it)),
             );
         } else {
             written.is_open = may_export(text("uses"), step);

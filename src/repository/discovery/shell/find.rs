@@ -24,8 +24,12 @@ impl ShellInterpreter<'_, '_> {
         let conditions = Conditions::new(folder, words);
         for at in &*state.folders {
             let top = path::join(at, folder);
-            let below = self.repository_files.below(&top, wants_folders);
-            let named = below.map(|it| format!("{folder}/{it}"));
+            let below: Vec<&str> = if wants_folders {
+                self.repository_files.directories_below(&top).collect()
+            } else {
+                self.repository_files.files_below(&top).collect()
+            };
+            let named = below.iter().map(|it| format!("{folder}/{it}"));
             let found: Vec<String> = named.filter(|it| conditions.hold(it)).collect();
             if !found.is_empty() {
                 return found;

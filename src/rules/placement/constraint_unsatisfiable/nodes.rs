@@ -135,7 +135,7 @@ fn report(
 /// node matches. Its node has then probably left the swarm or lost a label, and any other constraint would start it
 /// without its data.
 ///
-/// Returns `None` if the service has no local data, or if there is no real swarm to ask (`is_whole`), as in a
+/// Returns `None` if the service has no local data, or if there is no real swarm to ask, as in a
 /// comparison with earlier files.
 fn stranded_data(
     service: &Named<Service>,
@@ -144,7 +144,7 @@ fn stranded_data(
 ) -> Option<String> {
     Workload::of(service, deployment.stack).node_with_data()?;
     let cluster = deployment.cluster;
-    let swarm = cluster.running.as_ref().filter(|it| it.is_whole)?;
+    let swarm = cluster.running.as_ref().filter(|it| it.is_real_swarm())?;
     let running = swarm.services.get(&deployment.spec(service)?.name)?;
 
     let constraint = with_spaces(&culprit.parsed.text.value);

@@ -218,7 +218,7 @@ fn in_other_stack<'a>(
 /// Whether the running service with this key is no longer in the files of the stack `owner`.
 fn has_left(key: &str, owner: &str, diff: &Diff, stack: &Stack) -> bool {
     // Of other stacks, a revision has only the services that have left them.
-    if !diff.running.is_whole {
+    if !diff.running.is_real_swarm() {
         return true;
     }
 

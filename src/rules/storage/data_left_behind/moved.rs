@@ -59,8 +59,7 @@ pub(super) fn by_constraint(
         backticked(name)
     );
 
-    // `is_whole` means that the old side is a real swarm, and not earlier stack files.
-    let knows_tasks = deployment.diff.is_some_and(|it| it.running.is_whole);
+    let knows_tasks = deployment.diff.is_some_and(|it| it.running.is_real_swarm());
     // Pinning a service to a node for the first time is the usual way to keep it with its data. Without the running
     // tasks, only the operator knows whether the constraint names the right node, so the finding is just info
     // (`Possible`).

@@ -78,9 +78,9 @@ fn check(
     // A change of the files is not blamed for a risk that each restart of this service already had. That is the case if
     // the service keeps its name and its placement. `of_every_restart_if` then keeps the finding from counting as new.
     //
-    // This only applies if the old side is earlier stack files, for which `is_whole` is `false`. Against a real swarm,
+    // This only applies if the old side is earlier stack files. Against a real swarm,
     // the question is what this deploy does, and it does restart the service.
-    let could_already_move = deployment.diff.is_some_and(|it| !it.running.is_whole)
+    let could_already_move = deployment.diff.is_some_and(|it| !it.running.is_real_swarm())
         && old.name == new.name
         && old.task_template.placement == new.task_template.placement;
 
@@ -140,9 +140,9 @@ fn advise_pin(
     homes: &BTreeSet<usize>,
     cluster: &Cluster,
 ) {
-    // `homes` are real if they come from an inventory (no `running`) or from a running swarm (`is_whole`). In a
+    // `homes` are real if they come from an inventory (no `running`) or from a running swarm. In a
     // comparison with earlier stack files, the tasks are only simulated, so their nodes must not be named.
-    let is_real = cluster.running.as_ref().is_none_or(|it| it.is_whole);
+    let is_real = cluster.running.as_ref().is_none_or(|it| it.is_real_swarm());
     let hosts: Vec<&str> =
         homes.iter().map(|it| cluster.nodes[*it].hostname.value.as_str()).collect();
     // If the service has a new name, say which service's data this is about.
@@ -177,7 +177,7 @@ fn nodes_with_tasks(service: &str, deployment: &StackOnCluster) -> BTreeSet<usiz
         .diff
         .map(|it| it.running)
         .into_iter()
-        .filter(|it| it.is_whole)
+        .filter(|it| it.is_real_swarm())
         .filter_map(|it| it.services.get(service)?.tasks.as_ref());
     let up = running.flat_map(|it| &it.all).filter(|it| it.is_up());
     listed.chain(up.filter_map(|it| cluster.node(&it.node))).collect()

@@ -104,7 +104,7 @@ fn report(
 
 /// Whether a service belongs to this stack under its old name. In a state from Git, no other stack has ports.
 fn is_of_former_stack(name: &str, deployment: &StackOnCluster) -> bool {
-    let from_files = deployment.cluster.running.as_ref().filter(|it| !it.is_whole);
+    let from_files = deployment.cluster.running.as_ref().filter(|it| !it.is_real_swarm());
     let service = from_files.and_then(|it| it.services.get(name));
     service.is_some_and(|it| {
         it.spec.endpoint_spec.is_some() && !belongs_to_stack(&it.spec.labels, deployment.name)
