@@ -139,7 +139,7 @@ fn start<'a, 's>(
 /// manager forbids either list.
 pub fn knows_tasks(cluster: &Cluster, running: &DeployedState) -> bool {
     !cluster.nodes.is_empty()
-        && (cluster.tasks.is_some() || running.services.is_empty() || !running.is_whole)
+        && (cluster.tasks.is_some() || running.services.is_empty() || !running.is_real_swarm())
 }
 
 impl PreparedDeploy<'_> {

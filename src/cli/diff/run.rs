@@ -78,13 +78,15 @@ pub(super) fn compare_all(
         shape: if one { JsonShape::OneStack } else { JsonShape::Several },
         ..ComparedChange::default()
     };
-    if args.is_whole() && options.format == PlanFormat::Json {
+    if args.compares_whole_swarm() && options.format == PlanFormat::Json {
         change.undeclared = drift::undeclared(&pairs);
     }
 
     let mut comparer = Comparer::new(args, global, options, if_same(&pairs, one, args));
-    let is_overview =
-        args.is_whole() && args.is_for_people() && !global.verbose && args.show.is_empty();
+    let is_overview = args.compares_whole_swarm()
+        && args.is_for_people()
+        && !global.verbose
+        && args.show.is_empty();
     if is_overview && let Some(overview) = SwarmOverview::of(&pairs, args) {
         overview.compare(pairs, &mut comparer, &mut change)?;
     } else {

@@ -237,7 +237,7 @@ fn check_unknown_values(diff: &Diff, stack: &Stack, top: Span, context: &mut Rul
     let draft = context
         .draft()
         .with_doubt(ChangeDoubt::ShownInRows)
-        .of_every_restart_if(diff.running.is_whole);
+        .of_every_restart_if(diff.running.is_real_swarm());
     draft.report(first.span.unwrap_or(top), message).help("set the values, or use `--env-file`");
 }
 

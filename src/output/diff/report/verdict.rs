@@ -4,7 +4,7 @@ use indexmap::IndexSet;
 use swarm_plan_core::plural::format_count;
 
 use crate::analysis::verdict::{
-    Blame, DeployFailure, Effect, Objection, ProblemAssessment, Reason, Verdict,
+    Blame, DeployFailure, Effect, FailureReason, Objection, ProblemAssessment, Verdict,
 };
 use crate::output::diff::report::effect::EffectKind;
 use crate::output::diff::report::stack::{ComparedStack, StackState};
@@ -78,10 +78,10 @@ pub(super) fn text(verdict: &Verdict, counts: &Counts) -> (String, Option<String
     parts.extend(counts.doubts.clone());
 
     match verdict.reason() {
-        Some(Reason::Objection(Objection::Changes)) => {
+        Some(FailureReason::Objection(Objection::Changes)) => {
             parts.push("this fails with --exit-code".to_owned());
         }
-        Some(Reason::Objection(Objection::OtherChanges)) => {
+        Some(FailureReason::Objection(Objection::OtherChanges)) => {
             parts.push("this fails with --check, because other changes were saved".to_owned());
         }
         _ => {}
@@ -119,9 +119,9 @@ fn problem_clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
     let mut parts = Vec::new();
 
     let failure = match verdict.reason() {
-        Some(Reason::Deploy(failure)) => Some(failure),
+        Some(FailureReason::Deploy(failure)) => Some(failure),
         // The command fails because findings reach the level of `--fail-on`. Only the new ones are mentioned.
-        Some(Reason::Threshold(level)) => {
+        Some(FailureReason::Threshold(level)) => {
             findings.retain(|it| it.blame() == Blame::Change);
             let counted = finding_counts(findings.iter().map(|it| it.severity()));
             // Name the level, unless it is `error` in a CI job, where nobody wonders why errors fail. `names_threshold`
@@ -133,7 +133,7 @@ fn problem_clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
                 format!("{counted}, and --fail-on is {level}")
             }];
         }
-        Some(Reason::Objection(Objection::UnreadableInput)) => {
+        Some(FailureReason::Objection(Objection::UnreadableInput)) => {
             parts.push("some inputs could not be read".to_owned());
             None
         }
@@ -163,7 +163,9 @@ fn problem_clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
         _ if new.is_empty() => {}
         // There are new errors, yet the command passes, or fails for a reason other than findings, such as
         // `--exit-code`. That would surprise the reader, so say how to make them fail it.
-        1.. if !verdict.fails() || matches!(verdict.reason(), Some(Reason::Objection(_))) => {
+        1.. if !verdict.fails()
+            || matches!(verdict.reason(), Some(FailureReason::Objection(_))) =>
+        {
             let them = if errors == 1 { "it" } else { "them" };
             parts.push(format!(
                 "{} that will not stop the deploy (--fail-on error makes {them} fail)",

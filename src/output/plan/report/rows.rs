@@ -103,7 +103,8 @@ impl<'a> RowBuilder<'_, 'a> {
         // nodes reject this service's tasks.
         let has_simulated_problem = nodes.problem().or(update.problem()).is_some();
         let adds_information = |it: &&&ReportedFinding| {
-            let is_simulated = (is_of_placement(it) || self.service.is_rejected())
+            let is_simulated = (is_of_placement(it)
+                || self.service.is_rejected(self.planned.facts))
                 && it.stops != FailureScope::Nothing
                 || it.rule == rules::id::SERVICE_NOT_RUNNING;
             !(has_simulated_problem && is_simulated)
@@ -147,18 +148,18 @@ impl<'a> RowBuilder<'_, 'a> {
     fn placement(&self) -> (TableCell, TableCell) {
         let Self { planned, service, .. } = *self;
         let plan = planned.plan;
-        let count = format!("{}/{}", wording::running(service), service.wanted());
+        let count = format!("{}/{}", wording::running(service, planned.facts), service.wanted());
 
         // The simulation ignores a constraint with an unknown value, such as `node.hostname == ${HOST}`. If that makes
         // its choice of nodes meaningless, show the constraints instead.
         let nodes = TableCell::from(match planned.constraints_in_place_of_nodes(service) {
             Some(unknown) => unknown.constraints().map(with_spaces).collect::<Vec<_>>().join(", "),
-            None => wording::placement(plan, wording::nodes_of(service)),
+            None => wording::placement(plan, wording::nodes_of(service, planned.facts)),
         });
 
         if self.missing_tasks().is_some() {
             // The cause is in the last column, which has room for it.
-            let problem = if service.is_rejected() {
+            let problem = if service.is_rejected(self.planned.facts) {
                 "rejected".to_owned()
             } else {
                 format!("{} pending", service.missing())
@@ -191,8 +192,8 @@ impl<'a> RowBuilder<'_, 'a> {
     /// Says why tasks will not run, if some will not.
     fn missing_tasks(&self) -> Option<String> {
         let plan = self.planned.plan;
-        if self.service.is_rejected() {
-            let cause = if self.service.lacks_image() {
+        if self.service.is_rejected(self.planned.facts) {
+            let cause = if self.service.lacks_image(self.planned.facts) {
                 "its image does not exist"
             } else {
                 "the nodes reject its tasks"
@@ -224,7 +225,7 @@ impl<'a> RowBuilder<'_, 'a> {
         } else {
             needs.join(", ")
         });
-        if service.is_rejected() {
+        if service.is_rejected(self.planned.facts) {
             cell = cell.with_mark(StatusSymbol::Risk, "the nodes reject its tasks");
         } else if self.missing_tasks().is_some() {
             cell = cell.with_mark(StatusSymbol::Risk, "pending unless enough nodes are suitable");
@@ -318,10 +319,10 @@ impl<'a> RowBuilder<'_, 'a> {
         if !planned.hides_nodes()
             && let Some(cause) = self.missing_tasks()
         {
-            if wording::running(service) == 0 {
+            if wording::running(service, planned.facts) == 0 {
                 return Some(TableCell::with_status(&format!("cannot start: {cause}"), fault));
             }
-            let tasks = if service.is_rejected() {
+            let tasks = if service.is_rejected(self.planned.facts) {
                 "new tasks".to_owned()
             } else {
                 format_count(service.missing(), "task")
