@@ -5,8 +5,10 @@ use swarm_plan_core::cluster::running::{
     DeployedState, RunningService, RunningTask, Shortfall, lost_managers, lost_workers,
 };
 use swarm_plan_core::cluster::snapshot::Snapshot;
+use swarm_plan_core::cluster::{TaskError, UpdateState};
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
+use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::{masked_task_error, missing_tasks};
@@ -17,7 +19,11 @@ use crate::rules::advice::{SuggestedAction, Workload, force_restart_advice};
 ///
 /// A service can belong to no stack, lack tasks, have a task that may stay pending forever, or have an unfinished
 /// update. It appears once for each problem.
-pub(super) fn troubles(swarm: &SwarmSelection, running: &DeployedState) -> Vec<(String, String)> {
+pub(super) fn troubles(
+    swarm: &SwarmSelection,
+    running: &DeployedState,
+    shared_paths: &SharedPaths,
+) -> Vec<(String, String)> {
     let mut found = Vec::new();
     for (name, service) in &running.services {
         if !service.spec.labels.contains_key(NAMESPACE_LABEL) {
@@ -28,15 +34,17 @@ pub(super) fn troubles(swarm: &SwarmSelection, running: &DeployedState) -> Vec<(
         }
 
         let shortfall = service.shortfall_among(None, Some(running));
-        found.extend(shortfall.map(|it| (name.clone(), missing(swarm, service, &it))));
+        found
+            .extend(shortfall.map(|it| (name.clone(), missing(swarm, service, &it, shared_paths))));
 
         if service.tasks.iter().flat_map(|it| &it.all).any(RunningTask::may_be_forgotten) {
             let restart = SuggestedCommand::restart_service(swarm, name);
             found.push((
                 name.clone(),
-                SuggestedAction::Restart(Workload::of_spec(&service.spec)).sentence_with_caveats(
-                    format!("once a node can take its task, run `{restart}`"),
-                ),
+                SuggestedAction::Restart(Workload::of_spec(&service.spec, shared_paths))
+                    .sentence_with_caveats(format!(
+                        "once a node can take its task, run `{restart}`"
+                    )),
             ));
         }
 
@@ -61,29 +69,32 @@ pub(super) fn missing(
     swarm: &SwarmSelection,
     service: &RunningService,
     shortfall: &Shortfall,
+    shared_paths: &SharedPaths,
 ) -> String {
     let error = shortfall.error.as_deref().map(masked_task_error);
     let text = missing_tasks(shortfall.running, shortfall.desired, error.as_deref());
     if shortfall.is_given_up {
-        return format!("{text}; {}", force_restart_advice(swarm, &service.spec));
+        return format!("{text}; {}", force_restart_advice(swarm, &service.spec, shared_paths));
     }
     if !shortfall.has_ended {
         return text;
     }
 
-    SuggestedAction::Restart(Workload::of_spec(&service.spec)).sentence_with_caveats(format!(
-        "{text}; run `{}`, and use `condition: any`",
-        SuggestedCommand::restart_service(swarm, &service.spec.name)
-    ))
+    SuggestedAction::Restart(Workload::of_spec(&service.spec, shared_paths)).sentence_with_caveats(
+        format!(
+            "{text}; run `{}`, and use `condition: any`",
+            SuggestedCommand::restart_service(swarm, &service.spec.name)
+        ),
+    )
 }
 
 /// Describes an update after which tasks may run another version than the spec of their service.
 fn unfinished_update(service: &RunningService) -> Option<String> {
-    let state = match service.update.as_str() {
-        "updating" => "its update has not finished",
-        "paused" => "its update is paused",
-        "rollback_started" => "its rollback has not finished",
-        "rollback_paused" => "its rollback is paused",
+    let state = match service.update_state() {
+        Some(UpdateState::Updating) => "its update has not finished",
+        Some(UpdateState::Paused) => "its update is paused",
+        Some(UpdateState::RollbackStarted) => "its rollback has not finished",
+        Some(UpdateState::RollbackPaused) => "its rollback is paused",
         _ if service.is_half_updated() => "its update has not finished",
         _ => return None,
     };
@@ -92,7 +103,7 @@ fn unfinished_update(service: &RunningService) -> Option<String> {
     let old = service.outdated_tasks().filter(|it| it.is_up()).count();
     let versions =
         (old > 0).then(|| format!(", with {} of another version", format_count(old, "task")));
-    let waiting = tasks().find(|it| it.is_wanted() && !it.error.is_empty());
+    let waiting = tasks().find(|it| it.is_wanted() && it.error() != TaskError::None);
     let reason = waiting.map(|it| format!(": {}", masked_task_error(&it.error)));
     Some(format!("{state}{}{}", versions.unwrap_or_default(), reason.unwrap_or_default()))
 }

@@ -6,11 +6,12 @@ use std::sync::Arc;
 
 use serde::Serialize;
 use swarm_plan_core::amount::format_duration;
-use swarm_plan_core::value::shell;
+use swarm_plan_core::cluster::TaskError;
+use swarm_plan_core::value::shared_paths::SharedPaths;
 use swarm_plan_core::watch::{Cause, EndedServer, HealthFailure, Progress, ProgressDetails};
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
-use crate::output::explain::matches;
+use crate::output::explain::{log_command, matches};
 use crate::output::plan::{NodeRefusal, TerminalPage};
 use crate::output::text::{comma_list_abbreviated, join_with_and};
 use crate::output::watch::release::WatchedRelease;
@@ -43,6 +44,8 @@ pub(crate) struct WatchEvidence {
     pub(crate) file_options: Vec<String>,
     /// The swarm that suggested commands reach.
     pub(crate) swarm: Arc<SwarmSelection>,
+    /// The directories that a restarted task finds on every node.
+    pub(crate) shared_paths: SharedPaths,
 }
 
 impl WatchEvidence {
@@ -83,10 +86,10 @@ pub(super) struct Diagnosis<'a> {
 
 impl<'a> Diagnosis<'a> {
     /// Completes the command that reads a log, if only one service has the error.
-    fn name_service_of_log(&mut self) {
+    fn name_service_of_log(&mut self, swarm: &SwarmSelection) {
         if let [service] = self.services[..] {
-            let command = format!("service logs {}", shell::argument(service));
-            self.remedy = self.remedy.replace("service logs SERVICE", &command);
+            let command = log_command(swarm, Some(service));
+            self.remedy = self.remedy.replace(&log_command(swarm, None), &command);
         }
     }
 
@@ -130,7 +133,7 @@ pub(super) fn diagnoses<'a>(
     }
 
     for diagnosis in &mut diagnoses {
-        diagnosis.name_service_of_log();
+        diagnosis.name_service_of_log(&evidence.swarm);
     }
     diagnoses
 }
@@ -156,7 +159,7 @@ fn explain_details(
 
     if let Some(reason) = own.ended {
         let same = known.filter(|(_, details)| details.ended == Some(reason));
-        return Some(ended(&evidence.swarm, reason, same));
+        return Some(ended(evidence, reason, same));
     }
 
     let health = own.health?;
@@ -191,13 +194,14 @@ fn known_texts(swarm: &SwarmSelection, cause: &Cause) -> Vec<[String; 3]> {
 
 /// Returns the meaning, the cause and the remedy of a server that has exited with 0.
 fn ended<'a>(
-    swarm: &SwarmSelection,
+    evidence: &WatchEvidence,
     reason: EndedServer,
     services: impl Iterator<Item = (&'a String, &'a ProgressDetails)>,
 ) -> [String; 3] {
     let restart = |(name, details): (&String, &ProgressDetails)| {
-        let losses = SuggestedAction::Restart(Workload::of_spec(&details.spec)).losses();
-        let command = format!("`{}`", SuggestedCommand::restart_service(swarm, name));
+        let workload = Workload::of_spec(&details.spec, &evidence.shared_paths);
+        let losses = SuggestedAction::Restart(workload).losses();
+        let command = format!("`{}`", SuggestedCommand::restart_service(&evidence.swarm, name));
         losses.iter().fold(command, |text, loss| format!("{text} ({loss})"))
     };
     let commands: Vec<String> = services.map(restart).collect();
@@ -253,9 +257,9 @@ fn unhealthy(health: HealthFailure) -> [String; 3] {
 
 /// Returns whether the program of a failed task ran, so that it can have a log.
 pub(crate) fn has_log(cause: &Cause) -> bool {
-    let error = cause.error.as_str();
-    let has_ended = error.is_empty() || error.starts_with("task: non-zero exit");
-    (cause.exit_code.is_some() && has_ended) || error.contains("unhealthy container")
+    let error = TaskError::read(&cause.error);
+    let has_ended = error == TaskError::None || error.is_nonzero_exit();
+    (cause.exit_code.is_some() && has_ended) || error.is_unhealthy()
 }
 
 /// Returns the error of a service as it is printed, if it is long.

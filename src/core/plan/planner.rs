@@ -90,8 +90,10 @@ impl<'p, 'a> Planner<'p, 'a> {
         {
             let cluster = self.request.cluster;
             let positions = self.stacks.positions();
+            let shared_paths = &self.conditions.facts.shared_paths;
             plan.order_waits = order::waits(wanted, cluster, options, order);
-            plan.order_remedies = order::remedies(wanted, &positions, cluster, options, order);
+            plan.order_remedies =
+                order::remedies(wanted, &positions, cluster, options, order, shared_paths);
         }
     }
 
@@ -158,12 +160,13 @@ impl<'p, 'a> Planner<'p, 'a> {
 
     /// Marks the services whose new tasks the nodes reject.
     pub(super) fn record_rejections(&self, placed: &mut PlacedServices, plan: &mut Plan) {
+        let facts = self.conditions.facts;
         for service in &mut placed.services {
-            rejected::record(service, self.request.cluster, self.conditions.facts);
+            rejected::record(service, self.request.cluster, facts);
         }
 
         // The simulation assumes that new tasks start, so its timeline is wrong if they are rejected.
-        plan.updates.retain(|it| !(it.is_deploy && placed.services[it.service].is_rejected()));
+        plan.updates.retain(|it| !(it.is_deploy && placed.services[it.service].is_rejected(facts)));
     }
 
     /// Adds the result of each loss of nodes, including the one that the user asked about.

@@ -5,12 +5,12 @@ use std::hash::{Hash, Hasher};
 
 use rustc_hash::{FxHashMap, FxHasher};
 
-use crate::cluster::TaskState;
 use crate::cluster::running::TaskActivity;
-use crate::cluster::running::activity::{NO_NODE, NODE_DOWN};
+use crate::cluster::running::activity::NO_NODE;
 use crate::cluster::running::expectation::{
     STARTUP, TaskExpectation, has_recovered, is_failed_pull,
 };
+use crate::cluster::{TaskError, TaskState, UpdateState};
 use crate::swarm::lifetime::Lifetime;
 use crate::watch::failure::{FailureCount, awaits_subnet, is_distant_run, max_tasks, name, slot};
 use crate::watch::{
@@ -324,7 +324,10 @@ impl<'a> ServiceView<'a> {
 
     /// A task of the current update whose node went down before it ran. Swarm replaces it, but the update keeps waiting.
     fn lost_while_starting(&self) -> Option<&'a Task> {
-        if !matches!(self.service.update.as_str(), "updating" | "rollback_started") {
+        if !matches!(
+            self.service.update_state(),
+            Some(UpdateState::Updating | UpdateState::RollbackStarted)
+        ) {
             return None;
         }
         self.tasks.iter().copied().find(|it| {
@@ -336,7 +339,10 @@ impl<'a> ServiceView<'a> {
 
     /// A task that the scheduler has found no node for.
     fn unschedulable(&self) -> Option<&'a Task> {
-        self.fresh.iter().copied().find(|it| it.state == TaskState::Pending && !it.error.is_empty())
+        self.fresh
+            .iter()
+            .copied()
+            .find(|it| it.state == TaskState::Pending && it.error() != TaskError::None)
     }
 
     fn update_timers(&self, history: &mut ServiceObservations, may_free_room: bool, now: u64) {
@@ -422,7 +428,7 @@ impl<'a> ServiceView<'a> {
             earlier,
             rollback: context.rollback(service),
             spec: context.spec(service),
-            is_rolling_back: service.update.starts_with("rollback"),
+            is_rolling_back: service.update_state().is_some_and(UpdateState::is_rollback),
             has_recent_update: context.has_recent_update(service),
             image: service.image.clone(),
             is_one_shot: lifetime == Lifetime::OneShot || !self.completed.is_empty(),
@@ -477,19 +483,19 @@ impl<'a> ServiceView<'a> {
     /// run, but not yet for long enough.
     fn state(&self, history: &ServiceObservations, now: u64) -> State {
         let is_pending = has_lasted(history.pending, MAX_PENDING, now);
-        match self.service.update.as_str() {
+        match self.service.update_state() {
             // Swarm also pauses an update if a task that is meant to exit, such as a migration, succeeds quickly.
-            "paused" if self.has_succeeded(history) => return State::Converged,
-            "paused" => return State::Paused,
-            "rollback_completed" => return State::RolledBack,
-            "rollback_paused" => return State::RollbackPaused,
+            Some(UpdateState::Paused) if self.has_succeeded(history) => return State::Converged,
+            Some(UpdateState::Paused) => return State::Paused,
+            Some(UpdateState::RollbackCompleted) => return State::RolledBack,
+            Some(UpdateState::RollbackPaused) => return State::RollbackPaused,
             // A rollback whose task finds no node can wait forever, so report the wait instead.
-            "rollback_started" if is_pending => return State::Pending,
-            "rollback_started" => return State::RollingBack,
+            Some(UpdateState::RollbackStarted) if is_pending => return State::Pending,
+            Some(UpdateState::RollbackStarted) => return State::RollingBack,
             _ => {}
         }
 
-        let is_updating = self.service.update == "updating";
+        let is_updating = self.service.update_state() == Some(UpdateState::Updating);
         if let Some(state) = self.failure(history, is_updating, now) {
             return state;
         }
@@ -535,7 +541,7 @@ impl<'a> ServiceView<'a> {
 
         let failing = self.failing_slots(history);
         let lacks_image = |task: &&Task| {
-            is_failed_pull(task.state, &task.error) && history.failed.contains_key(&task.id)
+            is_failed_pull(task.state, task.error()) && history.failed.contains_key(&task.id)
         };
         if !swarm_decides && self.tasks.iter().any(lacks_image) {
             // Without a failing slot, a later task has succeeded or the slot is no longer needed. The checks below
@@ -577,7 +583,8 @@ impl<'a> ServiceView<'a> {
         if self.service.is_job() {
             return 0;
         }
-        let was_monitored = self.service.update == "completed" && self.service.reacts;
+        let was_monitored =
+            self.service.update_state() == Some(UpdateState::Completed) && self.service.reacts;
         if was_monitored { MIN_MONITOR } else { self.service.monitor.max(MIN_MONITOR) }
     }
 
@@ -612,17 +619,17 @@ impl<'a> ServiceView<'a> {
     /// For a waiting service, that is the task that waits. A *stranded* one belongs to a job and is on a node that
     /// is down. In all other states, it is the failure that `history` has recorded.
     fn cause(&self, history: &ServiceObservations, state: State) -> Option<Cause> {
-        let cause_from_task = |task: &Task, error: &str| Cause {
+        let cause_from_task = |task: &Task, error: TaskError| Cause {
             task: name(self.service, task),
             node: task.node.clone(),
-            error: error.to_owned(),
+            error: error.to_string(),
             ..Cause::default()
         };
 
         match state {
             State::Pending => Some(match (self.stranded(), self.unschedulable()) {
-                (Some(task), _) => cause_from_task(task, NODE_DOWN),
-                (None, Some(task)) => cause_from_task(task, &task.error),
+                (Some(task), _) => cause_from_task(task, TaskError::NodeDown),
+                (None, Some(task)) => cause_from_task(task, task.error()),
                 // There is no task to name, so the cause names the service.
                 (None, None) => {
                     let task = self.service.name.clone();
@@ -632,12 +639,12 @@ impl<'a> ServiceView<'a> {
             }),
             State::NoNetwork => {
                 let task = self.fresh.iter().find(|it| it.state == TaskState::New)?;
-                Some(cause_from_task(task, &task.error))
+                Some(cause_from_task(task, task.error()))
             }
             // A server that exited with 0 and is not restarted takes precedence over the recorded failures.
             _ => match self.ended_task(history) {
                 Some(task) => {
-                    Some(Cause { exit_code: Some(0), ..cause_from_task(task, &task.error) })
+                    Some(Cause { exit_code: Some(0), ..cause_from_task(task, task.error()) })
                 }
                 None => history.cause.clone(),
             },
@@ -703,7 +710,7 @@ fn scheduled_runs<'a>(
 ) -> Vec<&'a Task> {
     let is_run = |task: &&Task| {
         task.state == TaskState::Complete
-            || expectation.is_failure(task.state, &task.error)
+            || expectation.is_failure(task.state, task.error())
             || task.is_wanted() && task.desired != TaskState::Ready
     };
     let mut last_runs = newest_by_slot(service, tasks.iter().copied().filter(is_run));

@@ -185,7 +185,7 @@ fn review(
         is_untouched: old.impact.as_ref().is_some_and(|it| !it.is_touched),
         shares_files: prepared.stack.may_share_files(),
         // If no swarm confirms a guessed stack name, suggested commands have a placeholder for it.
-        is_name_guessed: prepared.stack.unknown.name && !diff.running.is_whole,
+        is_name_guessed: prepared.stack.unknown.name && !diff.running.is_real_swarm(),
         // These sentences mention the findings that comments ignore without naming them.
         asides: status_findings::asides(outcome, display_sources),
         not_checked: gaps,
@@ -199,6 +199,7 @@ fn review(
             .collect(),
         unshown_edits: change.unshown_edits.clone(),
         fixed_error: change.fixed_rejections.first().map(|it| rules::definition(it).summary),
+        facts: prepared.facts.clone(),
         // Docker rejected the old version, and accepts the new one. Replacing one rejection with another is no fix.
         fixes_rejection: (is_old_refused
             || old.fixed_rejection.is_some()

@@ -97,7 +97,8 @@ impl SafeDeployOrder {
         if order.shows_steps {
             let swarm = inputs.deploy.swarm_selection().cloned().unwrap_or_default();
             // Following the steps can be unsafe, as after a failed migration. Say why instead of printing them.
-            order.listings = if let Some(reason) = hazard(&updated, diff, dependencies, &swarm) {
+            let hazard = hazard(&updated, diff, dependencies, &swarm, &prepared.facts.shared_paths);
+            order.listings = if let Some(reason) = hazard {
                 let label = inputs.deploy.label();
                 vec![format!("There are no steps for {label}, because {reason}.").into()]
             } else {
@@ -118,7 +119,7 @@ impl SafeDeployOrder {
 /// Returns the names of the services that the deploy creates or may change.
 fn updated_services<'a>(diff: &'a Diff, stack: &Stack, inputs: &DeployInputs) -> BTreeSet<&'a str> {
     // Only a swarm shows which values the last deploy had.
-    let may_differ = if diff.running.is_whole {
+    let may_differ = if diff.running.is_real_swarm() {
         BTreeSet::new()
     } else {
         inputs.services_with_outside_values(stack)

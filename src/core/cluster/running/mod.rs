@@ -31,6 +31,7 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 
 use crate::cluster::snapshot::Snapshot;
+use crate::cluster::{TaskError, UpdateState};
 use crate::memo::Memo;
 use crate::swarm::convert::{NAMESPACE_LABEL, id_of};
 use crate::swarm::newer::Api;
@@ -92,12 +93,18 @@ pub struct RunningService {
 }
 
 impl RunningService {
+    /// Returns the state of the last update, or `None` if Swarm reports one that we don't know.
+    #[doc(hidden)]
+    pub fn update_state(&self) -> Option<UpdateState> {
+        UpdateState::read(&self.update)
+    }
+
     /// Whether the last update did not finish, so that some tasks may run the previous version.
     pub fn is_half_updated(&self) -> bool {
-        match self.update.as_str() {
-            "completed" | "rollback_completed" => false,
+        match self.update_state() {
+            Some(UpdateState::Completed | UpdateState::RollbackCompleted) => false,
             // Another deploy clears the state of an update that hangs.
-            "" => {
+            Some(UpdateState::None) => {
                 self.previous.is_some()
                     && !self.spec.mode.is_job()
                     && self.outdated_tasks().next().is_some()
@@ -181,6 +188,12 @@ impl Content {
 }
 
 impl DeployedState {
+    /// Whether it was read from a running swarm or a snapshot, and not derived from earlier stack files.
+    #[doc(hidden)]
+    pub fn is_real_swarm(&self) -> bool {
+        self.is_whole
+    }
+
     /// Returns the state after deploying `specs` to an empty swarm. Content for which `is_known`
     /// returns false is recorded as unknown.
     ///
@@ -387,7 +400,7 @@ fn template(value: &Value, names: &Names) -> Option<TaskSpec> {
 /// Returns `None` if the snapshot has no list of tasks.
 ///
 /// Swarm keeps ended tasks, and their order shows which version failed or worked last. A pending task whose error may
-/// be out of date gets the `FORGOTTEN` message instead. `names` resolves the IDs of networks and configs in a task's
+/// be out of date gets `TaskError::Forgotten` instead. `names` resolves the IDs of networks and configs in a task's
 /// spec.
 fn tasks_by_service(
     snapshot: &Snapshot,
@@ -420,7 +433,7 @@ fn tasks_by_service(
         // because the scheduler keeps trying it.
         let waits_for_any_node = task.lacks_node() && task.node.is_empty();
         if waits_for_any_node && redeployed_at.get(&service).is_some_and(was_created_before) {
-            activity::FORGOTTEN.clone_into(&mut task.error);
+            task.error = TaskError::Forgotten.to_string();
         }
 
         // How an earlier run of a job ended says nothing about the current one, but a task of it that is still active

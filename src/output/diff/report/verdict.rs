@@ -6,7 +6,7 @@
 use swarm_plan_core::plural::format_count;
 
 use crate::analysis::verdict::{
-    Blame, DeployFailure, Effect, Objection, ProblemAssessment, Reason, Verdict,
+    Blame, DeployFailure, Effect, FailureReason, Objection, ProblemAssessment, Verdict,
 };
 use crate::output::diff::report::counts;
 use crate::output::diff::report::stack::{ComparedStack, StackState};
@@ -46,8 +46,8 @@ pub(super) struct Ending {
 /// Words a verdict. If the command fails for a problem, it starts with the reason.
 pub(super) fn ending(verdict: &Verdict, counts: &Counts) -> Ending {
     let objection = match verdict.reason() {
-        Some(Reason::Objection(Objection::Changes)) => Some("this fails with --exit-code"),
-        Some(Reason::Objection(Objection::OtherChanges)) => {
+        Some(FailureReason::Objection(Objection::Changes)) => Some("this fails with --exit-code"),
+        Some(FailureReason::Objection(Objection::OtherChanges)) => {
             Some("this fails with --check, because other changes were saved")
         }
         _ => None,
@@ -133,8 +133,10 @@ fn clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
 /// Returns the failing deploys that the verdict starts with. They are mentioned even if they don't fail the command.
 fn deploy_failure(verdict: &Verdict) -> Option<&DeployFailure> {
     match verdict.reason() {
-        Some(Reason::Deploy(failure)) => Some(failure),
-        Some(Reason::Threshold(_) | Reason::Objection(Objection::UnreadableInput)) => None,
+        Some(FailureReason::Deploy(failure)) => Some(failure),
+        Some(
+            FailureReason::Threshold(_) | FailureReason::Objection(Objection::UnreadableInput),
+        ) => None,
         _ => verdict.tolerated(),
     }
 }
@@ -150,13 +152,13 @@ fn problem_clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
         counts.findings.iter().partition(|it| it.blame() == Blame::Change);
 
     let reason = match (verdict.reason(), deploy_failure(verdict)) {
-        (Some(Reason::Threshold(level)), _) => {
+        (Some(FailureReason::Threshold(level)), _) => {
             let counted = finding_counts(new.drain(..).map(ProblemAssessment::severity));
             // In a CI job, nobody wonders why errors fail.
             let is_obvious = *level == Severity::Error && !counts.names_threshold;
             Some(if is_obvious { counted } else { format!("{counted}, and --fail-on is {level}") })
         }
-        (Some(Reason::Objection(Objection::UnreadableInput)), _) => {
+        (Some(FailureReason::Objection(Objection::UnreadableInput)), _) => {
             Some("some inputs could not be read".to_owned())
         }
         (_, Some(failure)) => {
@@ -195,7 +197,7 @@ fn new_findings(new: &[ProblemAssessment], verdict: &Verdict) -> Option<String> 
         0 => None,
         // The command passes, or fails for a reason other than findings, such as `--exit-code`. That would surprise the
         // reader, so say how to make the errors fail it.
-        count if matches!(verdict.reason(), None | Some(Reason::Objection(_))) => {
+        count if matches!(verdict.reason(), None | Some(FailureReason::Objection(_))) => {
             let them = if count == 1 { "it" } else { "them" };
             Some(format!(
                 "{} that will not stop the deploy (--fail-on error makes {them} fail)",
