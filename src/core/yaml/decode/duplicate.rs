@@ -1,11 +1,14 @@
-//! Detects duplicate keys in a mapping.
+//! Detects duplicate keys in a mapping, and joins the sections that they split.
 
 use std::fmt::Write;
+
+use rustc_hash::FxHashMap;
 
 use super::YamlDecoder;
 use super::route::AliasPath;
 use crate::yaml::Duplicate;
 use crate::yaml::graph::{GraphNodeId, GraphNodeShape};
+use crate::yaml::node::{Entry, Node, Value};
 
 /// The maximum number of lines kept of go-yaml's error about duplicates.
 const MAX_REFUSALS: usize = 1000;
@@ -13,9 +16,12 @@ const MAX_REFUSALS: usize = 1000;
 /// The largest mapping whose keys are compared pairwise.
 const MAX_PAIRWISE_KEYS: usize = 8;
 
+/// The most repeated keys of one mapping whose values are read.
+const MAX_JOINED: usize = 8;
+
 impl YamlDecoder<'_, '_> {
     /// Records the duplicate keys of the mapping `id`, such as two services called `web`. Returns the sorted IDs of
-    /// the keys that repeat an earlier one, whose entries the caller skips.
+    /// the keys that repeat an earlier one.
     ///
     /// There are two records: `found.duplicates` for our findings, and the lines of Docker's error, which `refuse`
     /// adds. `route` has the aliases through which the mapping was reached.
@@ -53,6 +59,25 @@ impl YamlDecoder<'_, '_> {
             self.refuse(&groups);
         }
         repeated
+    }
+
+    /// Adds the mappings under the `repeated` keys of `id` to the `entries` with those keys. With two `networks`
+    /// sections, the networks of the second would otherwise be reported as undeclared.
+    pub(super) fn join_repeats(
+        &mut self,
+        id: GraphNodeId,
+        repeated: &[GraphNodeId],
+        route: AliasPath,
+        entries: &mut [Entry],
+    ) {
+        let graph = self.graph;
+        let repeats = graph.pairs(id).filter(|(key, _)| repeated.binary_search(key).is_ok());
+        for (key, value) in repeats.take(MAX_JOINED) {
+            let (_, text) = self.identity(key);
+            if let Some(first) = entries.iter_mut().find(|it| it.key.text == text) {
+                join(&mut first.node, self.node(value, route.deeper()));
+            }
+        }
     }
 
     /// Fast path for the common case, which needs no allocation.
@@ -120,6 +145,25 @@ impl YamlDecoder<'_, '_> {
                 "line {line}: mapping key {} already defined at line {before}",
                 quote(&key)
             ));
+        }
+    }
+}
+
+/// Completes the `first` value of a key with its `repeat`, unless they contradict each other, as two services of one
+/// name do in their `image`.
+fn join(first: &mut Node, repeat: Node) {
+    if first.is_null() && !repeat.is_null() {
+        *first = repeat;
+    } else if let (Value::Map(own), Value::Map(mut added)) = (&mut first.value, repeat.value) {
+        let known: FxHashMap<_, _> =
+            own.entries.iter().map(|it| (&it.key.text, &it.node)).collect();
+        let contradicts = |entry: &Entry| {
+            let is_declaration = entry.node.is_null() || entry.node.as_map().is_some();
+            !is_declaration && known.get(&entry.key.text).is_some_and(|it| **it != entry.node)
+        };
+        if !added.entries.iter().any(contradicts) {
+            added.entries.retain(|it| !known.contains_key(&it.key.text));
+            own.entries.append(&mut added.entries);
         }
     }
 }

@@ -64,6 +64,7 @@ impl YamlDecoder<'_, '_> {
         let repeated = self.find_duplicates(id, route);
         let route = AliasPath { is_muted: route.is_muted || !repeated.is_empty(), ..route };
 
+        let start = entries.len();
         let is_entry = |key: GraphNodeId| {
             !is_merge_key(graph.node(key)) && repeated.binary_search(&key).is_err()
         };
@@ -71,6 +72,9 @@ impl YamlDecoder<'_, '_> {
             if let Some(key) = self.key(key, as_text, route).filter(&mut is_visible) {
                 entries.push(Entry { key, node: self.node(value, route.deeper()) });
             }
+        }
+        if !repeated.is_empty() {
+            self.join_repeats(id, &repeated, route, &mut entries[start..]);
         }
         route
     }

@@ -45,6 +45,16 @@ impl YamlCursor<'_> {
     /// tree does not contain that entry, so it is read from the text.
     pub(crate) fn remove_identical_repeat(&self, repeat: Span) -> Option<Patch> {
         let key = self.key()?;
+        // What a repeat adds has been joined to this value, and would be lost.
+        let mut own_entries = self.node().as_map().into_iter().flat_map(|it| &it.entries);
+        let is_joined =
+            |span: Span, via: Option<Span>| via.unwrap_or(span).start() > repeat.start();
+        if is_joined(self.node().span(), self.node().place.via)
+            || own_entries.any(|it| is_joined(it.key.span, it.key.via))
+        {
+            return None;
+        }
+
         let own_end = self.written().end().max(key.span.end());
         let own_text = self.text.get(key.span.start()..own_end)?.trim_end();
         if self.is_in_flow() {
