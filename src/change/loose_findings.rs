@@ -133,7 +133,7 @@ impl RepositoryChange {
             let reason = self
                 .reasons
                 .get(&gap.name)
-                .map_or("which looks like a stack file, but belongs to no stack", String::as_str);
+                .map_or("because it belongs to no known stack", String::as_str);
             let unchecked = UncheckedFile { path: gap.name.clone(), reason: reason.to_owned() };
             let finding = rules::unknown_effect(unchecked, error);
             drafts.push(Draft {

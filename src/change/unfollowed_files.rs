@@ -152,7 +152,7 @@ impl ChangedDeploy<'_> {
             let verb = if services.len() == 1 { "mounts" } else { "mount" };
             UncheckedFile {
                 path,
-                reason: format!("which {} {verb}", backticked_short_list(services)),
+                reason: format!("It affects what {} {verb}", backticked_short_list(services)),
             }
         });
         let indirect = self.changed_indirect_inputs(stack, old).into_iter();
@@ -176,12 +176,13 @@ impl ChangedDeploy<'_> {
     fn changed_indirect_inputs(&self, stack: &Stack, old: &dyn Files) -> Vec<UncheckedFile> {
         let because = |reason: &'static str| move |path: PathBuf| (path, reason.to_owned());
         let filtered = self.needed_files(stack).into_iter().filter(|it| old.hides_change(it));
-        let filtered = filtered.map(because("whose earlier content a Git filter hides"));
-        let supplier =
-            self.changed_supplier(stack, old).map(because("which seems to complete the stack"));
+        let filtered = filtered.map(because("because a Git filter hides the earlier content"));
+        let supplier = self
+            .changed_supplier(stack, old)
+            .map(because("It might affect a part that the stack file lacks"));
         let templates = self.altered_templates(old).into_iter();
         let templates =
-            templates.map(because("whose template statements might render differently"));
+            templates.map(because("because swarm-plan does not run template statements"));
 
         let changed = filtered
             .chain(self.edited_object_sources(stack, old))

@@ -18,10 +18,10 @@ pub(crate) struct RefusedRemoval<'a> {
 }
 
 impl RefusedRemoval<'_> {
-    /// Returns the clause that says how one of the object's files reaches the deploy.
+    /// Returns the sentence that says how a change to one of the object's files reaches the deploy.
     pub(crate) fn use_of_file(&self) -> String {
         let RecreatedObject { kind, name, .. } = self.recreated;
-        format!("from which the script creates {kind} {}", backticked(name))
+        format!("It affects {kind} {}, which the script creates", backticked(name))
     }
 }
 

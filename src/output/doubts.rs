@@ -6,8 +6,8 @@ use swarm_plan_core::plural::format_count;
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::output::not_checked::advice_for_stacks;
 use crate::output::plan::capitalized;
-use crate::output::text::{join_abbreviated, join_at_most, join_with_and};
-use crate::rules::framework::change::ChangeDoubt;
+use crate::output::text::{join_abbreviated, join_with_and};
+use crate::rules::framework::change::{ChangeDoubt, UncheckedFile};
 use crate::rules::id;
 
 /// The most reasons for which files were not checked, and the most other doubts.
@@ -71,41 +71,34 @@ impl Doubts {
         self.skipped.retain(|path, _| !is_shown(path));
     }
 
-    /// Returns the sentence about the files, followed by those about other changes.
+    /// Returns the sentences about the files, followed by those about other changes.
     ///
-    /// Files with the same reason are listed together after "Changed, but not checked". Each list is shortened unless
-    /// the report `shows_all`.
+    /// Files with the same reason share a sentence. Each list is shortened unless the report `shows_all`.
     pub(super) fn sentences(&self, shows_all: bool) -> Vec<String> {
         let most = if shows_all { usize::MAX } else { MAX_DOUBTS };
-        let mut by_reason: IndexMap<&str, Vec<&str>> = IndexMap::new();
-        for (path, reason) in &self.files {
-            by_reason.entry(reason).or_default().push(path);
+        let list =
+            |paths: &[&str]| if shows_all { join_with_and(paths) } else { join_abbreviated(paths) };
+        let unchecked = by_reason(&self.files);
+        let skipped = by_reason(&self.skipped);
+
+        let mut sentences = Vec::new();
+        for (reason, paths) in unchecked.iter().take(most) {
+            sentences.push(sentence(&UncheckedFile::describe(&list(paths), reason)));
+        }
+        for (cause, paths) in skipped.iter().take(most) {
+            sentences.push(format!("The change to {} was not checked ({cause}).", list(paths)));
         }
 
-        let mut files: Vec<_> = by_reason
-            .iter()
-            .take(most)
-            .map(|(reason, paths)| {
-                format!(
-                    "{}, {reason}",
-                    if shows_all { join_with_and(paths) } else { join_abbreviated(paths) }
-                )
-            })
-            .collect();
-        let omitted: usize = by_reason.values().skip(most).map(Vec::len).sum();
-        files.extend(
-            (omitted > 0)
-                .then(|| format!("and {} (-v lists them)", format_count(omitted, "more file"))),
-        );
+        let omitted = unchecked.values().skip(most).chain(skipped.values().skip(most));
+        let omitted: usize = omitted.map(Vec::len).sum();
+        if omitted > 0 {
+            let files = format_count(omitted, "more file");
+            sentences.push(format!("The change to {files} was not checked (-v lists them)."));
+        }
 
-        let skipped: Vec<_> =
-            self.skipped.iter().map(|(path, cause)| format!("{path} ({cause})")).collect();
-        files.extend((!skipped.is_empty()).then(|| join_at_most(&skipped, most, "and")));
-
-        let files =
-            (!files.is_empty()).then(|| format!("Changed, but not checked: {}.", files.join("; ")));
         let others = self.data_risks.iter().take(most).chain(self.others.iter().take(most));
-        files.into_iter().chain(self.advice.iter().chain(others).cloned()).collect()
+        sentences.extend(self.advice.iter().chain(others).cloned());
+        sentences
     }
 
     /// Returns the part of the verdict that counts them.
@@ -129,6 +122,15 @@ impl Doubts {
         };
         data.into_iter().chain(unknown).reduce(|all, it| format!("{all}; {it}"))
     }
+}
+
+/// Groups the paths of `files` by their reasons.
+fn by_reason(files: &IndexMap<String, String>) -> IndexMap<&str, Vec<&str>> {
+    let mut groups: IndexMap<&str, Vec<&str>> = IndexMap::new();
+    for (path, reason) in files {
+        groups.entry(reason).or_default().push(path);
+    }
+    groups
 }
 
 /// Turns the message of a finding into a sentence. One that starts with a name keeps its spelling.

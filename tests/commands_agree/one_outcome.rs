@@ -130,10 +130,7 @@ fn filtered_content_is_unknown() {
     ]);
     folder.write("conf/site.conf", "workers = 2\n");
     let done = folder.run("diff --git main stack.yml");
-    assert!(
-        done.code == 0 && done.out.contains("whose earlier content a Git filter hides"),
-        "{done:?}"
-    );
+    assert!(done.code == 0 && done.out.contains("Git filter hides"), "{done:?}");
 }
 
 #[test]

@@ -184,7 +184,7 @@ impl ChangeReach {
     }
 
     /// Returns the absolute paths of the changed files that may alter what is unknown about a deploy. Each comes
-    /// with a clause that says how, such as "which sets `TAG`".
+    /// with a sentence that says how.
     pub(super) fn of_deploy(&self, unknowns: &DeployUnknowns) -> Vec<(PathBuf, String)> {
         cached(&self.files_by_deploy, unknowns, || {
             trace::find_affecting_files(self, unknowns)
@@ -225,10 +225,13 @@ impl ChangeReach {
             let may_be_input =
                 possible_inputs.contains(file) || self.is_undiscovered_template(file);
             if may_be_input && self.versions(file).is_changed() {
-                add(self.root.join(file), "which might be deployed, or generate a file that is");
+                add(
+                    self.root.join(file),
+                    "because swarm-plan cannot tell whether a deploy uses it",
+                );
             }
             if self.script_error(file).is_some() {
-                add(self.root.join(file), "which a shell can no longer run");
+                add(self.root.join(file), "because a shell can no longer run the script");
             }
         }
         for deploy in unfollowed_deploys {
@@ -236,17 +239,12 @@ impl ChangeReach {
             for (path, _) in self.of_deploy(&self.unknowns_of(deploy)) {
                 add(
                     path,
-                    &format!(
-                        "which affects the deploy at {command}, whose stack file was not found"
-                    ),
+                    &format!("because swarm-plan cannot tell which stack files {command} deploys"),
                 );
             }
         }
         for script in self.changed_scripts.iter().filter(|it| self.has_changed_call(it)) {
-            add(
-                self.root.join(script),
-                "which calls a deploy script with arguments that could not be followed",
-            );
+            add(self.root.join(script), "It affects the arguments of a deploy script");
         }
         found
     }

@@ -48,17 +48,20 @@ enum TracedDependency {
 }
 
 impl TracedDependency {
-    /// Says what a statement that defines it does, such as "sets `TAG`".
-    fn origin(&self) -> String {
-        match self {
-            Self::Variable(name) => format!("sets `{name}`"),
-            Self::Placeholder(text) => format!("replaces `{text}`"),
-            Self::Rewriter(program) => format!("runs `{program}`"),
-            Self::GeneratedFile(file) | Self::WrittenFile(file) => format!("writes `{file}`"),
-            Self::ArgumentsOf(name) => format!("calls `{name}`"),
-            Self::GeneratedEnvironment => "loads variables from a command".to_owned(),
-            Self::PipedStack => "generates the stack file".to_owned(),
-        }
+    /// Returns the sentence about a change that reaches it.
+    fn effect(&self) -> String {
+        let affected = match self {
+            Self::Variable(name) => format!("the deploy's variable `{name}`"),
+            Self::Placeholder(text) => format!("the value that replaces `{text}`"),
+            Self::Rewriter(program) => format!("how the deploy runs `{program}`"),
+            Self::GeneratedFile(file) | Self::WrittenFile(file) => {
+                format!("what the deploy writes to `{file}`")
+            }
+            Self::ArgumentsOf(name) => format!("how the deploy calls `{name}`"),
+            Self::GeneratedEnvironment => "the variables that the deploy loads".to_owned(),
+            Self::PipedStack => "how the deploy generates the stack file".to_owned(),
+        };
+        format!("It affects {affected}")
     }
 
     /// Whether this stands for one value, such as a tag, as opposed to a whole file or environment.
@@ -91,11 +94,11 @@ struct Trace<'a> {
     inherited_variables: BTreeSet<String>,
     /// The settings files that assign a traced variable.
     assigning_settings_files: BTreeSet<&'a str>,
-    /// The result: the changed files that might affect the deploy, each with a clause that says how.
+    /// The result: the changed files that might affect the deploy, each with a sentence that says how.
     affecting_files: BTreeMap<String, String>,
 }
 
-/// Returns the changed files that might affect the `unknowns` of a deploy, each with a clause that says why.
+/// Returns the changed files that might affect the `unknowns` of a deploy, each with a sentence that says why.
 ///
 /// For example, if the stack uses `${TAG}` and a script has `TAG=$(cat VERSION)`, an edit of `VERSION` counts. The
 /// search covers the *call chain*, which is the deploy's scripts and the files that they refer to, and then the other
@@ -177,9 +180,9 @@ impl<'a> Trace<'a> {
     fn record_indirect_changes(&mut self, chain_files: &[(Arc<FileVersions>, &ChainFile)]) {
         for (file, usage) in chain_files.iter().filter(|(file, _)| file.is_changed()) {
             if self.loads_different_settings(file, usage) {
-                self.record(&file.path, "which now loads other settings".to_owned());
+                self.record(&file.path, "It makes the deploy load other settings".to_owned());
             } else if self.may_be_generator_input(file, usage) {
-                self.record(&file.path, "which a step of the deploy runs or reads".to_owned());
+                self.record(&file.path, "It affects a step of the deploy".to_owned());
             }
         }
     }
@@ -196,7 +199,7 @@ impl<'a> Trace<'a> {
             if file.changes_any(&self.inherited_variables) && !is_in_chain(&file.path) {
                 self.record(
                     &file.path,
-                    "which sets a variable that the deploy might inherit".to_owned(),
+                    "It affects a variable that the deploy might inherit".to_owned(),
                 );
             }
         }
@@ -210,7 +213,10 @@ impl<'a> Trace<'a> {
             .iter()
             .filter(|it| !reach.is_sample_or_unused(it) && !is_application_file(it));
         for file in changed_in_directories.filter(|it| reach.versions(it).is_changed()) {
-            self.record(file, "from which the deploy might generate its stack file".to_owned());
+            self.record(
+                file,
+                "It might affect the stack file that the deploy generates".to_owned(),
+            );
         }
     }
 
@@ -385,7 +391,7 @@ impl<'a> Trace<'a> {
         // A script that the change adds is an additional way to deploy, and does not alter the existing deploy.
         let is_new_script = file.is_script && file.is_new();
         if !is_new_script && old.statements != new.statements {
-            self.record(&file.path, format!("where the deploy {}", dependency.origin()));
+            self.record(&file.path, dependency.effect());
         }
         new.sets_variable
     }
@@ -551,7 +557,7 @@ impl<'a> Trace<'a> {
             // The script itself and the env files are compared statement by statement, which is more precise.
             let is_compared_by_statement = path == script || self.unknowns.env_files.contains(path);
             if !is_compared_by_statement {
-                self.record(path, format!("which {script} uses when it {}", dependency.origin()));
+                self.record(path, dependency.effect());
             }
         }
     }

@@ -58,8 +58,17 @@ pub(crate) struct FormerStack {
 pub(crate) struct UncheckedFile {
     /// As the user sees it.
     pub path: String,
-    /// A clause that says how it reaches the deploy, such as "which `web` mounts".
+    /// Either a sentence about the change, such as "It affects the deploy's variable `TAG`", or a clause that starts
+    /// with "because". Neither has a period, and both also fit a change to several files.
     pub reason: String,
+}
+
+impl UncheckedFile {
+    /// Says that the change to a list of `files` was not checked, and gives their [`Self::reason`].
+    pub(crate) fn describe(files: &str, reason: &str) -> String {
+        let separator = if reason.starts_with("because ") { ',' } else { '.' };
+        format!("the change to {files} was not checked{separator} {reason}")
+    }
 }
 
 /// An env file whose content is unknown, and that only one version of the deploy loads.

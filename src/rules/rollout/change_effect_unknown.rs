@@ -280,17 +280,11 @@ fn unseen(change: &Change) -> Option<&'static str> {
 fn has_changed(files: &[UncheckedFile]) -> String {
     let names = backticked_short_list(files.iter().map(|it| it.path.as_str()));
     match files {
-        [only] => {
-            format!(
-                "{}, {}, has changed, but was not checked",
-                backticked_path(&only.path),
-                only.reason
-            )
-        }
+        [only] => UncheckedFile::describe(&backticked_path(&only.path), &only.reason),
         [first, rest @ ..] if rest.iter().all(|it| it.reason == first.reason) => {
-            format!("{names}, {}, have changed, but were not checked", first.reason)
+            UncheckedFile::describe(&names, &first.reason)
         }
-        _ => format!("{names} have changed, but were not checked"),
+        _ => format!("the changes to {names} were not checked"),
     }
 }
 

@@ -12,9 +12,9 @@ END
 echo '{"web": "1.4"}' > releases.json
 commit
 echo '{"web": "2.0"}' > releases.json
-run check --new --fail-on warning; exits 0; says '^Changed, but not checked: releases.json, which deploy.sh uses when it sets .TAG.\. \? no new problems in shop; 1 changed file was not checked $'
+run check --new --fail-on warning; exits 0; says '^The change to releases.json was not checked\. It affects the deploy.s variable .TAG.\. \? no new problems in shop; 1 changed file was not checked $'
 run check --new --format github; silent
-run diff HEAD --fail-on warning; exits 0; verdict '?'; says '^Changed, but not checked: releases'; lacks help
+run diff HEAD --fail-on warning; exits 0; verdict '?'; says '^The change to releases'; lacks help
 run diff HEAD --format markdown; says '^### ❔ 1 changed file'
 run diff HEAD --format html; says 'aria-hidden="true">\?<'
 run diff HEAD --format json; says '"doubtful"'; says changed-files
