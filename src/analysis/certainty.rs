@@ -5,12 +5,14 @@ use std::collections::BTreeSet;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::stack::env_placeholders::UnresolvedStep;
 use swarm_plan_core::stack::problem::FileStep;
 use swarm_plan_core::stack::unknown::PartialStack;
 use swarm_plan_core::stack::{Object, Problem, Stack, StackProblemDetails, Step, VariableUse};
 use swarm_plan_core::yaml::Node;
 
 use crate::models::subject::FindingSubject;
+use crate::repository::discovery::env_assignment;
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
@@ -48,6 +50,7 @@ impl<'a> Uncertainty<'a> {
             .filter(|it| {
                 stack.is_unknown(it.place.span)
                     || stack.unknown.variables && is_unset_or_assumed(it)
+                    || step_that_might_fill(stack, &it.name).is_some()
             })
             .collect();
         // `uses_at` does a binary search.
@@ -96,6 +99,7 @@ impl<'a> Uncertainty<'a> {
         let unknown = &self.stack.unknown;
         let are_inputs_known = self.stack.unknown_value_spans.is_empty()
             && !unknown.variables
+            && self.stack.env_placeholders.0.is_empty()
             && unknown.partial.is_none();
         if are_inputs_known {
             return;
@@ -159,6 +163,19 @@ impl<'a> Uncertainty<'a> {
     /// Whether a step of the deploy can repair a problem before Docker sees it.
     pub(super) fn may_be_repaired(&self, problem: &Problem) -> bool {
         self.stack.unknown.may_be_repaired() && !self.typos.contains(&problem.span)
+            || self.about_env_line(problem.span).is_some()
+    }
+
+    /// Returns what a rejection at `span` assumes, if that is in a line of an `env_file` that a step might fill in.
+    fn about_env_line(&self, span: Span) -> Option<Assumption> {
+        if !self.stack.env_files.contains(&span.source) {
+            return None;
+        }
+
+        let file = self.sources.get(span.source);
+        let (name, _) = env_assignment(&file.text[file.line_range(file.line_of(span.start()))])?;
+        let value = self.stack.env_placeholders.in_file(file.name.as_ref(), name)?;
+        value.unresolved_step.clone().map(Assumption::NotFilledBy)
     }
 
     /// Returns the names of the variables at these spans that have an unknown or assumed value.
@@ -227,6 +244,11 @@ impl<'a> Uncertainty<'a> {
     /// and `NotInOtherFiles` to info. `WholeStack` with `is_unseen` hides findings about missing settings, and most
     /// errors.
     fn about_unknown_inputs(&self, rule: &Rule, span: Span, level: Severity) -> Option<Assumption> {
+        if rule.impact.stops() == FailureScope::Deploy
+            && let Some(assumption) = self.about_env_line(span)
+        {
+            return Some(assumption);
+        }
         // Such a rule is about how the file is written, which no variable or other file changes.
         if rules::is_about_written_text(rule) {
             return None;
@@ -279,6 +301,11 @@ impl<'a> Uncertainty<'a> {
         if self.stack.is_unknown(span) {
             return None;
         }
+        if let Some(step) =
+            self.uses_at(span).find_map(|it| step_that_might_fill(self.stack, &it.name))
+        {
+            return Some(Assumption::NotFilledBy(step.clone()));
+        }
         Some(Assumption::Default { name: variable.name.clone(), is_from_file: variable.is_set })
     }
 
@@ -323,6 +350,12 @@ impl<'a> Uncertainty<'a> {
         let needs_other_files = unknown.partial.is_some() && !self.is_fault_of_file(finding.span);
         !needs_other_files && (!edits_variable || fix.safety == Safety::Unsafe)
     }
+}
+
+/// Returns the step with an unknown target that could fill in the value of a variable.
+fn step_that_might_fill<'a>(stack: &'a Stack, variable: &str) -> Option<&'a UnresolvedStep> {
+    let (_, value) = stack.env_placeholders.loaded().find(|(name, _)| *name == variable)?;
+    value.unresolved_step.as_ref()
 }
 
 /// Whether a file uses an undeclared network, volume, secret or config, although it declares others of that kind itself.

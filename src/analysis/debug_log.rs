@@ -68,6 +68,7 @@ fn assumed(assumption: &Assumption) -> &'static str {
         Assumption::WholeStack { .. } | Assumption::NotInOtherFiles(_) => {
             "the deploy adds no file that resolves it"
         }
+        Assumption::NotFilledBy(_) => "no step of the deploy fills in the env file first",
         Assumption::NotRepairedBy(_) => "no step of the deploy fixes the file first",
         Assumption::NoBaseFile => "an override file has no base file",
         Assumption::StandIn => "an unknown value equals our stand-in for it",

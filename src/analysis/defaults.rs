@@ -50,7 +50,8 @@ pub(super) fn confirm_errors(
     sources: &Sources,
     context: &DeployContext,
 ) {
-    let is_default = |it: &Assumption| matches!(it, Assumption::Default { .. });
+    let is_default =
+        |it: &Assumption| matches!(it, Assumption::Default { .. } | Assumption::NotFilledBy(_));
     let errors = findings.iter_mut().filter(|it| it.severity == Severity::Error);
     let doubted_errors: Vec<_> =
         errors.filter(|it| it.assumptions.iter().any(is_default)).collect();

@@ -410,6 +410,7 @@ fn join_by_cause(
 ) {
     fold_covered(findings);
     merge_by_cause::join_port_ranges(findings);
+    merge_by_cause::join_unfilled_placeholders(findings);
 
     if let Some(change) = change {
         // Report each lost route with the finding that causes it. If old findings are filtered out later, only a

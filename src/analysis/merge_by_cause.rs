@@ -2,12 +2,14 @@
 
 use std::borrow::BorrowMut;
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
 use indexmap::IndexMap;
 use swarm_plan_core::plural::format_count;
 
 use crate::models::subject::FindingSubject;
 use crate::models::traefik::route_change::{RouteChange, RouteEvent};
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::{FindingOrigin, JudgedFinding, TrackedFinding};
 use crate::rules::{COVERED, id};
@@ -51,6 +53,32 @@ pub(super) fn join_port_ranges(findings: &mut Vec<JudgedFinding>) {
         first.subjects.extend(same_range.into_iter().flat_map(|it| it.stated.subjects));
         findings.push(first);
     }
+}
+
+/// Joins the findings about placeholders that a step might fill in into the first, and says how to declare them.
+pub(super) fn join_unfilled_placeholders(findings: &mut Vec<JudgedFinding>) {
+    let is_of_placeholder = |finding: &mut JudgedFinding| {
+        finding.assumptions.iter().any(|it| matches!(it, Assumption::NotFilledBy(_)))
+    };
+    let mut others: Vec<_> = findings.extract_if(.., is_of_placeholder).collect();
+    if others.is_empty() {
+        return;
+    }
+
+    // Services that share an env file repeat its findings.
+    others.sort_by_key(|it| (Reverse((it.severity, it.impact)), it.unlisted.is_some(), it.span));
+    let places: BTreeSet<_> = others.iter().map(|it| it.span).collect();
+    let mut first = others.remove(0);
+    if places.len() > 1 {
+        let more = format_count(places.len() - 1, "more value");
+        first.essential_note(format!("The same goes for {more}."));
+    }
+    first.help(
+        "if it does, list the text that it replaces under `placeholders` in swarm-plan.toml\n\
+         or write the real values in the env file",
+    );
+    first.covered.extend(others);
+    findings.push(first);
 }
 
 /// Joins the findings about the removal of a service into the worst of them.

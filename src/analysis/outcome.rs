@@ -419,7 +419,12 @@ impl TrackedFinding {
     /// Whether Docker rejects the files as they are written, even if a step of the deploy might change them first.
     pub(crate) fn is_rejection(&self) -> bool {
         let may_be_rewritten = |it: &Assumption| {
-            matches!(it, Assumption::NotRepairedBy(_) | Assumption::WholeStack { .. })
+            matches!(
+                it,
+                Assumption::NotRepairedBy(_)
+                    | Assumption::NotFilledBy(_)
+                    | Assumption::WholeStack { .. }
+            )
         };
         let is_certain_as_written =
             !self.assumptions.is_empty() && self.assumptions.iter().all(may_be_rewritten);

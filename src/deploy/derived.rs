@@ -73,6 +73,11 @@ impl StackDeploy {
         self.own_source().unknown.withdraw_excuses();
     }
 
+    /// Stops guessing that a step with an unknown target fills in the env files.
+    pub(crate) fn withdraw_unresolved_steps(&mut self) {
+        self.own_source().method.env_placeholders.withdraw_guesses();
+    }
+
     /// Counts unknown inputs as absent.
     pub(crate) fn into_strict(mut self) -> Self {
         self.options.strict = true;

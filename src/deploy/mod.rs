@@ -17,6 +17,7 @@
 mod derived;
 pub(crate) mod digests;
 pub(crate) mod drift;
+mod env_placeholders;
 mod error;
 pub(crate) mod export;
 pub(crate) mod exposed_ports;

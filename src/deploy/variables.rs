@@ -20,6 +20,7 @@ use crate::analysis::not_checked::{GapWeight, UnreadFilePart};
 use crate::analysis::settings::RenderingSettings;
 use crate::analysis::value_origin::{EnvFileLocation, VariableOrigins};
 use crate::deploy::DeployInputs;
+use crate::deploy::env_placeholders::with_env_placeholders;
 use crate::deploy::{InputError, StackDeploy, Workspace, relativize_path};
 use crate::deploy_tools::loaded_env_files::{EnvFileSyntax, LoadedFile};
 use crate::deploy_tools::shell_file::UnexpandedValue;
@@ -70,7 +71,7 @@ pub(super) fn of_deploy(
     // The deploy tool adds its own variables and its way of loading the stack, which records the misread lines.
     let environment =
         deploy.source.method.environment(misread, environment, &deploy.source.root, stack_name);
-    Ok((environment, unread_lines))
+    Ok((with_env_placeholders(environment, deploy, workspace)?, unread_lines))
 }
 
 /// Returns what is unknown about the inputs of a deploy, including the name of its stack.

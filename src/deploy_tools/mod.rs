@@ -39,6 +39,7 @@ pub(crate) use table::Tool;
 
 use swarm_plan_core::image::build::Builds;
 use swarm_plan_core::source::{SourceId, Sources};
+use swarm_plan_core::stack::env_placeholders::EnvPlaceholders;
 use swarm_plan_core::stack::environment::{DeployTimeVariables, Environment};
 use swarm_plan_core::stack::loader::{ComposeUse, LostVariable, StackLoader};
 use swarm_plan_core::stack::{self, Input, Object, Stack};
@@ -145,6 +146,8 @@ pub(crate) struct StackRemoval {
 /// repository, unless a field says otherwise.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct DeployMethod {
+    /// The values in env files that a step fills in first.
+    pub(crate) env_placeholders: EnvPlaceholders,
     /// `None` if nothing identifies the tool.
     pub(crate) tool: Option<Tool>,
     /// The flags that the deploy command or the configuration of the tool sets.

@@ -150,6 +150,7 @@ fn describe_skipped(file: &SkippedFile) -> String {
 fn describe_reason(file: &SkippedFile) -> Cow<'static, str> {
     Cow::Borrowed(match &file.reason {
         _ if file.is_unlisted => "not listed in swarm-plan.toml",
+        Reason::Development if file.is_local_twin => "the local version of the stack beside it",
         Reason::Development => "written for Docker Compose, not Swarm",
         Reason::Sample if is_retired(&file.path) => "the path suggests a retired stack",
         Reason::NoServices => "no `services` section",

@@ -7,6 +7,7 @@ use std::sync::{Arc, OnceLock};
 use crate::image::facts::DeployImages;
 use crate::memo::Memo;
 use crate::secret;
+use crate::stack::env_placeholders::EnvPlaceholders;
 use crate::stack::loader::StackLoader;
 use crate::stack::unknown::UnknownDeployInputs;
 use crate::value::day::Day;
@@ -24,6 +25,7 @@ pub struct Environment {
     deploy_time_variables: Arc<DeployTimeVariables>,
     assumed: Arc<BTreeSet<String>>,
     unknown: Arc<UnknownDeployInputs>,
+    env_placeholders: Arc<EnvPlaceholders>,
     loader: Option<Arc<dyn StackLoader>>,
     images: Arc<DeployImages>,
     release: Release,
@@ -100,6 +102,18 @@ impl Environment {
     #[doc(hidden)]
     pub fn unknown(&self) -> &Arc<UnknownDeployInputs> {
         &self.unknown
+    }
+
+    /// Returns the same environment for a deploy that fills in its env files.
+    #[doc(hidden)]
+    pub fn with_env_placeholders(self, placeholders: EnvPlaceholders) -> Self {
+        Self { env_placeholders: Arc::new(placeholders), ..self }
+    }
+
+    /// Returns the placeholders in the env files of the deploy.
+    #[doc(hidden)]
+    pub fn env_placeholders(&self) -> &Arc<EnvPlaceholders> {
+        &self.env_placeholders
     }
 
     /// Returns the same environment with `defaults` for the variables that are unset or only assumed.

@@ -99,6 +99,7 @@ fn empty_stack(input: &Input) -> Stack {
         today: input.environment.today(),
         assumed: input.environment.assumed().clone(),
         unknown: input.environment.unknown().clone(),
+        env_placeholders: input.environment.env_placeholders().clone(),
         ..Stack::default()
     }
 }

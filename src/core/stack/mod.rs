@@ -23,6 +23,8 @@ mod decode;
 #[doc(hidden)]
 pub mod derived;
 mod docker_message;
+#[doc(hidden)]
+pub mod env_placeholders;
 pub mod environment;
 pub mod exposure;
 pub mod fact;
@@ -148,6 +150,9 @@ pub struct Stack {
     /// The inputs of the deploy that are unknown.
     #[doc(hidden)]
     pub unknown: Arc<unknown::UnknownDeployInputs>,
+    /// The values in env files that a step of the deploy fills in.
+    #[doc(hidden)]
+    pub env_placeholders: Arc<env_placeholders::EnvPlaceholders>,
     /// The variables that the stack needs and whose values only the deploy knows.
     #[doc(hidden)]
     pub unknown_variables: BTreeSet<String>,

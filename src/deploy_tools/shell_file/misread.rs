@@ -86,6 +86,15 @@ impl MisreadFile {
 
         for (line, cause) in self.misread(text, environment) {
             let name = text[line.name.clone()].trim_end();
+            // The shell gets another value than `{{ region }}`.
+            if environment
+                .env_placeholders()
+                .loaded()
+                .any(|(it, value)| it == name && value.is_filled())
+            {
+                continue;
+            }
+
             // The repair quotes the value or removes spaces around `=`. That only helps if a shell runs the file, and
             // it doesn't remove a byte order mark.
             let can_repair_value =

@@ -59,7 +59,9 @@ pub(super) fn take(
 }
 
 /// Returns the only file of a guessed stack, if nothing is known to change it before the deploy.
-fn guessed_file(DiscoveredStack { stack, facts, .. }: &DiscoveredStack) -> Option<&String> {
+pub(super) fn guessed_file(
+    DiscoveredStack { stack, facts, .. }: &DiscoveredStack,
+) -> Option<&String> {
     let [file] = &stack.files[..] else { return None };
     let is_unchanged = facts.method.pipeline.is_none() && facts.unknown.steps.is_empty();
     (facts.evidence == DeployEvidence::Resembles && is_unchanged).then_some(file)

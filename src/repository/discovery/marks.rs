@@ -174,7 +174,7 @@ fn is_inside_word(mark: &str, line: &str) -> bool {
 }
 
 /// Whether a string of `line` that is spelled like a mark has a meaning to Swarm or to a program in the stack.
-fn is_meant_as_written(mark: &str, line: &str) -> bool {
+pub(super) fn is_meant_as_written(mark: &str, line: &str) -> bool {
     if let Some(inner) = mark.strip_prefix("{{").map(|it| it.trim_start_matches(['-', ' '])) {
         let first = inner.split([' ', '}']).next().unwrap_or_default();
         let is_value = [".Values.", ".Env."].iter().any(|it| inner.starts_with(it));

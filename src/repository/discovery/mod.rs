@@ -30,6 +30,7 @@ mod default_name;
 mod deployment;
 mod doubt;
 mod earlier;
+mod env_templates;
 mod evidence;
 mod facts;
 mod file_matching;
@@ -40,6 +41,7 @@ mod instructions;
 mod inventory;
 mod label;
 mod listed;
+mod local_twins;
 mod locate;
 mod marks;
 mod missing_files;
@@ -77,6 +79,7 @@ pub use crate::compat::WithMade;
 pub(crate) use default_name::default_stack_name;
 pub use deployment::{ExcludedStackFile, Found, Origin, Reason, StackDefinition};
 pub use earlier::name_of;
+pub(crate) use env_templates::{env_assignment, env_files_in};
 pub(crate) use evidence::DeployEvidence;
 pub(crate) use facts::DeployFacts;
 pub(crate) use file_matching::{is_specific, path_matcher};
@@ -143,6 +146,8 @@ struct Discovery {
     possibly_deployed: BTreeMap<String, GapWeight>,
     /// The paths of those that have Swarm's keys.
     with_swarm_keys: BTreeSet<String>,
+    /// The paths of those that run the services of a stack locally.
+    local_twins: BTreeSet<String>,
     nodes: role::NodesByEnvironment,
     /// The scripts and deploy commands that are not followed.
     given_up: Vec<UnreadFilePart>,
@@ -184,6 +189,8 @@ fn discover(
         choose_stacks(&mut world, &facts, &all_scripts, candidates, &missing_bases, set_aside);
     steps.add_to_guesses(&unresolved, &mut stacks);
     left_out.extend(compose_only_files::take(&world, &context, &mut stacks));
+    let local_twins =
+        local_twins::take(&world, &all_scripts, &unresolved, &mut stacks, &mut left_out);
 
     // The declared files can be outside the requested directories, where files were only skimmed.
     if !tree.asked.is_empty() {
@@ -201,6 +208,7 @@ fn discover(
     refused::record(tree, &facts, &mut stacks);
     forgotten_variables::record_commands(&world, &mut stacks);
     unknown::record(&world, &all_scripts, &facts, &left_out, &mut stacks);
+    env_templates::record(&world, &all_scripts, &mut stacks);
     let gaps = DeployGap::of_all(&world, &facts, &unresolved);
     doubt::record(&unresolved, &gaps, &given_up, &mut stacks);
     doubt::weigh_lost_commands(&unresolved, &gaps, &stacks, &mut given_up);
@@ -234,6 +242,7 @@ fn discover(
         left_out,
         possibly_deployed,
         with_swarm_keys,
+        local_twins,
         nodes,
         given_up,
         absent,

@@ -21,8 +21,9 @@ use crate::repository::discovery::settings::{
     ProjectSettings, SettingsCache, SettingsFile, Unreadable, is_repository,
 };
 use crate::repository::discovery::{
-    DeployEvidence, DeployFacts, DeployId, ExcludedStackFile, Reason, RepositoryOverview,
-    StackDefinition, Tree, debug_log, discover, forgotten_variables, label, listed, name_of,
+    DeployEvidence, DeployFacts, DeployId, DeployRoute, ExcludedStackFile, Reason,
+    RepositoryOverview, StackDefinition, Tree, debug_log, discover, forgotten_variables, label,
+    listed, name_of,
 };
 use crate::repository::disk::{base, below, is_tidy, normalize_path};
 use crate::repository::phase::Phase;
@@ -40,6 +41,8 @@ pub struct Project {
     pub(super) possibly_deployed: BTreeMap<String, GapWeight>,
     /// The paths of those that have Swarm's keys.
     pub(super) with_swarm_keys: BTreeSet<String>,
+    /// The paths of those that run the services of a stack locally.
+    pub(super) local_twins: BTreeSet<String>,
     pub(crate) declarations: StackDeclarations,
     /// The facts about each of `stacks`, in the same order.
     facts: Vec<DeployFacts>,
@@ -118,6 +121,7 @@ impl Project {
             left_out: discovery.left_out,
             possibly_deployed: discovery.possibly_deployed,
             with_swarm_keys: discovery.with_swarm_keys,
+            local_twins: discovery.local_twins,
             declarations,
             nodes: discovery.nodes,
             given_up: discovery.given_up,
@@ -252,6 +256,11 @@ impl Project {
     /// Returns the identity of the stack at this index.
     pub(crate) fn id(&self, index: usize) -> &DeployId {
         &self.facts[index].id
+    }
+
+    /// Returns the ways in which the stack at this index is deployed.
+    pub(crate) fn routes(&self, index: usize) -> &[DeployRoute] {
+        &self.facts[index].routes
     }
 
     /// Returns the label of the stack at this index.

@@ -203,7 +203,10 @@ fn has_relevant_command(ScriptFile { path, kind, text }: &ScriptFile) -> bool {
 /// Whether a file might call a script that deploys, or write one of its files.
 fn may_be_caller(ScriptFile { path, kind, text }: &ScriptFile, is_called_stack: bool) -> bool {
     match kind {
-        ScriptFormat::Yaml => path.starts_with('.') || text.contains(" dest:") && !is_called_stack,
+        ScriptFormat::Yaml => {
+            let writes_file = text.contains(" dest:") || text.contains(" dest=");
+            path.starts_with('.') || writes_file && !is_called_stack
+        }
         ScriptFormat::Document => path::name(path).to_lowercase().starts_with("readme"),
         ScriptFormat::Shell | ScriptFormat::Make | ScriptFormat::Just => true,
         ScriptFormat::Terraform | ScriptFormat::Code | ScriptFormat::Data => false,

@@ -14,6 +14,18 @@ pub(super) fn has_most_services_of(world: &DiscoveryFiles, other: &str, file: &s
     2 * others.intersection(&own).count() > own.len()
 }
 
+/// Whether `other` has each service of `file`.
+pub(super) fn has_all_services_of(world: &DiscoveryFiles, other: &str, file: &str) -> bool {
+    let [others, own] = [other, file].map(|it| services_where(&world.stack_text(it), |_| true));
+    own.is_subset(&others)
+}
+
+/// Whether a service of a file has a `build` key.
+pub(super) fn builds_image(world: &DiscoveryFiles, file: &str) -> bool {
+    let text = world.stack_text(file);
+    text.contains("build") && !services_where(&text, |it| it.get("build").is_some()).is_empty()
+}
+
 /// Whether a file leaves its images to another file. A single missing image is a mistake, unless another file has that
 /// service.
 pub(super) fn is_override(world: &DiscoveryFiles, file: &str) -> bool {

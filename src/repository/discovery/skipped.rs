@@ -24,10 +24,12 @@ pub(crate) struct SkippedFile {
     pub reason: Reason,
     /// How likely a deploy is to use it.
     pub weight: GapWeight,
-    /// Whether it looks like a stack, whatever its path suggests. This is false if the settings exclude it.
+    /// Whether it looks like a stack, whatever its path suggests. This is false for an excluded file or a local twin.
     pub has_swarm_keys: bool,
     /// Whether it might be a stack that the list of `discover = false` lacks.
     pub is_unlisted: bool,
+    /// Whether it builds and runs the services of the stack beside it, for development.
+    pub is_local_twin: bool,
 }
 
 impl SkippedFile {
@@ -44,10 +46,11 @@ impl Project {
         let has_no_stack = self.stacks.is_empty() && self.is_whole();
 
         self.left_out.iter().map(move |ExcludedStackFile { path, reason }| {
-            let is_excluded = *reason == Reason::Excluded;
-            let has_swarm_keys = !is_excluded && self.with_swarm_keys.contains(path);
+            let is_local_twin = self.local_twins.contains(path);
+            let is_ruled_out = *reason == Reason::Excluded || is_local_twin;
+            let has_swarm_keys = !is_ruled_out && self.with_swarm_keys.contains(path);
             let weight = match self.possibly_deployed.get(path) {
-                Some(weight) if !is_excluded => *weight,
+                Some(weight) if !is_ruled_out => *weight,
                 _ if has_swarm_keys && has_no_stack => GapWeight::Usual,
                 _ => GapWeight::Minor,
             };
@@ -58,6 +61,7 @@ impl Project {
                 weight,
                 has_swarm_keys,
                 is_unlisted,
+                is_local_twin,
             }
         })
     }

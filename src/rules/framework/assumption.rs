@@ -1,5 +1,6 @@
 //! What must be true for a finding to hold, and the one function that decides its level from that.
 
+use swarm_plan_core::stack::env_placeholders::UnresolvedStep;
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 
 use crate::rules::framework::diagnostic::Severity;
@@ -51,6 +52,8 @@ pub(crate) enum Assumption {
     NotInOtherFiles(String),
     /// This program, which gets the file before Docker does, does not repair it.
     NotRepairedBy(String),
+    /// This step, whose target is unknown, does not fill in the placeholders of an env file.
+    NotFilledBy(UnresolvedStep),
     /// An override file that is checked alone has no base file.
     NoBaseFile,
     /// The stand-in for an unknown value is that value.
@@ -130,6 +133,7 @@ impl Assumption {
                 | Self::WholeStack { .. }
                 | Self::NotInOtherFiles(_)
                 | Self::NotRepairedBy(_)
+                | Self::NotFilledBy(_)
         )
     }
 
@@ -156,6 +160,12 @@ impl Assumption {
                 return Some(format!(
                     "`{}` processes the file before Docker does, and might change this.",
                     program.escape_debug()
+                ));
+            }
+            Self::NotFilledBy(UnresolvedStep { program, script }) => {
+                let script = script.escape_debug();
+                return Some(format!(
+                    "`{program}` in {script} might fill in the placeholder, but swarm-plan cannot tell which file it processes."
                 ));
             }
             Self::OneNode => {

@@ -8,6 +8,7 @@ use std::path::Path;
 use crate::source::{SourceId, SourceMapping, Span, Spanned, Unreadable, ValueLocation};
 use crate::stack::decode::fields::scalar_text;
 use crate::stack::decode::{FieldsToDecode, StackDecoder, key_text};
+use crate::stack::env_placeholders::EnvTemplate;
 use crate::stack::fact::StackProblemDetails;
 use crate::stack::model::{Text, Texts, Variable};
 use crate::stack::placeholder::is_filled_by_tool;
@@ -104,7 +105,11 @@ impl StackDecoder<'_> {
             }
         };
 
-        let lines = env_file::parse(&bytes);
+        let template = self.environment.env_placeholders().0.get(Path::new(&path));
+        let lines = match template {
+            Some(template) => env_file::parse(&template.without_statements(&bytes)),
+            None => env_file::parse(&bytes),
+        };
         // Register the file even if a line is invalid, so that it is still searched for secrets.
         let source = String::from_utf8(bytes).ok().map(|text| self.env_source(&path, text));
         let lines = match lines {
@@ -128,7 +133,35 @@ impl StackDecoder<'_> {
         if self.environment.unknown().variables {
             self.mark_filled_by_tool(&mut variables);
         }
+        if let Some(template) = template {
+            self.mark_placeholders(&mut variables, template);
+        }
         variables
+    }
+
+    /// Makes the parts of values unknown that a step of the deploy fills in.
+    fn mark_placeholders(&mut self, variables: &mut [Variable], template: &EnvTemplate) {
+        let mut alternatives: HashMap<String, String> = HashMap::new();
+        for Variable { name, value, .. } in variables {
+            let filled = template.values.get(&name.value).filter(|it| it.is_filled());
+            let (Some(filled), Some(value)) = (filled, value) else { continue };
+            if !filled.conditions.is_empty() {
+                // Any branch of `{% if %}` can set the variable, so an edit of an earlier one must show too.
+                let all = alternatives
+                    .entry(name.value.clone())
+                    .and_modify(|it| it.push('|'))
+                    .or_default();
+                all.push_str(&value.value);
+                value.value.clone_from(all);
+            } else if !filled.marks.iter().any(|it| value.value.contains(it)) {
+                continue;
+            }
+
+            value.value = filled.with_unknown_parts(&value.value);
+            value.place.written = SourceMapping::Interpolated { unset: true };
+            self.unknown.names.extend(&filled.names());
+            self.unknown.add_whole(value.span(), value.value.clone());
+        }
     }
 
     /// Reports an env file that cannot be read, unless it is expected only where the deploy runs.

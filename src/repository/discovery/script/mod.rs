@@ -12,6 +12,7 @@ mod build_action;
 mod code;
 mod doco_cd;
 mod document;
+pub(super) mod fill_steps;
 pub(super) mod gitlab;
 mod just;
 mod komodo;

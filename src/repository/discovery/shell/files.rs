@@ -256,7 +256,7 @@ impl ShellInterpreter<'_, '_> {
 }
 
 /// Whether a word is an option such as `-i`, `-Ei`, `-pi` or `--in-place`.
-fn is_in_place_option(word: &str) -> bool {
+pub(in crate::repository::discovery) fn is_in_place_option(word: &str) -> bool {
     let letters = word.strip_prefix('-').unwrap_or_default();
     letters.starts_with("-in") || letters.trim_start_matches(['E', 'r', 'p', '0']).starts_with('i')
 }

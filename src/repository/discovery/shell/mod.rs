@@ -38,6 +38,7 @@ mod table;
 pub(super) use client::bind_selection;
 pub(super) use docker::{deploy_flags, options};
 pub(super) use exported::{ExportedEnvironment, RenderCommand};
+pub(super) use files::is_in_place_option;
 pub(super) use filter::{SedSubstitution, substitutions};
 pub(super) use output::{ProgramOutput, ScriptPath};
 pub(super) use processing::{FileEdit, OutputProcessing};
