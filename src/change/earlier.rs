@@ -39,6 +39,8 @@ struct Identity {
     files: Vec<String>,
     label: String,
     env_files: Vec<String>,
+    /// The scripts, CI jobs and Make targets that deploy it.
+    runs: BTreeSet<String>,
 }
 
 /// A reason to take two stacks for versions of each other.
@@ -50,6 +52,8 @@ enum Likeness {
     NameAndFiles,
     /// Both deploys give the same name.
     KnownName,
+    /// Like [`Self::Files`], and the same script or job deploys them.
+    FilesAndRun,
     /// They have the same files, and one of the names is a guess.
     Files,
     /// They have the same name, of which one is a guess.
@@ -57,11 +61,12 @@ enum Likeness {
 }
 
 impl Likeness {
-    const STRONGEST_FIRST: [Self; 6] = [
+    const STRONGEST_FIRST: [Self; 7] = [
         Self::LabelAndFiles,
         Self::Inputs,
         Self::NameAndFiles,
         Self::KnownName,
+        Self::FilesAndRun,
         Self::Files,
         Self::Name,
     ];
@@ -72,7 +77,7 @@ impl Likeness {
             Self::LabelAndFiles => (&stack.label, &stack.files),
             Self::Inputs | Self::NameAndFiles => (&stack.name, &stack.files),
             Self::KnownName | Self::Name => (&stack.name, &[]),
-            Self::Files => ("", &stack.files),
+            Self::FilesAndRun | Self::Files => ("", &stack.files),
         }
     }
 
@@ -81,6 +86,7 @@ impl Likeness {
             Self::LabelAndFiles | Self::NameAndFiles => true,
             Self::Inputs => old.env_files == new.env_files,
             Self::KnownName => !old.is_guess && !new.is_guess,
+            Self::FilesAndRun => Self::Files.applies(old, new) && !old.runs.is_disjoint(&new.runs),
             Self::Files => old.is_guess || new.is_guess || old.is_example || new.is_example,
             Self::Name => old.is_guess || new.is_guess,
         }
@@ -286,6 +292,7 @@ impl EarlierProject {
             is_example: deploy.source.evidence == DeployEvidence::Described,
             files: self.old_paths(deploy),
             label: deploy.label(),
+            runs: deploy.source.routes.iter().map(|it| it.run.clone()).collect(),
             env_files: env_files.map(|it| self.project.relative(&it)).collect(),
         }
     }
@@ -300,6 +307,7 @@ impl EarlierProject {
                 && deployed_by(&stack.from).is_none(),
             files: stack.files.clone(),
             label: self.project.label(index),
+            runs: self.project.routes(index).iter().map(|it| it.run.clone()).collect(),
             env_files: stack.env_files.clone(),
         }
     }

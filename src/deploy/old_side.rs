@@ -41,6 +41,16 @@ impl StackDeploy {
         self
     }
 
+    /// Takes the values that a `later` deploy command sets, if no command deploys this version. `is_set` says which
+    /// variables have values of their own.
+    pub(crate) fn or_values_of(mut self, later: &Self, is_set: impl Fn(&str) -> bool) -> Self {
+        if self.source.evidence != DeployEvidence::Deployed {
+            let values = later.source.method.variables.clone().into_iter();
+            self.own_source().method.variables.extend(values.filter(|(name, _)| !is_set(name)));
+        }
+        self
+    }
+
     /// Takes the name that the files were deployed with in an `old` version, if this deploy has none.
     pub(crate) fn or_name_of(self, old: &Self) -> Self {
         match (&self.source.name, &old.source.name) {

@@ -280,7 +280,10 @@ impl VersionTimeline<'_> {
     /// Reads a version as the old side of a report, with the rules and nodes of the `new` one.
     fn reportable_state(&self, index: usize, new: &DeployInputs) -> Option<OldState> {
         let old = &self.versions[index].loaded.inputs;
-        let mut deploy = old.deploy.clone().before(&new.deploy, &new.name);
+        // The version can be older than the pipeline. The values that the base already had are no edits of this change.
+        let base = &self.versions[BASE].loaded.inputs.deploy;
+        let deploy = old.deploy.clone().or_values_of(base, |it| old.environment.contains_key(it));
+        let mut deploy = deploy.before(&new.deploy, &new.name);
         deploy.options.lookups = new.deploy.options.lookups.clone();
 
         let workspace = Workspace::of(Arc::clone(&new.disk.0)).with_files(Arc::clone(&old.disk.0));

@@ -40,7 +40,7 @@ impl ShellInterpreter<'_, '_> {
         match name {
             "cd" | "pushd" => self.enter(&mut state, operand(words, 0)),
             "set" => set(&mut state, words),
-            "source" | "." => return Some(self.source(state, operand(words, 0))),
+            "source" | "." => return Some(self.source_with_arguments(state, words)),
             "exit" => state.flow = ShellFlow::Ended,
             "return" => state.flow = ShellFlow::Returned,
             // `break` counts as `continue`, so that the deploys for the remaining values of a loop are found too.
@@ -243,7 +243,7 @@ fn set(state: &mut ShellState, words: &[String]) {
 }
 
 /// Returns the argument with this index after the options, as in `cd -P -- "$here"`. It is empty if there is none.
-fn operand(words: &[String], index: usize) -> &str {
+pub(super) fn operand(words: &[String], index: usize) -> &str {
     let mut operands =
         words.iter().map(String::as_str).filter(|it| !matches!(*it, "-P" | "-L" | "--"));
     operands.nth(index).unwrap_or_default()

@@ -171,7 +171,9 @@ impl ShellInterpreter<'_, '_> {
         let files = paths.iter().map(|it| self.deployed_file(state, it)).collect();
         // Besides the stack name, the positional words can include variables that hold flags, such as `$FLAGS`. Prefer
         // a known word, and otherwise take the last.
-        let mut names = arguments.names().iter().copied().filter(|it| !is_default_option(it));
+        // A backslash in a folded YAML string escapes the space before the next option, which is no name either.
+        let may_be_name = |word: &&str| !is_default_option(word) && !word.starts_with(" -");
+        let mut names = arguments.names().iter().copied().filter(may_be_name);
         let name = names.clone().find(|it| placeholder::is_known(it)).or(names.next_back());
         let mut method = DeployMethod {
             flags: deploy_flags(argument_words),

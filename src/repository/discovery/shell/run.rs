@@ -571,6 +571,27 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         }
     }
 
+    /// Interprets `source FILE ARGUMENTS`. Only without arguments does the file see those of its caller.
+    pub(super) fn source_with_arguments(
+        &mut self,
+        mut state: ShellState,
+        words: &[String],
+    ) -> Vec<ShellState> {
+        let file = super::builtin::operand(words, 0);
+        let arguments = words.splitn(2, |it| it == file).nth(1).unwrap_or_default();
+        if arguments.is_empty() {
+            return self.source(state, file);
+        }
+
+        let outer = state.variables.clone();
+        state.variables.copy_arguments_from(&argument_variables(arguments));
+        let mut states = self.source(state, file);
+        for state in &mut states {
+            state.variables.copy_arguments_from(&outer);
+        }
+        states
+    }
+
     /// Runs the body of a function with `arguments` as `$1`, `$2`, … and `$@`, and then restores those of the caller.
     fn run_function(
         &mut self,
