@@ -5,4 +5,4 @@ echo 'docker stack deploy -c stack.yml "$1"' > deploy.sh
 printf -- '- hosts: managers\n  tasks:\n    - command: /srv/app/deploy.sh market\n' > site.yml; commit
 sed -i s/market/bazaar/ site.yml
 run diff HEAD; verdict not ✓
-says 'not checked: site\.yml'
+says 'change to site\.yml was not checked'

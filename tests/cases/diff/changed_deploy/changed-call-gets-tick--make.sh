@@ -5,4 +5,4 @@ rm deploy.sh; printf 'NAME ?= shop\ndeploy:\n\tdocker stack deploy -c stack.yml 
 echo 'ssh manager.example.org "cd /srv/app && make deploy NAME=market"' > release.sh; commit
 sed -i s/market/bazaar/ release.sh
 run diff HEAD; verdict not ✓
-says 'not checked: release\.sh'
+says 'change to release\.sh was not checked'

@@ -7,4 +7,4 @@ printf 'deploy: stack.yml\n\tdocker stack deploy -c stack.yml shop\n' >> Makefil
 commit
 git rm -q stack.yml
 hook; exits 0; lacks 'deploy-input-missing|orphaned-service'
-says 'not checked: stack\.yml'
+says 'change to stack\.yml was not checked'

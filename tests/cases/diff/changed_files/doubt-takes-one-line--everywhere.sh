@@ -23,7 +23,7 @@ run check --images=false --gate="$HOME/reports" --gate-base=HEAD --gate-only-new
 if grep -q releases.json "$HOME/reports/annotations.txt"; then fail 'it has an annotation'; fi
 
 echo '    volumes: [/data]' >> stack.yml
-run diff HEAD; verdict '!'; says 'not checked: releases'
+run diff HEAD; verdict '!'; says 'change to releases.json was not checked'
 
 printf '[rules]\nchange-effect-unknown = "error"\n' > swarm-plan.toml
 run check --new; exits 1

@@ -7,6 +7,6 @@ echo 'docker compose up -d' | put db/start.sh
 commit
 run diff HEAD; lacks docker-compose.yml
 sed -i s/db:1/db:2/ db/docker-compose.yml
-run diff HEAD; exits 0; says 'no changes'; says 'not checked.*db/docker-compose.yml'
+run diff HEAD; exits 0; says 'no changes'; says 'change to db/docker-compose.yml was not checked'
 sed -i s/web:1/web:2/ stack.yml
 run diff HEAD; says 'web will restart'; lacks docker-compose.yml
