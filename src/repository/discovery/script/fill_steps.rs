@@ -5,7 +5,9 @@
 
 use rustc_hash::FxHashMap;
 use swarm_plan_core::shell::command::{Redirect, ShellCommand, SimpleCommand};
-use swarm_plan_core::shell::{self, PieceKind, ShellPieces, program_name, without_wrappers};
+use swarm_plan_core::shell::{
+    self, PieceKind, ShellPiece, ShellPieces, program_name, without_wrappers,
+};
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::stack::env_placeholders::UnresolvedStep;
 use swarm_plan_core::yaml::{self, Node, Value};
@@ -265,7 +267,7 @@ impl Search<'_> {
     /// Returns the paths that an unexpanded word can stand for.
     fn paths(&self, word: &str) -> Vec<String> {
         let mut paths = vec![String::new()];
-        for piece in ShellPieces::of(&replace_template_expressions(word)) {
+        for piece in pieces_of(&replace_template_expressions(word)) {
             let values = if matches!(piece.kind, PieceKind::Expansion { .. }) {
                 let known = self.variables.get(piece.text.trim_matches(['$', '{', '}']));
                 known.cloned().unwrap_or_else(|| vec![placeholder::unknown()])
@@ -280,9 +282,25 @@ impl Search<'_> {
     }
 }
 
+/// Splits a word into its pieces. Unlike in [`ShellPieces`], an argument such as `$1` or `$@` is a single one.
+fn pieces_of(word: &str) -> Vec<ShellPiece<'_>> {
+    let mut pieces = Vec::new();
+    let mut rest = ShellPieces::of(word);
+    while let Some(mut piece) = rest.next() {
+        let is_sign = piece.text == "$" && matches!(piece.kind, PieceKind::Expansion { .. });
+        if is_sign && word[piece.at + 1..].starts_with(|it: char| it.is_ascii_digit() || it == '@')
+        {
+            piece.text = &word[piece.at..piece.at + 2];
+            rest.next();
+        }
+        pieces.push(piece);
+    }
+    pieces
+}
+
 /// Removes the quotes of a word, and makes its variables unknown.
 fn unquoted(word: &str) -> String {
-    let pieces = ShellPieces::of(word).map(|piece| match piece.kind {
+    let pieces = pieces_of(word).into_iter().map(|piece| match piece.kind {
         PieceKind::Expansion { .. } if piece.text != "$" => placeholder::unknown(),
         _ => piece.text.to_owned(),
     });
