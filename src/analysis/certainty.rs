@@ -254,7 +254,9 @@ impl<'a> Uncertainty<'a> {
             return None;
         }
         if let Some(default) = self.default_at(span) {
-            return Some(default);
+            let is_unrelated = matches!(default, Assumption::NotFilledBy(_))
+                && self.is_about_written_target(rule, span);
+            return (!is_unrelated).then_some(default);
         }
 
         // The remaining assumptions are about the other files of a partial stack.
@@ -294,6 +296,13 @@ impl<'a> Uncertainty<'a> {
                 && matches!(it.fact, StackProblemDetails::Undefined { object: Object::Network, .. })
         };
         !self.stack.networks.is_empty() && self.stack.problems.iter().any(lacks)
+    }
+
+    /// Whether a finding is about the target of a mount such as `${STORE}:cache`, which no value of its source repairs.
+    fn is_about_written_target(&self, rule: &Rule, span: Span) -> bool {
+        let mount = self.sources.get(span.source).text.get(span.range()).unwrap_or_default();
+        rule.id.starts_with("mount-target-")
+            && mount.split_once(':').is_some_and(|(_, target)| !target.contains('$'))
     }
 
     fn default_at(&self, span: Span) -> Option<Assumption> {
