@@ -18,7 +18,7 @@ use swarm_plan_core::plan::maintenance::{Maintenance, TasksPerNode};
 use swarm_plan_core::plural::format_count;
 use termcolor::WriteColor;
 
-use crate::analysis::not_checked::NotChecked;
+use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::outcome::DeployStatus;
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::plan::maintenance::step::{ShownMaintenanceStep, set_availability};
@@ -61,11 +61,14 @@ impl MaintenanceReport<'_> {
             let text = swarm.summary.clone();
             (swarm.status, SwarmResult { subject: Some(subject.to_owned()), text })
         });
+        // Images are unchecked in nearly every run, and that caveat would teach people to skip the others.
+        let mut gaps: NotChecked = self.swarms.contents().map(|it| &it.not_checked).collect();
+        gaps.remove(GapKind::Images);
         Conclusion {
             findings: self.swarms.findings(false, |_| Vec::new()),
             closing: Vec::from_iter(self.swarms.check_advice()),
             main_limit: None,
-            gaps: self.swarms.contents().map(|it| &it.not_checked).collect(),
+            gaps,
             status: self.status,
             verdict: self.swarms.verdict(SwarmResult::worst(results.collect())),
         }
