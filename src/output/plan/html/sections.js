@@ -105,8 +105,11 @@ function servicesSection({ answer, stack, isLarge, includes, named }, lost) {
     return lost && (hit ? make("b", { class: hit.after < hit.before && "bad" }, `${hit.after} of ${hit.before} running`) : "unchanged");
   };
   const [first, ...heads] = answer.heads.map((it) => it.toLowerCase());
-  return section({ id: "services", title: "Services", hint: isLarge && `all ${rows.length} in one table`, isOpen: !isLarge },
-    card(table([first, `without ${lost?.lost}`, ...heads], rows.map(([name, ...cells]) => [named(name.text), after(name.text), ...cells.map(reportCell)])), stack === null ? notes : null));
+  const list = table([first, `without ${lost?.lost}`, ...heads], rows.map(([name, ...cells]) => [named(name.text), after(name.text), ...cells.map(reportCell)]));
+  // A long table scrolls, so that the sections below it stay in reach.
+  if (isLarge) Object.assign(list, { className: "scroll tall", tabIndex: 0 });
+  return section({ id: "services", title: "Services", hint: isLarge && `all ${rows.length} in one table`, isOpen: true },
+    card(list, stack === null ? notes : null));
 }
 
 /** The terminal's table of nodes, which is about the whole swarm. */
