@@ -62,7 +62,11 @@ fn without_ends(parts: &[&str], start: usize, end: usize) -> String {
         let text = omitted.concat();
         if text.chars().count() < MIN_OMITTED { text } else { "…".to_owned() }
     };
-    let kept = start.saturating_sub(1)..parts.len() - end.saturating_sub(1);
+    let is_separator = |part: &&str| part.len() == 1 && SEPARATORS.contains(part);
+    let rest = parts.len() - end;
+    let first = parts[..start].iter().rposition(is_separator).unwrap_or(0);
+    let kept =
+        first..parts[rest..].iter().position(is_separator).map_or(parts.len(), |it| rest + it + 1);
     [shown(&parts[..kept.start]), parts[kept.clone()].concat(), shown(&parts[kept.end..])].concat()
 }
 
@@ -78,9 +82,12 @@ mod tests {
             (":${PORT:-1}", ":${PORT:-2}", ["…:${PORT:-1}/…", "…:${PORT:-2}/…"]),
             ("/api", "/api/v2", ["…/api/exports/quarterly", "…/api/v2/exports/quarterly"]),
         ] {
-            assert_eq!(differing_parts(&url(old), &url(new)).unwrap(), expected);
+            assert_eq!(differing_parts(&url(old), &url(new)), Some(expected.map(str::to_owned)));
         }
         assert_eq!(differing_parts("a/same-on-both-sides/b", "c/same-on-both-sides/d"), None);
-        assert_eq!(masked_parts("postgres://shop:***@db.example.org/shop").unwrap(), "…:***@…");
+        assert_eq!(
+            masked_parts("postgres://shop:***@db.example.org/shop").as_deref(),
+            Some("…:***@…")
+        );
     }
 }

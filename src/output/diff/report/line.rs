@@ -12,7 +12,10 @@ use crate::rules::framework::edit::lines::steps;
 /// An old and a new value with up to this many characters together share a line.
 const SHORT: usize = 72;
 
-/// A value with up to this many characters is shown whole.
+/// A value of up to this length fits beside its key in 80 columns.
+const ONE_LINE: usize = 60;
+
+/// A value with spaces and up to this many characters is shown whole.
 const WHOLE: usize = 90;
 
 /// The number of unchanged words around a changed part of a longer value.
@@ -195,9 +198,21 @@ impl Slot<'_> {
         }
     }
 
-    /// Describes a replaced value, such as a URL, by the part that differs. Returns `None` if that is still too long.
+    /// Describes a replaced value, such as a URL, by the part that differs. Returns `None` if the value fits
+    /// on a line anyway, or if that part is still too long.
     fn without_common_ends(self, old: &str, new: &str) -> Option<Vec<EditLine>> {
-        let [old_part, new_part] = elision::differing_parts(old, new)?;
+        if self.prefix.len() + old.len().max(new.len()) <= ONE_LINE {
+            return None;
+        }
+
+        // The name of a flag says what the value is, so it stays.
+        let flag = old
+            .split_inclusive('=')
+            .next()
+            .filter(|it| it.starts_with('-') && it.ends_with('=') && new.starts_with(it));
+        let flag = flag.unwrap_or_default();
+        let parts = elision::differing_parts(&old[flag.len()..], &new[flag.len()..])?;
+        let [old_part, new_part] = parts.map(|it| format!("{flag}{it}"));
         if is_short(&old_part, &new_part) {
             let line = |old, new| EditLine::replacement(self.key, self.prefix, old, new);
             return Some(vec![EditLine {
