@@ -146,7 +146,8 @@ fn may_hold_data_in_unknown_mount(old: &ServiceSpec, new: &ServiceSpec, service:
 
 /// Returns the line of a mount, or else the key above it.
 fn span(mount: Option<&Mount>, service: &Named<Service>) -> Span {
-    let written = mount.and_then(|mount| {
+    // A finding at a variable would count as depending on its value.
+    let written = mount.filter(|it| !it.source.contains('$')).and_then(|mount| {
         service.volumes.iter().find(|it| text(it.target.as_ref()) == mount.target)
     });
     written.map_or(service.name.span(), |it| it.place.span)
