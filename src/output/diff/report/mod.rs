@@ -262,8 +262,7 @@ fn shown_problems<'a>(
     problems.sort_by_key(|(_, it)| {
         let impact = it.finding.as_ref().map(|it| it.impact);
         let is_failure = it.weight.effect().is_failure() && it.weight.is_of_change();
-        let is_new = it.weight.blame() == Blame::Change;
-        Reverse((is_new, is_failure, it.weight.severity(), it.weight.effect(), impact))
+        Reverse((it.is_own(), is_failure, it.weight.severity(), it.weight.effect(), impact))
     });
     problems
 }

@@ -235,7 +235,9 @@ impl<'a> RowFolder<'a> {
         }
 
         if let Some((service, other)) = self.printed.get(&row.edits[..]) {
-            let earlier = if *other == stack {
+            let earlier = if *other == stack && *service == row.names[0] {
+                "above".to_owned()
+            } else if *other == stack {
                 (*service).to_owned()
             } else if *service == row.names[0] {
                 format!("in {other}")

@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use rustc_hash::FxHashSet;
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::analysis::verdict;
 use crate::output::diff::report::effect::{Effect, EffectKind};
 use crate::output::diff::report::line::{EditLine, Mark};
 use crate::output::diff::report::rows::Row;
@@ -74,10 +73,9 @@ impl ComparedStack {
         // A harmful edit is worth its rows, however unlikely the deploy is.
         let is_harmful =
             rows.iter().any(|it| it.effect.fails || it.replaces_variable_with_secret())
-                || problems.iter().any(|it| {
-                    it.block.rule == Some(id::DATA_LEFT_BEHIND)
-                        && it.weight.effect() >= verdict::Effect::Risk
-                });
+                || problems
+                    .iter()
+                    .any(|it| it.block.rule == Some(id::DATA_LEFT_BEHIND) && !it.block.is_existing);
         let likelihood = if is_harmful { DeployLikelihood::Possible } else { likelihood };
         let notes = Vec::from_iter(notes);
         Self { likelihood, rows, notes, ..Self::new(about, label, StackState::Unchanged) }
