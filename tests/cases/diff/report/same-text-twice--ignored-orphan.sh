@@ -15,4 +15,4 @@ commit
 sed -i '/feed/d; /mail/d; /search/d; 1i # swarm-plan: ignore[orphaned-service: shop_mail] drains its queue' stack.yml
 run diff HEAD; once 'service rm shop_feed shop_search`'; verdict '!'
 hook stack.yml; once 'rule: orphaned-service'; says 'service rm shop_feed shop_search`'
-run diff HEAD --fail-on warning; says 'orphaned-service: shop_feed'; says 'orphaned-service: shop_search'
+run diff HEAD --fail-on warning; says 'orphaned-service: feed'; says 'orphaned-service: search'

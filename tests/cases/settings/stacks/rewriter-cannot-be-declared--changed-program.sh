@@ -7,6 +7,6 @@ commit
 run check; exits 0; says 'warning: volume'
 run plan; exits 0
 echo 'print(2)' > expand.py; git add -A
-hook expand.py; exits 0; verdict '?'; says 'not checked: expand.py'
+hook expand.py; exits 0; verdict '?'; says 'expand.py was not checked'
 echo '    environment: {MAIL_PASSWORD: k7Vq9tLm2Xw4}' >> wiki.yml
 run check; exits 1; says secret-in-environment
