@@ -204,7 +204,8 @@ impl ChangeReach {
         let unfollowed_deploys = &self.overview.gaps;
         // Possible inputs are the programs in the `rewritten-by` setting, the stack files that discovery skipped, and
         // the files that the unfollowed deploys read.
-        let mut possible_inputs = project.declarations.rewriters();
+        let rewriters = project.declarations.rewriters();
+        let mut possible_inputs = rewriters.clone();
         possible_inputs
             .extend(project.skipped().filter(SkippedFile::may_be_deployed).map(|it| it.path));
         possible_inputs.extend(unfollowed_deploys.iter().flat_map(|it| it.reads.iter().cloned()));
@@ -225,10 +226,12 @@ impl ChangeReach {
             let may_be_input =
                 possible_inputs.contains(file) || self.is_undiscovered_template(file);
             if may_be_input && self.versions(file).is_changed() {
-                add(
-                    self.root.join(file),
-                    "because swarm-plan cannot tell whether a deploy uses it",
-                );
+                let reason = if rewriters.contains(file) {
+                    "because swarm-plan does not run the programs in `rewritten-by`"
+                } else {
+                    "because swarm-plan cannot tell whether a deploy uses it"
+                };
+                add(self.root.join(file), reason);
             }
             if self.script_error(file).is_some() {
                 add(self.root.join(file), "because a shell can no longer run the script");
