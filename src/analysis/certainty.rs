@@ -11,8 +11,8 @@ use swarm_plan_core::stack::unknown::PartialStack;
 use swarm_plan_core::stack::{Object, Problem, Stack, StackProblemDetails, Step, VariableUse};
 use swarm_plan_core::yaml::Node;
 
+use crate::deploy_tools::shell_file::env_assignment;
 use crate::models::subject::FindingSubject;
-use crate::repository::discovery::env_assignment;
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::cluster::{Kind, Problem};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
@@ -34,7 +35,9 @@ impl<'a> Inventory<'a> {
     /// Takes the nodes of `cluster` if it has any.
     pub(crate) fn new(cluster: Option<&'a Cluster>, signs: NodeSigns) -> Self {
         match cluster.filter(|it| !it.nodes.is_empty()) {
-            Some(cluster) if cluster.running.as_ref().is_some_and(|it| it.is_real_swarm()) => {
+            Some(cluster)
+                if cluster.running.as_deref().is_some_and(DeployedState::is_real_swarm) =>
+            {
                 Self::Live(cluster)
             }
             Some(cluster) => Self::Given(cluster),
@@ -148,7 +151,7 @@ pub(super) fn name_file<'a>(
     context: &DeployContext,
 ) {
     let Some(path) = context.inventory_path else { return };
-    if context.running().is_some_and(|it| it.is_real_swarm()) {
+    if context.running().is_some_and(DeployedState::is_real_swarm) {
         return;
     }
 

@@ -8,7 +8,8 @@ use swarm_plan_core::stack::env_placeholders::{EnvPlaceholders, TemplateValue};
 use swarm_plan_core::stack::environment::Environment;
 
 use crate::deploy::{InputError, StackDeploy, Workspace, full_path};
-use crate::repository::discovery::{env_assignment, env_files_in};
+use crate::deploy_tools::shell_file::env_assignment;
+use crate::repository::discovery::env_files_in;
 use crate::repository::disk::normalize_path;
 
 /// Adds the placeholders that discovery has found, and those that the settings declare.

@@ -282,3 +282,10 @@ impl AssignmentLine {
         }
     }
 }
+
+/// Splits a line of an env file into the name and the written value of its variable.
+pub(crate) fn env_assignment(line: &str) -> Option<(&str, &str)> {
+    let (name, value) = line.split_once('=')?;
+    let name = name.trim_start_matches('\u{feff}').trim().trim_start_matches("export ");
+    (!name.starts_with('#')).then_some((name, value))
+}

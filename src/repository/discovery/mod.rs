@@ -79,7 +79,7 @@ pub use crate::compat::WithMade;
 pub(crate) use default_name::default_stack_name;
 pub use deployment::{ExcludedStackFile, Found, Origin, Reason, StackDefinition};
 pub use earlier::name_of;
-pub(crate) use env_templates::{env_assignment, env_files_in};
+pub(crate) use env_templates::env_files_in;
 pub(crate) use evidence::DeployEvidence;
 pub(crate) use facts::DeployFacts;
 pub(crate) use file_matching::{is_specific, path_matcher};

@@ -19,8 +19,6 @@ use crate::repository::discovery::script::fill_steps::FillStep;
 use crate::repository::discovery::script::{self, ScriptFile};
 use crate::repository::discovery::{Tree, deployed_by, path, path_matcher, purpose};
 
-pub(crate) use values::env_assignment;
-
 /// Records the placeholders in the env files of each stack.
 pub(super) fn record(
     world: &DiscoveryFiles,

@@ -5,6 +5,7 @@ use std::sync::LazyLock;
 use regex::Regex;
 use swarm_plan_core::stack::env_placeholders::{EnvTemplate, TemplateValue};
 
+use crate::deploy_tools::shell_file::env_assignment;
 use crate::repository::discovery::env_templates::targets::Target;
 use crate::repository::discovery::script::fill_steps::{FillStep, Filler};
 use crate::repository::discovery::shell::{SedSubstitution, substitutions, used};
@@ -19,13 +20,6 @@ const MAX_MARKS: usize = 32;
 /// A variable as `envsubst` reads it.
 static VARIABLE: LazyLock<Option<Regex>> =
     LazyLock::new(|| Regex::new(r"\$\{[A-Za-z_][A-Za-z0-9_]*\}|\$[A-Za-z_][A-Za-z0-9_]*").ok());
-
-/// Splits a line of an env file into the name and the written value of its variable.
-pub(crate) fn env_assignment(line: &str) -> Option<(&str, &str)> {
-    let (name, value) = line.split_once('=')?;
-    let name = name.trim_start_matches('\u{feff}').trim().trim_start_matches("export ");
-    (!name.starts_with('#')).then_some((name, value))
-}
 
 /// Returns the placeholders that `steps` replace in the `text` of an env file.
 pub(super) fn template(text: &str, steps: &[(&FillStep, Target)]) -> EnvTemplate {
