@@ -360,3 +360,13 @@ fn fixed_rejections(old: &StackReport, new: &StackReport) -> Vec<&'static str> {
     }
     old.findings.iter().filter(|it| it.is_rejection()).map(|it| it.rule).collect()
 }
+
+impl ChangeFacts {
+    /// Whether Docker certainly rejected the previous version, and accepts this one.
+    pub(crate) fn fixes_rejection(&self) -> bool {
+        // A file that a commit lacks might still have existed when it was deployed.
+        self.fixed_rejections
+            .iter()
+            .any(|it| ![rules::id::MISSING_FILE, rules::id::ENV_FILE_MISSING].contains(it))
+    }
+}

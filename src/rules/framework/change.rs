@@ -9,7 +9,6 @@ use swarm_plan_core::swarm::spec::Specs;
 
 use crate::models::calls::route::RouteChange;
 use crate::models::manual_change::ServiceHistories;
-use crate::rules::id;
 
 /// The facts about the change of one stack that its [`Diff`](swarm_plan_core::plan::diff::Diff) cannot show.
 #[derive(Clone, Debug, Default)]
@@ -152,14 +151,6 @@ pub(crate) struct NewDestination {
 }
 
 impl ChangeFacts {
-    /// Whether Docker certainly rejected the previous version, and accepts this one.
-    pub(crate) fn fixes_rejection(&self) -> bool {
-        // A file that a commit lacks might still have existed when it was deployed.
-        self.fixed_rejections
-            .iter()
-            .any(|it| ![id::MISSING_FILE, id::ENV_FILE_MISSING].contains(it))
-    }
-
     /// Whether they give a rule something to report, even if the specs stay the same.
     pub(crate) fn has_impact(&self) -> bool {
         !self.lost.is_empty() || self.destination.is_some()
