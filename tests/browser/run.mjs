@@ -502,7 +502,7 @@ const tests = {
 
   async "50 stacks open as a short list, the worst first"() {
     const { page, done } = await open("fifty", fifty);
-    assert.deepEqual(await openSections(page), ["problems", "stacks", "nodes", "services", "load"]);
+    assert.deepEqual(await openSections(page), ["problems", "stacks", "nodes", "load"]);
     const stacks = await page.locator("[data-stack] b").allInnerTexts();
     assert.deepEqual([stacks.length, ...stacks.slice(0, 3)], [50, "✗\u00a0app_7", "!\u00a0app_8", "app"]);
     await page.locator('[data-node="w1"]').click();

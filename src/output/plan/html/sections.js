@@ -105,11 +105,8 @@ function servicesSection({ answer, stack, isLarge, includes, named }, lost) {
     return lost && (hit ? make("b", { class: hit.after < hit.before && "bad" }, `${hit.after} of ${hit.before} running`) : "unchanged");
   };
   const [first, ...heads] = answer.heads.map((it) => it.toLowerCase());
-  const list = table([first, `without ${lost?.lost}`, ...heads], rows.map(([name, ...cells]) => [named(name.text), after(name.text), ...cells.map(reportCell)]));
-  // A long table scrolls, so that the sections below it stay in reach.
-  if (isLarge) Object.assign(list, { className: "scroll tall", tabIndex: 0 });
-  return section({ id: "services", title: "Services", hint: isLarge && `all ${rows.length} in one table`, isOpen: true },
-    card(list, stack === null ? notes : null));
+  return section({ id: "services", title: "Services", hint: isLarge && `all ${rows.length} in one table`, isOpen: !isLarge },
+    card(table([first, `without ${lost?.lost}`, ...heads], rows.map(([name, ...cells]) => [named(name.text), after(name.text), ...cells.map(reportCell)])), stack === null ? notes : null));
 }
 
 /** The terminal's table of nodes, which is about the whole swarm. */
