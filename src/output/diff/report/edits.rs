@@ -105,6 +105,7 @@ impl<'a> EditWriter<'a> {
             .iter()
             .filter(|(field, shown)| {
                 follows_variable(shown, old, new)
+                    || self.follows_network_declaration(shown, old, new)
                     || !edits.iter().any(|it| explains(it, field, shown))
             })
             .collect();
@@ -161,6 +162,30 @@ impl<'a> EditWriter<'a> {
             lines.extend(with_remark(edit, location.map(|it| format!("{}:{}", it.file, it.line))));
         }
         lines
+    }
+
+    /// Whether a field is about a network that the service lists as before, but whose top-level declaration is edited.
+    /// An edit of the service's other networks does not explain it.
+    fn follows_network_declaration(
+        self,
+        field: &FieldChangeJson,
+        old: Option<&Setting>,
+        new: Option<&Setting>,
+    ) -> bool {
+        let ("networks", Some(name)) = resolved::key_and_item(field) else { return false };
+        let [Some(old), Some(new)] = [old, new].map(|it| it?.at("networks")?.entries()) else {
+            return false;
+        };
+
+        let mut unedited = new.keys().filter(|key| old.get(*key) == new.get(*key));
+        unedited.any(|key| {
+            let (before, after) = self.old_and_new_entry("networks", key);
+            let mut declared_texts = before.into_iter().chain(after).flat_map(Setting::texts);
+            let has_name = name == key
+                || name.ends_with(&format!("_{key}"))
+                || declared_texts.any(|it| it == name);
+            before != after && has_name
+        })
     }
 
     /// Whether a service is written as before, and only differs because an object that it uses is no longer declared.
