@@ -13,8 +13,9 @@ mod simulate;
 pub(super) use arguments::{Arguments, assumptions};
 pub(super) use named_nodes::check_policy;
 
+use crate::analysis::not_checked::{GapWeight, NotChecked};
 use crate::cli::args::GlobalArgs;
-use crate::cli::check::no_stacks;
+use crate::cli::check::{no_stacks, skipped_files};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::plan::named_nodes::with_named_nodes;
@@ -42,10 +43,25 @@ pub(super) fn run(
         prepared.push(prepare(deploys, &failures, args, global, &mut projects)?);
     }
 
-    let simulations = prepared.iter().map(|it| SimulatedSwarm::new(it, args, global));
+    let unread =
+        if args.selects_stacks() { NotChecked::default() } else { unread_stacks(&mut projects)? };
+    let simulations = prepared.iter().map(|it| SimulatedSwarm::new(it, &unread, args, global));
     let simulations = simulations.collect::<Result<Vec<_>, _>>()?;
     let verdict = print::report(&prepared, &simulations, args, global, terminal)?;
     Ok(Outcome::of(&verdict))
+}
+
+/// Returns the stacks below the current directory that the plan lacks, because their files were skipped or not found.
+fn unread_stacks(projects: &mut OpenProjects) -> Result<NotChecked, Error> {
+    let here = projects.current_dir.clone();
+    let mut skipped = projects.left_out(&here)?;
+    skipped.retain(|it| it.weight == GapWeight::Stack);
+
+    let mut unread = skipped_files(&skipped);
+    for (kind, gap) in projects.given_up(&here)?.stacks() {
+        unread.add(kind, [gap.clone()]);
+    }
+    Ok(unread)
 }
 
 /// Returns the stacks that `plan` simulates, with the deploy flags of the command line. Fails if no stack is found.

@@ -51,6 +51,7 @@ impl<'p> SimulatedSwarm<'p> {
     /// If an option is invalid, or the swarm is too large.
     pub(super) fn new(
         prepared: &'p PreparedSwarm,
+        unread_stacks: &NotChecked,
         args: &Arguments,
         global: &GlobalArgs,
     ) -> Result<Option<Self>, Error> {
@@ -78,7 +79,8 @@ impl<'p> SimulatedSwarm<'p> {
         let unknown_placement = planned.unknown_placement();
         // After the loss of a node, Swarm's random order can decide which service gets the remaining room.
         let recovery_varies = !plan.left_to_chance().is_empty();
-        let not_checked = planned.not_checked();
+        let mut not_checked = planned.not_checked();
+        not_checked.extend(unread_stacks);
         let basis = PlanBasis {
             lacks_node_sizes: not_checked.iter().any(|(kind, _)| kind == GapKind::NodeSizes),
             stacks: planned.accepted.iter().map(|it| it.status).max().unwrap_or_default(),
