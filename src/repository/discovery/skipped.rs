@@ -129,6 +129,8 @@ impl DiscoveryResults<'_, '_> {
                     !(knows_all_deploys && is_read_by_compose(file)
                         || self.has_version_for_swarm(file))
                 }
+                // A key such as `build` is the only sign of Compose, and might be a mistake.
+                Reason::Development if self.is_kept_with_stacks(file) => true,
                 // The file seems to be for Compose. That is believed if all deploys are known, or its path has a word
                 // such as `dev` or `local`.
                 Reason::Development if knows_all_deploys || is_named_local(file) => false,
@@ -177,6 +179,13 @@ impl DiscoveryResults<'_, '_> {
             && !self.is_local_or_unused(file)
             && (is_named_for_swarm(file) || self.is_placed_like_stacks(file))
             && !only_reserves_devices(&self.world.stack_text(file))
+    }
+
+    /// Whether a file is placed like the stacks, and neither its path nor a command suggests Compose.
+    fn is_kept_with_stacks(&self, file: &str) -> bool {
+        (is_named_for_swarm(file) || !file.contains("compose"))
+            && !self.is_local_or_unused(file)
+            && self.is_placed_like_stacks(file)
     }
 
     /// Whether something other than the content of a file shows that no swarm runs it.
