@@ -8,8 +8,8 @@ use crate::repository::discovery::{Project, Reason, SkippedFile};
 impl RepositoryChange {
     /// Lists the edited files that have no `deploy` key, or are the local twin of a stack, in `local_files`.
     ///
-    /// One that might be deployed remains an unchecked change if no stack is touched, because its edits are then all
-    /// there is to report. It also remains one if a command deploys unknown files, since it might be among them.
+    /// A file that might be deployed is still reported as unchecked in two cases: if the change touches no stack, so
+    /// that there is nothing else to report, and if a command deploys unknown files, which might include this one.
     pub(super) fn set_aside_local_files(&mut self, request: &ChangeRequest, project: &Project) {
         let Some(directory) = &request.directory else { return };
         let touches_stack = self.relations.iter().any(|it| *it >= ChangeProximity::Touched);

@@ -280,7 +280,7 @@ impl VersionTimeline<'_> {
     /// Reads a version as the old side of a report, with the rules and nodes of the `new` one.
     fn reportable_state(&self, index: usize, new: &DeployInputs) -> Option<OldState> {
         let old = &self.versions[index].loaded.inputs;
-        // The version can be older than the pipeline. The values that the base already had are no edits of this change.
+        // This version can predate the deploy script. It gets the base's variables, so that they don't show as changes.
         let base = &self.versions[BASE].loaded.inputs.deploy;
         let deploy = old.deploy.clone().or_values_of(base, |it| old.environment.contains_key(it));
         let mut deploy = deploy.before(&new.deploy, &new.name);
