@@ -305,9 +305,6 @@ fn find_predecessors(
 
         if let Some(index) = old_index {
             let old = &mut old_deploys[index];
-            if adds_unfilled_placeholder(old, new, &*earlier.texts(), &request.searched.checkout) {
-                new.withdraw_unresolved_steps();
-            }
             *new = new.clone().or_name_of(old);
             *old = std::mem::take(old).selected_like(new);
             predecessors.push(Predecessor::SameStack(index));
@@ -319,22 +316,6 @@ fn find_predecessors(
         }
     }
     Ok(predecessors)
-}
-
-/// Whether a change adds the first placeholder to the env files of a stack, and only an unedited step with an unknown
-/// target might fill it in. That step had nothing to do in those files, so it is for others.
-fn adds_unfilled_placeholder(
-    old: &StackDeploy,
-    new: &StackDeploy,
-    old_files: &dyn Files,
-    new_files: &dyn Files,
-) -> bool {
-    let steps = new.source.method.env_placeholders.unresolved_steps();
-    let scripts: BTreeSet<_> = steps.map(|it| new.source.root.join(&it.script)).collect();
-
-    old.source.method.env_placeholders.0.is_empty()
-        && !scripts.is_empty()
-        && !scripts.iter().any(|it| read::differs(old_files, new_files, it))
 }
 
 /// Prepares the `deploys` of a commit for a report on those with the `wanted` indexes. Applies the options of the

@@ -15,8 +15,9 @@ use crate::analysis::match_findings::FindingTally;
 use crate::change::ChangeProximity;
 use crate::change::base::{ChangeBase, Predecessor};
 use crate::change::read::OrLog;
+use crate::deploy::excuse::Excuse;
 use crate::deploy::report::StacksToCheck;
-use crate::deploy::{DeployInputs, StackDeploy, Workspace};
+use crate::deploy::{DeployInputs, StackDeploy, Workspace, full_path};
 use crate::rules;
 use crate::rules::framework::finding::TrackedFinding;
 use crate::rules::framework::rule::FailureScope;
@@ -30,26 +31,26 @@ pub(super) fn withdraw_from_edited(
     let edited = (0..relations.len()).filter(|it| relations[*it] == ChangeProximity::Touched);
     let mistaken = in_parallel(edited.collect(), |index: usize| {
         let Predecessor::SameStack(old_index) = base.predecessors[index] else { return None };
-        let unknown = &today.chosen[index].source.unknown;
-        if !unknown.has_excuse() && unknown.candidates.is_none() {
+        if !today.chosen[index].may_have_excuse() {
             return None;
         }
 
         let new = read(&today.chosen[index], &today.workspace)?;
         let old = read(&base.stacks.chosen[old_index], &base.stacks.workspace)?;
         let (_, stack) = &*today.workspace.parse_cache.load_shared(&new);
-        (!unexcused_rejections(&old, &new, stack).is_empty()).then_some((old_index, index))
+        let is_mistake = !unexcused_rejections(&old, &new, stack).is_empty();
+        is_mistake.then(|| (old_index, index, unearned_excuses(&old, &new)))
     });
 
-    for (old_index, index) in mistaken.into_iter().flatten() {
+    for (old_index, index, excuses) in mistaken.into_iter().flatten() {
         let deploy = &mut today.chosen[index];
         log::debug!(
             "no guess excuses a rejection of {}, because Docker accepted it before this change",
             deploy.source.files[0].display()
         );
-        deploy.withdraw_excuses();
+        deploy.withdraw_excuses(&excuses);
         // Otherwise, the old findings that the same guesses have lowered would look new.
-        base.stacks.chosen[old_index].withdraw_excuses();
+        base.stacks.chosen[old_index].withdraw_excuses(&excuses);
     }
 }
 
@@ -67,7 +68,8 @@ pub(crate) fn unexcused_rejections(
 ) -> Vec<TrackedFinding> {
     // If `rewritten-by` names a program, the user has confirmed that it changes the files.
     let has_declared_step = new.deploy.source.rendering.rewritten_by.is_some();
-    if !stack.unknown.has_excuse()
+    let excuses = unearned_excuses(old, new);
+    if !excuses.iter().any(|it| it.applies(&stack.unknown, &stack.env_placeholders))
         || has_declared_step
         || !is_deployed_alike(old, new)
         || moves_missing_pieces(old, new, stack)
@@ -75,13 +77,14 @@ pub(crate) fn unexcused_rejections(
         return Vec::new();
     }
 
-    let rejections = rejections_as_written(new);
+    let mut rejections = rejections_without(&excuses, new);
+    rejections.retain(|it| !is_left_to_generator(it, old));
     if rejections.is_empty() {
         return rejections;
     }
 
     // That the swarm lacks an external object doesn't show that the files need repairing.
-    let earlier = rejections_as_written(old);
+    let earlier = rejections_without(&excuses, old);
     if !earlier.iter().all(|it| rules::id::MISSING_EXTERNAL_OBJECTS.contains(&it.rule)) {
         return Vec::new();
     }
@@ -89,9 +92,50 @@ pub(crate) fn unexcused_rejections(
     rejections.into_iter().zip(are_new).filter_map(|(it, is_new)| is_new.then_some(it)).collect()
 }
 
-/// Returns the errors that stop the deploy if Docker gets these files, unchanged and without any others.
-fn rejections_as_written(inputs: &DeployInputs) -> Vec<TrackedFinding> {
-    let inputs = inputs.without_excuses();
+/// Returns the excuses for which neither the `old` version nor an edit of the deploy is evidence.
+///
+/// For example, if one secret file has always existed only on the server, a second one probably does too.
+fn unearned_excuses(old: &DeployInputs, new: &DeployInputs) -> Vec<Excuse> {
+    let is_script_edited = |script: &str| is_edited(script.as_ref(), old, new);
+    let has_evidence = |excuse: Excuse| match excuse {
+        // The evidence would be that Docker rejects the old version, which `unexcused_rejections` tests.
+        Excuse::Repaired => false,
+        Excuse::FileElsewhere => {
+            !old.deploy.source.unknown.files.guessed.is_empty()
+                || new.deploy.script().is_some_and(is_script_edited)
+        }
+        Excuse::FilledIn => {
+            let mut steps = new.deploy.source.method.env_placeholders.unresolved_steps();
+            !old.deploy.source.method.env_placeholders.0.is_empty()
+                || steps.any(|it| is_script_edited(&it.script))
+        }
+    };
+    Excuse::ALL.into_iter().filter(|it| !has_evidence(*it)).collect()
+}
+
+/// Whether a `rejection` is about a declaration that a program evidently adds. Docker gets only a generated copy of the
+/// file, and before this change, a stack beside it already left out such a declaration.
+fn is_left_to_generator(rejection: &TrackedFinding, old: &DeployInputs) -> bool {
+    let source = &old.deploy.source;
+    let (Some(Doubt::GeneratedCopy(_)), Some(candidates)) =
+        (&source.unknown.doubt, &source.unknown.candidates)
+    else {
+        return false;
+    };
+    let Some((_, section)) =
+        rules::id::UNDECLARED_IN_SECTION.iter().find(|(rule, _)| *rule == rejection.rule)
+    else {
+        return false;
+    };
+
+    let file = full_path(&source.files[0]);
+    file.parent()
+        .is_some_and(|directory| candidates.have_undeclared(section, directory, old.tree()))
+}
+
+/// Returns the errors that stop the deploy if none of the `excuses` holds.
+fn rejections_without(excuses: &[Excuse], inputs: &DeployInputs) -> Vec<TrackedFinding> {
+    let inputs = inputs.without_excuses(excuses);
     let analyzed =
         analysis::findings_of(vec![(&mut inputs.sources.clone(), inputs.context())]).pop();
     let mut findings = analyzed.unwrap_or_default().report.findings;
@@ -121,9 +165,7 @@ fn program_paths(deploy: &StackDeploy) -> Vec<PathBuf> {
     if let Some(script) = deploy.script() {
         paths.extend(unknown.steps.iter().map(|it| Path::new(script).with_file_name(it)));
     }
-    if let Some(Doubt::UnfollowedDeploy(path)) = &unknown.doubt {
-        paths.push(path.into());
-    }
+    paths.extend(unknown.doubt.as_ref().and_then(Doubt::script).map(PathBuf::from));
     paths
 }
 

@@ -68,16 +68,6 @@ impl StackDeploy {
         self
     }
 
-    /// Stops guessing that another file or a step of the deploy repairs the stack files.
-    pub(crate) fn withdraw_excuses(&mut self) {
-        self.own_source().unknown.withdraw_excuses();
-    }
-
-    /// Stops guessing that a step with an unknown target fills in the env files.
-    pub(crate) fn withdraw_unresolved_steps(&mut self) {
-        self.own_source().method.env_placeholders.withdraw_guesses();
-    }
-
     /// Counts unknown inputs as absent.
     pub(crate) fn into_strict(mut self) -> Self {
         self.options.strict = true;

@@ -95,16 +95,6 @@ impl DeployInputs {
         Self { environment: self.environment.with(given), ..self.clone() }
     }
 
-    /// Returns the inputs after [`StackDeploy::withdraw_excuses`].
-    pub(crate) fn without_excuses(&self) -> Self {
-        let mut inputs = self.clone();
-        let mut unknown = Arc::unwrap_or_clone(Arc::clone(self.environment.unknown()));
-        unknown.withdraw_excuses();
-        inputs.deploy.withdraw_excuses();
-        inputs.environment = inputs.environment.with_unknown(unknown);
-        inputs
-    }
-
     /// The file system that the deploy was read from.
     pub(crate) fn tree(&self) -> &(dyn Files + Send + Sync) {
         let SharedFiles(files) = &self.disk;

@@ -19,6 +19,7 @@ pub(crate) mod digests;
 pub(crate) mod drift;
 mod env_placeholders;
 mod error;
+pub(crate) mod excuse;
 pub(crate) mod export;
 pub(crate) mod exposed_ports;
 pub(crate) mod fix_safety;

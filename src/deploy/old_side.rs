@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use swarm_plan_core::stack::loader::VariableLoss;
-use swarm_plan_core::stack::unknown::{Doubt, UnknownDeployInputs};
+use swarm_plan_core::stack::unknown::UnknownDeployInputs;
 
 use crate::deploy::{DeploySource, StackDeploy};
 use crate::repository::discovery::{DeployEvidence, Origin};
@@ -36,7 +36,7 @@ impl StackDeploy {
         let stays_guessed = self.source.evidence == DeployEvidence::Resembles
             && new.source.evidence == DeployEvidence::Resembles;
         if stays_guessed && new.source.unknown.doubt.is_none() {
-            self.own_source().unknown.doubt.take_if(|it| matches!(it, Doubt::UnfollowedDeploy(_)));
+            self.own_source().unknown.doubt.take_if(|it| it.script().is_some());
         }
         self
     }

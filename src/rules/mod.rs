@@ -106,6 +106,13 @@ pub(crate) mod id {
         refusals::MISSING_EXTERNAL_NETWORK.id,
         refusals::MISSING_EXTERNAL_SECRET.id,
     ];
+    /// The rules about undeclared objects, each with the top-level section that lacks the declaration.
+    pub(crate) const UNDECLARED_IN_SECTION: [(&str, &str); 4] = [
+        (refusals::UNDEFINED_CONFIG.id, "configs"),
+        (refusals::UNDEFINED_NETWORK.id, "networks"),
+        (refusals::UNDEFINED_SECRET.id, "secrets"),
+        (refusals::UNDEFINED_VOLUME.id, "volumes"),
+    ];
     /// The rules whose errors wrong indentation can cause, in groups. An earlier group says more about the mistake.
     pub(crate) const SYMPTOMS_OF_INDENTATION: [&[&str]; 4] = [
         &[YAML_SYNTAX, yaml::multi_document::RULE.id],

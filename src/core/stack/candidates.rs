@@ -106,6 +106,15 @@ impl Candidates {
         !lacking.is_empty() && lacking.iter().all(has_moved)
     }
 
+    /// Whether a whole stack in `directory` uses an object that it doesn't declare in the top-level `section`.
+    pub fn have_undeclared(&self, section: &str, directory: &Path, disk: &dyn Files) -> bool {
+        self.all.outlines(disk).iter().any(|file| {
+            file.undeclared.iter().any(|(lacking, _)| *lacking == section)
+                && file.has_all_images()
+                && self.all.root.join(&file.path).parent() == Some(directory)
+        })
+    }
+
     /// Returns whether one of the files declares `name` in a top-level section.
     pub(super) fn declares(&self, section: &'static str, name: &str, disk: &dyn Files) -> bool {
         let piece = (section, name.to_owned());
@@ -146,6 +155,10 @@ impl FileOutline {
         outline
     }
 
+    fn has_all_images(&self) -> bool {
+        self.services.iter().all(|it| self.declared.contains(&("services", it.clone())))
+    }
+
     /// Whether one of its services has no image, and gets one from `base`.
     fn overrides(&self, base: &Self) -> bool {
         let mut images = self.services.iter().map(|it| ("services", it.clone()));
@@ -172,9 +185,13 @@ impl FileOutline {
         let [own_words, other_words] = [self, other].map(Self::distinctive_words);
         let has_base_word =
             own_words.union(&other_words).any(|it| OF_BASE.contains(it) || *it == "override");
-        // `stack.wiki.yml` beside `stack.yml` is just another stack, unless they have a service in common.
-        let extends_other =
-            other_words.is_subset(&own_words) && !self.services.is_disjoint(&other.services);
+        let extends_other = if own_words == other_words {
+            // `docker-stack.yml` beside `docker-compose.yml` is usually a second version of the same services.
+            self.overrides(other)
+        } else {
+            // `stack.wiki.yml` beside `stack.yml` is just another stack, unless they have a service in common.
+            other_words.is_subset(&own_words) && !self.services.is_disjoint(&other.services)
+        };
         let is_extended = own_words.is_subset(&other_words) && other.overrides(self);
         let is_named_for_objects = OBJECT_SECTIONS.iter().any(|it| other_words.contains(it));
         has_base_word || is_named_for_objects || extends_other || is_extended

@@ -82,20 +82,17 @@ impl UnknownDeployInputs {
         self.partial.is_none() && !self.may_be_repaired()
     }
 
-    /// Whether a guess can keep a rejection of the files from being an error.
-    pub fn has_excuse(&self) -> bool {
-        self.may_be_repaired()
-            || self.partial.as_ref().is_some_and(PartialStack::is_guess)
-            || !self.files.guessed.is_empty()
+    /// Whether another file or a step of the deploy is guessed to repair the files.
+    pub fn has_guessed_repair(&self) -> bool {
+        self.may_be_repaired() || self.partial.as_ref().is_some_and(PartialStack::is_guess)
     }
 
     /// Withdraws those guesses. Variables, placeholders and the files that only the deploy has stay unknown.
-    pub fn withdraw_excuses(&mut self) {
+    pub fn withdraw_guessed_repairs(&mut self) {
         self.steps.clear();
         self.doubt = None;
         self.candidates = None;
         self.partial.take_if(|it| it.is_guess());
-        self.files.guessed.clear();
         // These are the YAML aliases whose anchors another file was assumed to supply.
         self.substitution_markers.retain(|it| !it.starts_with('*'));
     }
@@ -113,14 +110,24 @@ pub enum Doubt {
     GuessedMerge,
     /// The file at this path deploys in a way that could not be followed.
     UnfollowedDeploy(String),
+    /// The script at this path deploys a generated file with the same name, such as `ready/shop.yml` for `shop.yml`.
+    GeneratedCopy(String),
 }
 
 impl Doubt {
+    /// Returns the path of the script or program that could not be followed.
+    pub fn script(&self) -> Option<&str> {
+        match self {
+            Self::GuessedMerge => None,
+            Self::UnfollowedDeploy(path) | Self::GeneratedCopy(path) => Some(path),
+        }
+    }
+
     /// Returns the reason as a clause.
     pub fn reason(&self) -> String {
         match self {
             Self::GuessedMerge => "no command merges these files".to_owned(),
-            Self::UnfollowedDeploy(path) => {
+            Self::UnfollowedDeploy(path) | Self::GeneratedCopy(path) => {
                 format!("swarm-plan cannot follow the deploy in `{}`", path.escape_debug())
             }
         }
@@ -224,7 +231,7 @@ pub struct Elsewhere {
     pub repository: Option<PathBuf>,
     /// Absolute paths of files and directories that the deploy creates or fetches, such as submodules.
     pub created: Vec<PathBuf>,
-    /// Absolute paths that an unknown deploy tool might resolve from another directory.
+    /// Absolute paths of missing files that the deploy is only guessed to find, for example on a server.
     pub guessed: Vec<PathBuf>,
 }
 

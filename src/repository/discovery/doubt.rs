@@ -63,7 +63,10 @@ pub(super) fn record(
                 if near.is_some_and(|it| it.method.flags().prune == Some(true)) {
                     facts.method.flags.prune = Some(true);
                 }
-                near.or(unfollowed).map(|it| Doubt::UnfollowedDeploy(it.path.clone()))
+                match near {
+                    Some(command) => Some(Doubt::GeneratedCopy(command.path.clone())),
+                    None => unfollowed.map(|it| Doubt::UnfollowedDeploy(it.path.clone())),
+                }
             }
             // Of a program such as `deploy.py`, only the deploy command is read, so the rest might edit the files.
             // But if a script deploys them too, Docker gets them as they are.

@@ -94,15 +94,14 @@ pub(super) fn is_always_set(name: &str, from: &str) -> bool {
         || own.iter().any(|it| name.starts_with(it))
 }
 
-/// Returns whether a missing env file has a sample next to it, as `live.env` has in `live.sample`.
+/// Returns whether a missing file has a sample next to it, as `live.env` has in `live.sample`.
 pub(super) fn has_sample(world: &DiscoveryFiles, file: &str) -> bool {
     let is_sample = |word: &String| EXAMPLES.contains(&word.as_str());
     let own = |name: &str| {
         split_lowercase_words(name).into_iter().filter(|it| it != "env" && !is_sample(it))
     };
     let mut siblings = world.files_below(path::folder(file)).filter(|it| !it.contains('/'));
-    file.contains("env")
-        && siblings.any(|it| {
-            split_lowercase_words(it).iter().any(is_sample) && own(it).eq(own(path::name(file)))
-        })
+    siblings.any(|it| {
+        split_lowercase_words(it).iter().any(is_sample) && own(it).eq(own(path::name(file)))
+    })
 }

@@ -127,22 +127,34 @@ fn files_elsewhere<'s>(
 
     let mut may_exist = submodules.to_vec();
     may_exist.extend(stack.made.iter().map(|it| tree.path(it)));
-    // A sample such as `app.env.example` suggests that the user creates the real file.
-    may_exist.extend(missing.iter().filter(|it| has_sample(world, it)).map(|it| tree.path(it)));
-    may_exist.extend(files_beside_copy(world, scripts, stack, missing));
+    // A sample such as `app.env.example` suggests that the user creates the real file. That is the custom for env files.
+    // For others it is a guess, which only makes sense if a person deploys the stack.
+    let mut guessed = Vec::new();
+    for file in missing.iter().filter(|it| has_sample(world, it)) {
+        if file.contains("env") {
+            may_exist.push(tree.path(file));
+        } else if found.facts.evidence != DeployEvidence::Deployed {
+            guessed.push(tree.path(file));
+        }
+    }
+    guessed.extend(files_beside_copy(world, scripts, stack, missing));
     // `misplaced` has paths such as `stacks/app.env` in `stacks/web.yml`, which Docker resolves to
     // `stacks/stacks/app.env`. That is a mistake, which none of the reasons above excuses.
     may_exist.retain(|it| !misplaced.contains(it));
+    guessed.retain(|it| !misplaced.contains(it));
 
     // For a guessed stack, or one that a script of the repository generates, we don't know from which directory its
     // paths are resolved. A missing file then counts as possible if a directory above has it.
-    let guessed =
-        if may_be_part(found) { files_in_other_directory(world, stack) } else { Vec::new() };
+    if may_be_part(found) {
+        guessed.extend(files_in_other_directory(world, stack));
+    }
     // A script that downloads its stack file runs outside this repository, where any file might exist. The root stands
     // for every path below it.
     if runs_elsewhere(scripts, stack, downloads) {
         may_exist.push(tree.root.clone());
     }
+    // A file that Git ignores, or that the deploy creates, needs no guess.
+    guessed.retain(|it| !may_exist.contains(it) && !tree.texts.is_ignored(it));
     Elsewhere { repository: Some(tree.root.clone()), created: may_exist, guessed }
 }
 

@@ -1,0 +1,79 @@
+//! The guesses that keep a rejection from being an error. `change::excuses` decides when to withdraw them.
+
+use std::sync::Arc;
+
+use swarm_plan_core::stack::env_placeholders::EnvPlaceholders;
+use swarm_plan_core::stack::unknown::UnknownDeployInputs;
+
+use crate::deploy::{DeployInputs, StackDeploy};
+
+/// A guess about why a deploy works, although Docker rejects the files in the repository.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Excuse {
+    /// Another file completes the stack files, or a step of the deploy repairs them.
+    Repaired,
+    /// A missing config, secret or env file exists where the stack is deployed.
+    FileElsewhere,
+    /// A step with an unknown target fills in the placeholders of the env files.
+    FilledIn,
+}
+
+impl Excuse {
+    pub(crate) const ALL: [Self; 3] = [Self::Repaired, Self::FileElsewhere, Self::FilledIn];
+
+    /// Whether a deploy with these `unknown` inputs and `placeholders` has this excuse.
+    pub(crate) fn applies(
+        self,
+        unknown: &UnknownDeployInputs,
+        placeholders: &EnvPlaceholders,
+    ) -> bool {
+        match self {
+            Self::Repaired => unknown.has_guessed_repair(),
+            Self::FileElsewhere => !unknown.files.guessed.is_empty(),
+            Self::FilledIn => placeholders.unresolved_steps().next().is_some(),
+        }
+    }
+
+    fn withdraw(self, unknown: &mut UnknownDeployInputs, placeholders: &mut EnvPlaceholders) {
+        match self {
+            Self::Repaired => unknown.withdraw_guessed_repairs(),
+            Self::FileElsewhere => unknown.files.guessed.clear(),
+            Self::FilledIn => placeholders.withdraw_guesses(),
+        }
+    }
+}
+
+impl StackDeploy {
+    /// Whether the stack can have an excuse. Only loading it shows whether another file completes it.
+    pub(crate) fn may_have_excuse(&self) -> bool {
+        let (unknown, placeholders) = (&self.source.unknown, &self.source.method.env_placeholders);
+        unknown.candidates.is_some()
+            || Excuse::ALL.iter().any(|it| it.applies(unknown, placeholders))
+    }
+
+    /// Stops making these guesses.
+    pub(crate) fn withdraw_excuses(&mut self, excuses: &[Excuse]) {
+        let source = self.own_source();
+        for excuse in excuses {
+            excuse.withdraw(&mut source.unknown, &mut source.method.env_placeholders);
+        }
+    }
+}
+
+impl DeployInputs {
+    /// Returns the inputs after [`StackDeploy::withdraw_excuses`].
+    pub(crate) fn without_excuses(&self, excuses: &[Excuse]) -> Self {
+        let mut unknown = Arc::unwrap_or_clone(Arc::clone(self.environment.unknown()));
+        let mut placeholders =
+            Arc::unwrap_or_clone(Arc::clone(self.environment.env_placeholders()));
+        for excuse in excuses {
+            excuse.withdraw(&mut unknown, &mut placeholders);
+        }
+
+        let mut inputs = self.clone();
+        inputs.deploy.withdraw_excuses(excuses);
+        inputs.environment =
+            inputs.environment.with_unknown(unknown).with_env_placeholders(placeholders);
+        inputs
+    }
+}
