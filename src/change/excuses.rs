@@ -113,8 +113,10 @@ fn unearned_excuses(old: &DeployInputs, new: &DeployInputs) -> Vec<Excuse> {
     Excuse::ALL.into_iter().filter(|it| !has_evidence(*it)).collect()
 }
 
-/// Whether a `rejection` is about a declaration that a program evidently adds. Docker gets only a generated copy of the
-/// file, and before this change, a stack beside it already left out such a declaration.
+/// Whether a `rejection` is about a declaration that a generator probably adds.
+///
+/// For example, a script deploys generated copies of `wiki.yml` and `blog.yml`. If `wiki.yml` already used an undeclared
+/// volume before this change, `blog.yml` may now do so too.
 fn is_left_to_generator(rejection: &TrackedFinding, old: &DeployInputs) -> bool {
     let source = &old.deploy.source;
     let (Some(Doubt::GeneratedCopy(_)), Some(candidates)) =

@@ -46,7 +46,8 @@ impl Excuse {
 impl StackDeploy {
     /// Whether the stack can have an excuse. Only loading it shows whether another file completes it.
     pub(crate) fn may_have_excuse(&self) -> bool {
-        let (unknown, placeholders) = (&self.source.unknown, &self.source.method.env_placeholders);
+        let unknown = &self.source.unknown;
+        let placeholders = &self.source.method.env_placeholders;
         unknown.candidates.is_some()
             || Excuse::ALL.iter().any(|it| it.applies(unknown, placeholders))
     }

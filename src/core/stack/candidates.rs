@@ -186,10 +186,10 @@ impl FileOutline {
         let has_base_word =
             own_words.union(&other_words).any(|it| OF_BASE.contains(it) || *it == "override");
         let extends_other = if own_words == other_words {
-            // `docker-stack.yml` beside `docker-compose.yml` is usually a second version of the same services.
+            // If `docker-stack.yml` has its own images, it is an alternative to `docker-compose.yml`, not an override.
             self.overrides(other)
         } else {
-            // `stack.wiki.yml` beside `stack.yml` is just another stack, unless they have a service in common.
+            // `stack.wiki.yml` extends `stack.yml` only if the two files have a service in common.
             other_words.is_subset(&own_words) && !self.services.is_disjoint(&other.services)
         };
         let is_extended = own_words.is_subset(&other_words) && other.overrides(self);
