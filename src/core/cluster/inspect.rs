@@ -8,6 +8,7 @@ use crate::source::{Named, SourceId, Span, Spanned, ValueLocation};
 use crate::value::constraint::Role;
 use crate::yaml::{self, Value};
 use std::collections::BTreeMap;
+use std::net::SocketAddr;
 
 /// Returns a problem if the text is another output of `docker node`, which can lack the roles or is not
 /// machine-readable.
@@ -56,6 +57,8 @@ pub(super) fn nodes(root: &yaml::Node) -> (Cluster, Vec<Problem>) {
 
 fn named(item: &yaml::Node) -> Named<Node> {
     let mut node = node(item);
+    let advertised = text(item, "ManagerStatus.Addr").parse::<SocketAddr>();
+    node.correct_unspecified_address(advertised.ok().map(|it| it.ip()));
     match text(item, "ManagerStatus.Reachability").value.as_str() {
         "reachable" => node.set_reachability(Reachability::Reachable),
         "unreachable" => node.set_reachability(Reachability::Unreachable),

@@ -73,7 +73,7 @@ impl Node {
         NodeFacts {
             id: &self.id.value,
             hostname: &self.hostname.value,
-            address: &self.address.value,
+            address: self.status_address(),
             role: self.role.value,
             os: self.platform.as_ref().map_or("", |it| it.os.as_str()),
             arch: self.platform.as_ref().map_or("", |it| it.arch.as_str()),

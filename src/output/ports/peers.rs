@@ -20,9 +20,9 @@ impl Peers {
         let mut without = Vec::new();
         for node in &cluster.nodes {
             match node.address.value.parse::<IpAddr>().map(|it| it.to_canonical()) {
-                Ok(IpAddr::V4(it)) => peers.v4.push(it),
-                Ok(IpAddr::V6(it)) => peers.v6.push(it),
-                Err(_) => without.push(node.name.value.as_str()),
+                Ok(IpAddr::V4(it)) if !it.is_unspecified() => peers.v4.push(it),
+                Ok(IpAddr::V6(it)) if !it.is_unspecified() => peers.v6.push(it),
+                _ => without.push(node.name.value.as_str()),
             }
         }
 

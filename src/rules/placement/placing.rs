@@ -139,7 +139,7 @@ pub(crate) fn nodes_matching_constraints<'a>(
 /// Returns whether the inventory omits the value of `key` for a ready node.
 fn is_missing_from_inventory(key: &Key, cluster: &Cluster) -> bool {
     match key {
-        Key::Ip => ready_nodes(cluster).any(|node| node.address.value.is_empty()),
+        Key::Ip => ready_nodes(cluster).any(|node| node.facts().address.is_empty()),
         // A node without an ID uses its name as the ID, so both have the same span.
         Key::Id => ready_nodes(cluster).any(|node| node.id.place.span == node.name.place.span),
         _ => false,

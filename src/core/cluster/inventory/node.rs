@@ -156,6 +156,7 @@ fn read_node(
     read_resources(reader, record, &mut node);
     read_labels(reader, record, &mut node);
     read_plugins(reader, record, &mut node);
+    node.correct_unspecified_address(None);
     Named { name, value: node }
 }
 

@@ -1,4 +1,6 @@
-//! Whether the other managers can reach a manager, stored as an entry of [`Node::label_places`].
+//! What Docker's `ManagerStatus` adds to the status of a node, stored as entries of [`Node::label_places`].
+
+use std::net::IpAddr;
 
 use crate::cluster::{Node, NodeStatus};
 use crate::source::{Named, Spanned};
@@ -6,6 +8,7 @@ use crate::source::{Named, Spanned};
 // These can't be mistaken for labels, whose names have no `=`.
 const REACHABLE: &str = "Reachability=reachable";
 const UNREACHABLE: &str = "Reachability=unreachable";
+const STATUS_ADDRESS: &str = "Status.Addr=";
 
 /// Whether a manager takes part in the quorum. Only a running swarm says so.
 #[doc(hidden)]
@@ -26,6 +29,26 @@ impl Reachability {
 }
 
 impl Node {
+    /// Replaces the address `0.0.0.0`, which Docker reports for a manager that has won an election, with the one that
+    /// the manager has `advertised`. Without that, the address becomes unknown.
+    pub(crate) fn correct_unspecified_address(&mut self, advertised: Option<IpAddr>) {
+        if !self.address.parse::<IpAddr>().is_ok_and(|it| it.to_canonical().is_unspecified()) {
+            return;
+        }
+
+        let name = Spanned::new(STATUS_ADDRESS.to_owned(), self.address.place);
+        // The scheduler asks for it in its innermost loop, so it goes first.
+        self.label_places.insert(0, Named { name, value: self.address.clone() });
+        let real = advertised.filter(|it| !it.is_unspecified());
+        self.address.value = real.map(|it| it.to_string()).unwrap_or_default();
+    }
+
+    /// Returns the address with which Swarm compares `node.ip`. Unlike [`Node::address`], it can be `0.0.0.0`.
+    pub(crate) fn status_address(&self) -> &str {
+        let entry = self.label_places.first().filter(|it| it.name.value == STATUS_ADDRESS);
+        entry.map_or(&self.address.value, |it| &it.value.value)
+    }
+
     /// Returns the reachability of a manager if it contradicts the state of the node. For example, that state is
     /// unknown for some seconds after an election.
     #[doc(hidden)]
