@@ -340,9 +340,24 @@ impl<'a> Uncertainty<'a> {
         versions.any(|it| it.start() < span.end() && span.start() < it.end())
     }
 
+    /// Whether a span is in a template with lines that were not read, such as `{% include %}` or a second branch.
+    fn is_in_half_read_template(&self, span: Span) -> bool {
+        let mut files = self.stack.files.iter().filter(|it| it.source == span.source);
+        files.any(|it| it.document.errors.is_empty() && !it.document.guessed.is_empty())
+    }
+
     fn is_fix_right(&self, rule: &Rule, finding: &Diagnostic) -> bool {
         let Some(fix) = &finding.fix else { return true };
         let unknown = &self.stack.unknown;
+
+        // The unread lines can use an anchor, or belong to a key, that the fix removes or moves.
+        let mut structural_edits =
+            fix.edits.iter().filter(|it| it.replacement.is_empty() || it.replacement.contains('\n'));
+        if fix.safety == Safety::Safe
+            && structural_edits.any(|it| self.is_in_half_read_template(it.span))
+        {
+            return false;
+        }
 
         // Another file may use what this one does not, and all files must have the same version.
         let is_of_unused = rule.group == Group::References && rule.is_of_absence;

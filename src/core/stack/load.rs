@@ -16,7 +16,7 @@ use crate::stack::model::is_true;
 use crate::stack::problem::{FileStep, Problem, Step};
 use crate::stack::unknown::{Elsewhere, PartialStack};
 use crate::stack::{
-    File, Stack, check, exposure, image, merge, substitution_markers, support, version,
+    File, Stack, check, exposure, image, merge, substitution_markers, support, unknown_text, version,
 };
 use crate::value::release::Release;
 use crate::value::{duration, port};
@@ -86,7 +86,8 @@ pub fn load_documents(
     find_files_elsewhere(&mut stack, input.disk);
     find_supplier(&mut stack, input.disk);
     // Drop the problems that may go away once the deploy gives the unknown variables their values.
-    let problems = std::mem::take(&mut stack.problems);
+    let mut problems = std::mem::take(&mut stack.problems);
+    unknown_text::revise_violations(&mut problems, &stack, sources);
     stack.problems = stack.without_given(problems);
     stack
 }

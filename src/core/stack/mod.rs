@@ -60,6 +60,7 @@ pub mod substitution_markers;
 mod support;
 #[doc(hidden)]
 pub mod unknown;
+mod unknown_text;
 mod verdict;
 mod version;
 

@@ -1,0 +1,104 @@
+//! Unknown text is neither equal nor empty.
+//!
+//! The schema is checked with stand-ins for variables, and without the lines of a template. Two ports from different
+//! variables then look the same, and a key that `{% include %}` fills looks empty.
+
+use std::ops::Range;
+
+use crate::source::{Sources, Span};
+use crate::stack::check::ViolationKind;
+use crate::stack::keys::Type;
+use crate::stack::{Problem, Stack, StackProblemDetails, substitution_markers};
+
+/// The statements of Jinja that can print text, or that start a branch which is not read.
+const PRINTING_STATEMENTS: [&str; 5] = ["block", "call", "elif", "else", "include"];
+
+/// Drops the violations that only follow from unknown text, and marks those that follow from unset variables.
+pub(super) fn revise_violations(problems: &mut Vec<Problem>, stack: &Stack, sources: &Sources) {
+    let marks = &stack.unknown.substitution_markers;
+    for source in stack.files.iter().map(|it| it.source) {
+        if !problems.iter().any(|it| it.span.source == source) {
+            continue;
+        }
+
+        let text = &sources.get(source).text;
+        let file = WrittenFile { text, marks: substitution_markers::find(text, marks), stack };
+        problems.retain_mut(|it| it.span.source != source || file.confirms(it));
+    }
+}
+
+/// A stack file before its variables and marks are replaced.
+struct WrittenFile<'a> {
+    text: &'a str,
+    marks: Vec<Range<usize>>,
+    stack: &'a Stack,
+}
+
+impl WrittenFile<'_> {
+    fn confirms(&self, problem: &mut Problem) -> bool {
+        let StackProblemDetails::Shape(violation) = &problem.fact else { return true };
+        match violation.kind {
+            ViolationKind::WrongType { found: Type::Null, .. } => {
+                !self.is_filled_after(problem.span.end())
+            }
+            ViolationKind::DuplicateItem { first, .. } if first.source == problem.span.source => {
+                self.confirms_duplicate(first, problem)
+            }
+            _ => true,
+        }
+    }
+
+    fn confirms_duplicate(&self, first: Span, problem: &mut Problem) -> bool {
+        let again = problem.span;
+        // Two conditions that exclude each other can add the same item.
+        let mut between = self.marks_from(first.end()).take_while(|it| it.end <= again.start());
+        if between.any(|it| self.text[it.clone()].starts_with("{%")) {
+            return false;
+        }
+        if self.essence(first).eq(self.essence(again)) {
+            return true;
+        }
+
+        let is_in_items = |span: Span| first.contains(span) || again.contains(span);
+        let mut unset = self.stack.variables.iter().filter(|it| !it.is_set && !it.has_default);
+        problem.lacks_variable |= unset.any(|it| is_in_items(it.place.span));
+        !self.stack.unknown_value_spans.iter().copied().any(is_in_items)
+    }
+
+    /// Returns the text of a value without its quotes and layout.
+    fn essence(&self, span: Span) -> impl Iterator<Item = char> {
+        let written = self.text.get(span.range()).unwrap_or_default();
+        written.chars().filter(|it| !it.is_whitespace() && !"\"'{},".contains(*it))
+    }
+
+    /// Whether the deploy inserts text between a key that ends at `offset` and the next entry.
+    fn is_filled_after(&self, mut offset: usize) -> bool {
+        while let Some(mark) = self.marks_from(offset).next() {
+            let gap = self.text.get(offset..mark.start).unwrap_or_default();
+            let mut lines = gap.trim_start_matches(':').lines().map(str::trim);
+            let rest_of_line = self.text[mark.end..].lines().next().unwrap_or_default();
+            let is_in_next_key = rest_of_line.contains(':');
+            if !lines.all(|it| it.is_empty() || it.starts_with('#')) || is_in_next_key {
+                return false;
+            }
+            if may_print(&self.text[mark.clone()]) {
+                return true;
+            }
+            offset = mark.end;
+        }
+        false
+    }
+
+    fn marks_from(&self, offset: usize) -> impl Iterator<Item = &Range<usize>> {
+        self.marks[self.marks.partition_point(|it| it.start < offset)..].iter()
+    }
+}
+
+/// Whether a mark can be replaced by any text, unlike `{% endif %}`.
+fn may_print(mark: &str) -> bool {
+    let Some(statement) = mark.strip_prefix("{%") else { return !mark.starts_with("{#") };
+    let statement = statement.trim_start_matches(['-', '+', ' ']);
+    let has_body = statement.split_once("%}").is_some_and(|(_, rest)| !rest.trim().is_empty());
+    PRINTING_STATEMENTS.iter().any(|it| statement.starts_with(it))
+        || has_body && !statement.starts_with("macro")
+}
