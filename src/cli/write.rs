@@ -64,13 +64,46 @@ pub(super) fn public(path: &Path, bytes: &[u8]) -> io::Result<()> {
     overwrite(path, bytes, Readers::All)
 }
 
+/// Writes a file with content from the `sources`. Nobody can read it who cannot read all of those.
+#[cfg(unix)]
+pub(super) fn derived(path: &Path, bytes: &[u8], sources: &[Metadata]) -> io::Result<()> {
+    use std::os::unix::fs::{MetadataExt, PermissionsExt};
+
+    let restricted: Vec<_> = sources.iter().filter(|it| it.mode() & 0o004 == 0).collect();
+    if restricted.is_empty() {
+        return public(path, bytes);
+    }
+
+    overwrite(path, bytes, Readers::Owner)?;
+    let group = fs::metadata(path)?.gid();
+    if restricted.iter().all(|it| it.gid() == group && it.mode() & 0o040 != 0) {
+        fs::set_permissions(path, fs::Permissions::from_mode(0o640))?;
+    }
+    Ok(())
+}
+
+/// Writes a file, which inherits the permissions of its directory.
+#[cfg(not(unix))]
+pub(super) fn derived(path: &Path, bytes: &[u8], _: &[Metadata]) -> io::Result<()> {
+    public(path, bytes)
+}
+
 /// Creates a file with the usual permissions. Fails with `AlreadyExists` if the path exists.
 pub(super) fn create(path: &Path, text: &str) -> io::Result<()> {
+    create_for(Readers::All, path, text)
+}
+
+/// Like [`create`], for a file that only its owner can read.
+pub(super) fn create_private(path: &Path, text: &str) -> io::Result<()> {
+    create_for(Readers::Owner, path, text)
+}
+
+fn create_for(readers: Readers, path: &Path, text: &str) -> io::Result<()> {
     // Checked first, so that the result is the same in a read-only directory.
     if path.symlink_metadata().is_ok() {
         return Err(ErrorKind::AlreadyExists.into());
     }
-    atomically(path, text.as_bytes(), Readers::All, |it| {
+    atomically(path, text.as_bytes(), readers, |it| {
         Ok(it.persist_noclobber(path).map(drop)?)
     })
 }

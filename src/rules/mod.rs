@@ -78,6 +78,7 @@ pub(crate) use placement::swarm_api_not_on_manager::needs_manager;
 pub(crate) use placement::unknown::disturbs_others;
 pub(crate) use references::deploy_input_missing::of_command as missing_stack_file;
 pub(crate) use refusals::causes::{is_typo, may_need_compose, needs_compose};
+pub(crate) use secrets::secret_in_environment::secret_name;
 pub(crate) use refusals::is_compose_key;
 pub(crate) use refusals::is_compose_only;
 pub use refusals::is_refusal;

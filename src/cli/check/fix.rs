@@ -8,9 +8,8 @@ use swarm_plan_core::hidden::{MaskingClues, Redactions};
 use swarm_plan_core::plural;
 use swarm_plan_core::source::{SourceId, Sources};
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::stack::model::is_true;
 
-use crate::analysis::Analysis;
+use crate::analysis::{Analysis, prepare};
 use crate::analysis::fix::{self, Fixed};
 use crate::analysis::match_findings::FindingTally;
 use crate::change::{RepositoryChange, age};
@@ -18,11 +17,12 @@ use crate::cli::args::{ColorArg, GlobalArgs};
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::change_fixes;
 use crate::cli::check::patch::{self, FixPatch, PatchText};
+use crate::cli::check::removed_passwords::{self, RemovedPassword, external_secrets};
 use crate::cli::check::stack_selection::{is_wanted, report_of};
 use crate::cli::error::Error;
 use crate::deploy::fix_safety::FixSafetyGuard;
 use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
-use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::command::SwarmSelection;
 use crate::rules;
 
 use crate::cli::terminal::{self, Terminal};
@@ -63,9 +63,9 @@ pub(super) struct FixApplier {
     unsafe_count: usize,
     /// The highest severity of the findings that the fixes leave.
     worst_left: Option<Severity>,
-    /// The external secrets that the fixes introduced. The user must create them before deploying.
-    secrets: BTreeSet<String>,
-    /// The swarm in which to create them.
+    /// The messages about the passwords that the fixes remove, and the secrets that the user must create.
+    reminders: BTreeSet<String>,
+    /// The swarm in which to create those secrets.
     swarm: Arc<SwarmSelection>,
 }
 
@@ -96,7 +96,7 @@ impl FixApplier {
             patch: FixPatch::default(),
             unsafe_count: 0,
             worst_left: None,
-            secrets: BTreeSet::new(),
+            reminders: BTreeSet::new(),
             // A fix can turn a password into an external secret, and the suggested `docker secret create` must reach
             // this swarm.
             swarm: args.live.selection().unwrap_or_default(),
@@ -238,7 +238,7 @@ impl FixApplier {
 
         // These locate the secrets that the patch and the report must mask.
         let clues = self.clues(&inputs, &fixed.analysis.stack);
-        self.record_new_secrets(&mut inputs, &before, &fixed);
+        self.keep_passwords(&inputs, &before, &fixed)?;
         if self.diff {
             self.add_to_patch(&inputs, &before, &fixed, &clues.hidden(&fixed.sources));
         } else {
@@ -277,16 +277,34 @@ impl FixApplier {
         Analysis::of(analyzed)
     }
 
-    /// Records the external secrets that unsafe fixes have introduced.
-    fn record_new_secrets(&mut self, inputs: &mut DeployInputs, before: &Sources, fixed: &Fixed) {
-        if !fixed.applied.iter().any(|it| it.safety == Safety::Unsafe) {
-            return;
+    /// Saves the passwords that the fixes would destroy, and records which external secrets the user must create.
+    fn keep_passwords(
+        &mut self,
+        inputs: &DeployInputs,
+        before: &Sources,
+        fixed: &Fixed,
+    ) -> Result<(), Error> {
+        if fixed.applied.is_empty() {
+            return Ok(());
         }
 
-        inputs.sources = before.clone();
-        let old = external_secrets(&inputs.load());
-        let new = external_secrets(&fixed.analysis.stack);
-        self.secrets.extend(new.difference(&old).cloned());
+        let mut before = before.clone();
+        let old = prepare(&mut before, inputs.context()).stack;
+        let mut new_secrets = &external_secrets(&fixed.analysis.stack) - &external_secrets(&old);
+        for password in RemovedPassword::all(&old, &before, fixed) {
+            if !self.diff {
+                self.reminders.insert(password.keep(&before, &self.swarm)?);
+            } else if let Some(secret) = &password.secret {
+                let create = removed_passwords::create(secret, &self.swarm);
+                self.reminders
+                    .insert(format!("{create} with the value that would be removed from the file"));
+            }
+            new_secrets.retain(|it| Some(it) != password.secret.as_ref());
+        }
+
+        let others = new_secrets.iter().map(|it| removed_passwords::create(it, &self.swarm));
+        self.reminders.extend(others);
+        Ok(())
     }
 
     /// Adds the fixes and the remaining findings of a stack to the summary.
@@ -394,14 +412,8 @@ impl FixApplier {
             );
         }
 
-        let verb = if self.diff { "would be" } else { "was" };
-        for secret in &self.secrets {
-            let create =
-                SuggestedCommand::docker(&self.swarm, "secret create").argument(secret).text("-");
-            terminal::tell(&format!(
-                "before the deploy, run `{create}` with the value that {verb} \
-                 removed from the file"
-            ));
+        for reminder in &self.reminders {
+            terminal::tell(reminder);
         }
         Ok(())
     }
@@ -486,11 +498,6 @@ fn is_changed(file: SourceId, before: &Sources, fixed: &Fixed) -> bool {
     text(before, file) != text(&fixed.sources, file)
 }
 
-/// Returns the names of the stack's external secrets.
-fn external_secrets(stack: &Stack) -> BTreeSet<String> {
-    let secrets = stack.secrets.iter().filter(|it| is_true(&it.external));
-    secrets.map(|it| it.name.value.clone()).collect()
-}
 
 fn text(sources: &Sources, file: SourceId) -> &str {
     &sources.get(file).text

@@ -22,6 +22,7 @@ mod pre_commit;
 mod print;
 mod process;
 mod push;
+mod removed_passwords;
 mod repeated_options;
 mod stack_selection;
 

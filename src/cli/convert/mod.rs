@@ -77,7 +77,10 @@ pub(super) fn run(
 
     // Existing files are checked first, so that a refusal leaves nothing half written.
     check_targets(&conversion, args.force)?;
-    write_all(&conversion.files)?;
+    // The values of `.env` are never copied, so its permissions don't count.
+    let copied = conversion.inputs.iter().filter(|it| !it.ends_with(".env"));
+    let originals: Vec<_> = copied.filter_map(|it| fs::metadata(it).ok()).collect();
+    write_all(&conversion.files, &originals)?;
 
     let report = ConversionReport { conversion: &conversion, sources: &sources };
     let must_decide = conversion.notes.iter().any(|it| it.kind == ConversionNoteKind::Decision);
@@ -185,7 +188,7 @@ fn check_targets(conversion: &Conversion, force: bool) -> Result<(), Error> {
 }
 
 /// Writes all files or none. The last is the stack file, and the others share a directory next to it.
-fn write_all(files: &[NewFile]) -> Result<(), Error> {
+fn write_all(files: &[NewFile], originals: &[fs::Metadata]) -> Result<(), Error> {
     let directory = files.iter().rev().nth(1).and_then(|it| it.path.parent());
     let created = directory.filter(|it| !it.is_dir());
     if let Some(path) = created {
@@ -196,7 +199,7 @@ fn write_all(files: &[NewFile]) -> Result<(), Error> {
     let mut written: Vec<Backup> = Vec::new();
     for file in files {
         let backup = Backup::of(Path::new(&file.shown));
-        if let Err(error) = write_one(file) {
+        if let Err(error) = write_one(file, originals) {
             // The first error is the one to report, even if undoing fails too.
             for backup in written {
                 let _ = backup.restore();
@@ -209,12 +212,12 @@ fn write_all(files: &[NewFile]) -> Result<(), Error> {
     Ok(())
 }
 
-fn write_one(file: &NewFile) -> Result<(), Error> {
+fn write_one(file: &NewFile, originals: &[fs::Metadata]) -> Result<(), Error> {
     let path = Path::new(&file.shown);
     if file.is_private {
         return write::private_verbatim(path, &file.text);
     }
-    write::public(path, file.text.as_bytes())
+    write::derived(path, file.text.as_bytes(), originals)
         .map_err(|source| Error::Create { path: path.to_owned(), source })
 }
 
