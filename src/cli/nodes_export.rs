@@ -150,6 +150,13 @@ fn explain(refusal: &UpdateRefusal, path: &Path, args: &NodesExport) -> Error {
             "choose its swarm with `--host` or `--context`, or give its nodes their real hostnames"
                 .to_owned()
         }
+        UpdateRefusal::OtherIds => {
+            "choose its swarm with `--host` or `--context`, or remove each `id` if you have rebuilt the swarm"
+                .to_owned()
+        }
+        UpdateRefusal::MaybeRenamed { .. } => {
+            "give that entry its current `hostname`, or delete it if the machine has left".to_owned()
+        }
         UpdateRefusal::SeveralDocuments => "join them into one".to_owned(),
         UpdateRefusal::NotYaml | UpdateRefusal::NoInventory => {
             format!("write a new inventory with `{}`", export.text("-o FILE"))

@@ -24,7 +24,7 @@ mod source_code;
 mod table;
 pub(crate) mod template;
 mod tool_files;
-mod tree;
+pub(crate) mod tree;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};

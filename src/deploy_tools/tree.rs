@@ -76,7 +76,7 @@ pub(super) fn for_each_scalar(node: &mut Node, visit: &mut impl FnMut(&mut Node)
 }
 
 /// Returns a string, number or boolean as text.
-pub(super) fn scalar_text(node: &Node) -> Option<String> {
+pub(crate) fn scalar_text(node: &Node) -> Option<String> {
     match &node.value {
         Value::Text(text) => Some(text.clone()),
         Value::Int(number) => Some(number.to_string()),

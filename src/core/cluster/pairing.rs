@@ -4,6 +4,9 @@ use crate::cluster::firewall::Peer;
 use crate::cluster::{Cluster, Node};
 use crate::source::Named;
 
+/// The keys of a node that only its owner knows.
+pub const MANUAL_KEYS: [&str; 5] = ["zone", "host", "reserved", "mtu", "firewall"];
+
 /// A reason to take an entry and a live node for the same machine.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Likeness {
@@ -12,15 +15,17 @@ enum Likeness {
     Hostname,
     /// The entry describes the old membership of a machine that has joined again, and another entry has the new one.
     FormerId,
+    /// One has the hostname `birch`, and the other `Birch` or `birch.example.org`.
+    ShortName,
     /// The entry has no ID, and a name that its owner made up.
     Address,
 }
 
 impl Likeness {
-    const STRONGEST_FIRST: [Self; 5] =
-        [Self::IdAndHostname, Self::Id, Self::Hostname, Self::FormerId, Self::Address];
+    const STRONGEST_FIRST: [Self; 6] =
+        [Self::IdAndHostname, Self::Id, Self::Hostname, Self::FormerId, Self::ShortName, Self::Address];
 
-    fn applies(self, entry: &Named<Node>, live: &Cluster, index: usize) -> bool {
+    fn applies(self, entry: &Named<Node>, file: &Cluster, live: &Cluster, index: usize) -> bool {
         let node = &live.nodes[index];
         let has_id = entry.id.value == node.id.value;
         let has_hostname = entry.hostname.value == node.hostname.value;
@@ -28,6 +33,11 @@ impl Likeness {
             Self::IdAndHostname => has_id && has_hostname,
             Self::Id | Self::FormerId => has_id,
             Self::Hostname => has_hostname,
+            Self::ShortName => {
+                may_be_same_host(entry, node)
+                    && count_namesakes(entry, live) == 1
+                    && count_namesakes(node, file) == 1
+            }
             Self::Address => {
                 entry.id.value == entry.name.value
                     && !entry.address.value.is_empty()
@@ -36,6 +46,21 @@ impl Likeness {
         };
         is_alike && (self == Self::FormerId || live.living_twin(index).is_none())
     }
+}
+
+/// Whether two hostnames differ at most in their letter case, or in that only one has a domain.
+fn may_be_same_host(one: &Node, other: &Node) -> bool {
+    let [(name, domain), (other_name, other_domain)] =
+        [one, other].map(|it| it.hostname.split_once('.').unwrap_or((&it.hostname, "")));
+    let has_two_domains = !domain.is_empty() && !other_domain.is_empty();
+    name.eq_ignore_ascii_case(other_name)
+        && (!has_two_domains || domain.eq_ignore_ascii_case(other_domain))
+}
+
+/// Counts the machines of a `cluster` that might have the hostname of `node`.
+fn count_namesakes(node: &Node, cluster: &Cluster) -> usize {
+    let namesakes = cluster.nodes.iter().enumerate().filter(|(_, it)| may_be_same_host(node, it));
+    namesakes.filter(|(index, _)| cluster.living_twin(*index).is_none()).count()
 }
 
 /// Returns, for each node of the inventory `file`, the index of the same machine in `live`.
@@ -48,7 +73,7 @@ pub fn pair_nodes(file: &Cluster, live: &Cluster) -> Vec<Option<usize>> {
             break;
         }
         for (entry, pair) in file.nodes.iter().zip(&mut pairs).filter(|(_, it)| it.is_none()) {
-            let found = unpaired.iter().position(|it| likeness.applies(entry, live, *it));
+            let found = unpaired.iter().position(|it| likeness.applies(entry, file, live, *it));
             *pair = found.map(|it| unpaired.remove(it));
         }
     }

@@ -1,10 +1,13 @@
-//! Describes what an update has changed in an inventory. It names keys but not values, since a label can be a secret.
+//! Describes what an update has changed in an inventory. Values that might be secrets are masked.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use swarm_plan_core::yaml::Node;
+use swarm_plan_core::secret::{self, Context, Text};
+use swarm_plan_core::yaml::{Node, Value};
 
 use crate::deploy::inventory_update::{Comparison, differing_keys, entries, items};
+use crate::deploy::inventory_update::nodes::omitted_value;
+use crate::deploy_tools::tree::scalar_text;
 
 /// Returns one line for each difference between the file `before` and `after` its update.
 pub(super) fn between(before: &Comparison, after: &Comparison) -> Vec<String> {
@@ -17,8 +20,13 @@ pub(super) fn between(before: &Comparison, after: &Comparison) -> Vec<String> {
     }
 
     let others = ["cluster", "tasks"].into_iter().filter(|it| old.get(it) != new.get(it));
-    lines
-        .extend(others.map(|it| format!("{} {it}", if old.get(it).is_some() { '~' } else { '+' })));
+    lines.extend(others.map(|key| match (old.get(key), new.get(key)) {
+        (Some(old), Some(new)) if old.as_map().is_some() => {
+            format!("~ {key}: {}", edits("", old, new).join(", "))
+        }
+        (Some(_), _) => format!("~ {key}"),
+        (None, _) => format!("+ {key}"),
+    }));
     lines
 }
 
@@ -27,18 +35,17 @@ fn of_nodes(before: &Comparison, after: &Comparison) -> Vec<String> {
     for (index, node) in before.file.nodes.iter().enumerate() {
         let name = &node.name.value;
         let Some(kept) = after.pairs.iter().position(|it| *it == before.pairs[index]) else {
-            let loss = if node.firewall.is_some() { ", with its firewall" } else { "" };
-            lines.push(format!("- node {name}{loss}"));
+            lines.push(format!("- node {name}"));
+            let keys = before.lost_keys[index].iter().map(|it| (&it.key.text, &it.node));
+            lines.extend(keys.map(|(key, value)| format!("- {key} of {name}: {}", shown(key, value))));
             continue;
         };
 
-        let mut keys =
-            differing_keys(&before.old.nodes()[index].node, &after.old.nodes()[kept].node);
-        if keys.contains(&"memory") {
-            keys.retain(|it| *it != "memory_bytes");
-        }
-        if node.engine.as_deref() != after.file.nodes[kept].engine.as_deref() {
-            keys.push("engine");
+        let mut keys = edits("", &before.old.nodes()[index].node, &after.old.nodes()[kept].node);
+        if let (Some(old), Some(new)) = (node.engine.as_deref(), after.file.nodes[kept].engine.as_deref())
+            && old != new
+        {
+            keys.push(format!("engine {old} → {new}"));
         }
         if !keys.is_empty() {
             lines.push(format!("~ node {name}: {}", keys.join(", ")));
@@ -59,7 +66,7 @@ fn of_objects(kind: &str, old: Option<&Node>, new: Option<&Node>) -> Vec<String>
         (None, _) => Some(format!("+ {kind} {name}")),
         (_, None) => Some(format!("- {kind} {name}")),
         (Some(old), Some(new)) => (old != new)
-            .then(|| format!("~ {kind} {name}: {}", differing_keys(old, new).join(", "))),
+            .then(|| format!("~ {kind} {name}: {}", edits("", old, new).join(", "))),
     };
     names.into_iter().filter_map(line).collect()
 }
@@ -68,4 +75,42 @@ fn of_objects(kind: &str, old: Option<&Node>, new: Option<&Node>) -> Vec<String>
 fn by_name(section: Option<&Node>) -> BTreeMap<&str, &Node> {
     let mapped = entries(section).iter().map(|it| (it.key.text.as_str(), &it.node));
     mapped.chain(items(section).iter().filter_map(|it| Some((it.as_text()?, it)))).collect()
+}
+
+/// Describes each value that differs between two mappings, as in `labels.disk hdd → ssd`.
+fn edits(prefix: &str, old: &Node, new: &Node) -> Vec<String> {
+    let absent = Node::default();
+    let mut found = Vec::new();
+    for key in differing_keys(old, new) {
+        let [old, new] = [old, new].map(|it| it.get(key).unwrap_or(&absent));
+        if [old, new].iter().all(|it| it.is_null() || it.as_map().is_some()) {
+            found.extend(edits(&format!("{prefix}{key}."), old, new));
+        } else {
+            let path = format!("{prefix}{key}");
+            let [old, new] = [old, new].map(|it| {
+                if it.is_null() { omitted_value(&path).unwrap_or("unset").to_owned() } else { shown(key, it) }
+            });
+            found.push(format!("{path} {old} → {new}"));
+        }
+    }
+    found
+}
+
+/// Writes the value of a `key` on one line.
+fn shown(key: &str, value: &Node) -> String {
+    let has_secret = |value| {
+        !secret::in_deployed(&Text { name: Some(key), value, context: Context::Label }).is_empty()
+    };
+    match &value.value {
+        Value::Map(map) => {
+            let pairs = map.entries.iter().map(|it| (&it.key.text, shown(&it.key.text, &it.node)));
+            let pairs: Vec<_> = pairs.map(|(key, value)| format!("{key}: {value}")).collect();
+            format!("{{{}}}", pairs.join(", "))
+        }
+        Value::List(items) => {
+            format!("[{}]", items.iter().map(|it| shown(key, it)).collect::<Vec<_>>().join(", "))
+        }
+        _ if secret::is_secret_name(key) || value.as_text().is_some_and(has_secret) => "***".to_owned(),
+        _ => scalar_text(value).unwrap_or_default(),
+    }
 }

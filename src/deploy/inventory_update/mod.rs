@@ -18,6 +18,7 @@ use swarm_plan_core::yaml;
 use thiserror::Error;
 
 use crate::deploy::inventory_update::editor::Editor;
+use crate::models::message_format::backticked_short_list;
 use crate::repository::discovery::{has_assumed_nodes, without_assumed_mark};
 use crate::rules::framework::edit::YamlCursor;
 
@@ -42,6 +43,10 @@ pub(crate) enum UpdateRefusal {
     SeveralDocuments,
     #[error("none of its nodes is in this swarm")]
     OtherSwarm,
+    #[error("none of its node IDs is in this swarm")]
+    OtherIds,
+    #[error("`{gone}` would be removed with its {keys}, although the new node `{new}` might be the same machine")]
+    MaybeRenamed { gone: String, keys: String, new: String },
     #[error("it is not an inventory")]
     NoInventory,
     #[error("an anchor, a comment or the layout of `{0}` prevents a safe edit")]
@@ -86,6 +91,8 @@ struct Comparison {
     live: Cluster,
     /// For each node of the file, its index in the swarm.
     pairs: Vec<Option<usize>>,
+    /// For each node of the file that the swarm lacks, the keys that only its owner knows.
+    lost_keys: Vec<Vec<yaml::Entry>>,
     old: Export,
     new: Export,
 }
@@ -103,7 +110,40 @@ impl Comparison {
                 node.name.value = format!("{}-{}", node.name.value, node.id.value);
             }
         }
-        Self { old: Export::of(&file), new: Export::of(&live), file, live, pairs }
+        let root = yaml::parse(SourceId::default(), text).root;
+        let top = YamlCursor::top(SourceId::default(), text, &root);
+        let lost_keys = file.nodes.iter().zip(&pairs).map(|(node, pair)| {
+            if pair.is_none() { nodes::manual_keys(&top, node) } else { Vec::new() }
+        });
+        let lost_keys = lost_keys.collect();
+        Self { old: Export::of(&file), new: Export::of(&live), file, live, pairs, lost_keys }
+    }
+
+    /// Fails if the file seems to describe another swarm.
+    fn require_same_swarm(&self) -> Result<(), UpdateRefusal> {
+        let entries = &self.file.nodes;
+        if !entries.is_empty() && self.pairs.iter().all(Option::is_none) {
+            return Err(UpdateRefusal::OtherSwarm);
+        }
+
+        // Staging and production can both have a `manager1`, but never the same ID.
+        let has_ids = entries.iter().any(|it| it.id.value != it.name.value);
+        let is_live = |id: &str| self.live.nodes.iter().any(|it| it.id.value == id);
+        if has_ids && !entries.iter().any(|it| is_live(&it.id)) {
+            return Err(UpdateRefusal::OtherIds);
+        }
+        Ok(())
+    }
+
+    /// Fails if a node with manual keys might only have been renamed.
+    fn require_certain_removals(&self) -> Result<(), UpdateRefusal> {
+        let gone = self.file.nodes.iter().zip(&self.lost_keys).find(|(_, keys)| !keys.is_empty());
+        let Some(((gone, keys), new)) = gone.zip(self.added_nodes().next()) else { return Ok(()) };
+        Err(UpdateRefusal::MaybeRenamed {
+            gone: gone.name.value.clone(),
+            keys: backticked_short_list(keys.iter().map(|it| it.key.text.as_str())),
+            new: self.live.nodes[new].hostname.value.clone(),
+        })
     }
 
     /// Whether each remaining node still has what only its owner knows. An alias can tie that to an edited value.
@@ -140,9 +180,9 @@ pub(crate) fn update(
     keep_plain_labels(&file, &mut live, unmasked);
 
     let before = Comparison::of(text, &live);
-    let is_assumed = has_assumed_nodes(text, &file);
-    if !is_assumed && !file.nodes.is_empty() && before.pairs.iter().all(Option::is_none) {
-        return Err(UpdateRefusal::OtherSwarm);
+    if !has_assumed_nodes(text, &file) {
+        before.require_same_swarm()?;
+        before.require_certain_removals()?;
     }
 
     let mut text = without_assumed_mark(text);

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use swarm_plan_core::amount::format_memory;
+use swarm_plan_core::cluster::pairing::MANUAL_KEYS;
 use swarm_plan_core::cluster::{Node, inventory};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::value::constraint::Role;
@@ -41,9 +42,18 @@ impl<'a> WrittenNode<'a> {
     }
 }
 
+/// Returns the entries of a node that no export can restore.
+pub(super) fn manual_keys(top: &YamlCursor, node: &Named<Node>) -> Vec<yaml::Entry> {
+    let is_manual = |key: &str| {
+        key.starts_with("x-") || MANUAL_KEYS.iter().any(|it| inventory::is_key(key, it))
+    };
+    let settings = WrittenNode::find(top, node).map(|it| it.settings.node());
+    entries(settings).iter().filter(|it| is_manual(&it.key.text)).cloned().collect()
+}
+
 /// Edits, removes and adds nodes.
 pub(super) fn update(top: &YamlCursor, comparison: &Comparison, editor: &mut Editor) -> Edited {
-    let Comparison { file, live, pairs, old, new } = comparison;
+    let Comparison { file, live, pairs, old, new, .. } = comparison;
     for ((listed, exported), index) in file.nodes.iter().zip(old.nodes()).zip(pairs) {
         let WrittenNode { whole, settings } =
             WrittenNode::find(top, listed).ok_or_else(|| refusal(top))?;
@@ -111,17 +121,12 @@ impl NodeUpdate<'_> {
 
     /// Updates a key that the export omits. Writing its default keeps its comment, and overrides inherited values.
     fn reset(&self, key: &str, editor: &mut Editor) -> Edited {
-        let value = match key {
-            "id" => &to_yaml_scalar(&self.live.id),
-            "hostname" => &to_yaml_scalar(&self.live.hostname),
-            "availability" => "active",
-            "state" => "ready",
-            "os" => "linux",
-            "arch" => "x86_64",
-            "labels" | "engine_labels" | "generic_resources" => "{}",
-            "csi" => "[]",
+        let value = match (key, omitted_value(key)) {
+            ("id", _) => &to_yaml_scalar(&self.live.id),
+            ("hostname", _) => &to_yaml_scalar(&self.live.hostname),
+            (_, Some(default)) => default,
             // Swarm does not know the value, or the export has it under another key.
-            _ => return Ok(()),
+            (_, None) => return Ok(()),
         };
         editor.set(&self.settings, key, value)
     }
@@ -154,6 +159,19 @@ impl NodeUpdate<'_> {
             .filter(|it| child(it, key).is_some() && spelling(&self.settings, key).is_none());
         resources.unwrap_or_else(|| self.settings.clone())
     }
+}
+
+/// Returns the value that a key of a node has if an export omits it.
+pub(super) fn omitted_value(key: &str) -> Option<&'static str> {
+    Some(match key {
+        "availability" => "active",
+        "state" => "ready",
+        "os" => "linux",
+        "arch" => "x86_64",
+        "labels" | "engine_labels" | "generic_resources" => "{}",
+        "csi" => "[]",
+        _ => return None,
+    })
 }
 
 fn has_merge_key(mapping: &YamlCursor) -> bool {

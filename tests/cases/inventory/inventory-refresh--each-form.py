@@ -25,7 +25,7 @@ tasks:
 nodes:
   # keep 5
   gone:
-    zone: b
+    cpus: 2
   alder:
     zone: keep
     engine: "20.1.0"
