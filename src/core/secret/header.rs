@@ -3,6 +3,7 @@
 use crate::secret::collector::{LeakCollector, RawLeak};
 use crate::secret::leak::{Confidence, LeakKind, LeakSeverity};
 use crate::secret::name::NameSensitivity;
+use crate::secret::url_key::is_generated_key;
 use crate::secret::value::classify_credential;
 use crate::secret::written::InterpolatedText;
 use base64::Engine;
@@ -11,7 +12,8 @@ use memchr::memmem::Finder;
 use std::ops::Range;
 use std::sync::LazyLock;
 
-const SCHEMES: &[&str] = &["basic ", "bearer ", "token ", "apikey "];
+/// The schemes of an `Authorization` header that are followed by one credential.
+const SCHEMES: [&str; 4] = ["basic", "bearer", "token", "apikey"];
 
 /// The minimum length of a header with a credential, in bytes.
 const SHORTEST: usize = "Authorization:token ".len();
@@ -33,7 +35,7 @@ pub(super) fn find(written: &InterpolatedText, found: &mut LeakCollector) {
             let rest = &text[from..];
             let gap = rest.find(|it: char| !is_between(it)).unwrap_or(rest.len());
             let value = &rest[gap..];
-            if gap > 0 && gap < 8 && has_scheme(value) {
+            if gap > 0 && gap < 8 && split_scheme(value).is_some() {
                 let line = value.split(['"', '\'', '\n', '\\', '`']).next();
                 let end = from + gap + line.unwrap_or_default().len();
                 find_scheme("Authorization", from + gap..end, written, found);
@@ -42,9 +44,47 @@ pub(super) fn find(written: &InterpolatedText, found: &mut LeakCollector) {
     }
 }
 
-fn has_scheme(value: &str) -> bool {
-    let is = |it: &str| value.get(..it.len()).is_some_and(|head| head.eq_ignore_ascii_case(it));
-    SCHEMES.iter().any(|it| is(it))
+/// Splits a value into its scheme, in lower case, and the rest. In a list of headers, the space can be URL-encoded.
+pub(super) fn split_scheme(value: &str) -> Option<(&'static str, &str)> {
+    let starts_value = |it: &&str| value.get(..it.len()).is_some_and(|head| head.eq_ignore_ascii_case(it));
+    let scheme = SCHEMES.into_iter().find(starts_value)?;
+    let rest = [" ", "%20", "+"].iter().find_map(|it| value[scheme.len()..].strip_prefix(it))?;
+    Some((scheme, rest.trim_start_matches(' ')))
+}
+
+/// Finds the keys in a list such as `x-team=KEY,x-dataset=shop`, if the `name` of its variable says that it has headers.
+///
+/// Each vendor has its own header, so a random value counts unless its header is named like an identifier.
+pub(super) fn find_in_list(
+    name: &str,
+    range: &Range<usize>,
+    written: &InterpolatedText,
+    found: &mut LeakCollector,
+) {
+    if !["HEADERS", "headers", "HEADER"].iter().any(|it| name.ends_with(it)) {
+        return;
+    }
+
+    let mut start = range.start;
+    for item in written.text[range.clone()].split([',', ';', '\n']) {
+        let end = start + item.trim_end().len();
+        start += item.len() + 1;
+        let Some((header, value)) = item.split_once(['=', ':']) else { continue };
+        let header = header.trim().to_ascii_lowercase();
+        let value = value.trim();
+
+        let is_identifier = ["id", "tenant", "project", "version"].iter().any(|it| header.ends_with(it));
+        if !is_identifier && is_generated_key(value) {
+            let leak = RawLeak {
+                range: end - value.len()..end,
+                kind: LeakKind::Authorization,
+                name: Some(name.to_owned()),
+                gravity: LeakSeverity::Major,
+                confidence: Confidence::Medium,
+            };
+            found.add(written, leak);
+        }
+    }
 }
 
 fn is_between(letter: char) -> bool {
@@ -62,11 +102,13 @@ pub(super) fn find_scheme(
     found: &mut LeakCollector,
 ) {
     let value = &written.text[range.clone()];
-    let Some((scheme, rest)) = value.split_once(' ') else { return };
+    let Some((scheme, rest)) = split_scheme(value) else { return };
     let credential = rest.split_whitespace().next().unwrap_or_default();
+    // The next header of a list follows a comma.
+    let credential = credential.split([',', ';']).next().unwrap_or_default();
     let credential = credential.trim_end_matches(['"', '\'']);
 
-    let gravity = match scheme.to_ascii_lowercase().as_str() {
+    let gravity = match scheme {
         "basic" => is_user_and_password(credential).then_some(LeakSeverity::Major),
         // These tokens have no format to check, so one shorter than 8 bytes is not reported.
         "bearer" | "token" | "apikey" if credential.len() >= 8 => {
@@ -93,6 +135,7 @@ pub(super) fn find_scheme(
 
 /// Whether the text is `user:password` in base64.
 pub(super) fn is_user_and_password(text: &str) -> bool {
+    let text = text.replace("%2B", "+").replace("%2F", "/").replace("%3D", "=").replace("%3d", "=");
     let Ok(plain) = STANDARD.decode(text) else { return false };
     let colon = plain.iter().position(|it| *it == b':');
     colon.is_some_and(|at| at + 1 < plain.len()) && plain.iter().all(|it| (32..127).contains(it))

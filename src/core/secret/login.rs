@@ -4,10 +4,8 @@ use std::ops::Range;
 
 use memchr::memmem;
 
+use crate::secret::header::split_scheme;
 use crate::secret::url_key::LoneUser;
-
-/// The schemes of an `Authorization` header that are followed by one credential.
-const SCHEMES: [&str; 4] = ["basic", "bearer", "token", "apikey"];
 
 /// The minimum length in bytes of the credential in a header.
 const MIN_CREDENTIAL: usize = 4;
@@ -38,12 +36,9 @@ pub(super) fn in_header(name: &str, value: &str) -> Option<Range<usize>> {
 
 /// Returns the credential after the scheme that starts at byte `at`.
 fn credential(text: &str, at: usize) -> Option<Range<usize>> {
-    let scheme = SCHEMES.iter().find(|scheme| {
-        text.get(at..at + scheme.len()).is_some_and(|it| it.eq_ignore_ascii_case(scheme))
-    })?;
-    let rest = text[at + scheme.len()..].strip_prefix(' ')?.trim_start_matches(' ');
+    let (_, rest) = split_scheme(&text[at..])?;
 
-    let is_part = |byte: &u8| byte.is_ascii_alphanumeric() || b"-._~+/=:".contains(byte);
+    let is_part = |byte: &u8| byte.is_ascii_alphanumeric() || b"-._~+/=:%".contains(byte);
     let length = rest.bytes().take(MAX_CREDENTIAL).take_while(is_part).count();
     // As in "authorization token expired".
     let is_prose = text[..at].ends_with("n ")

@@ -5,7 +5,7 @@
 //! the text's [`Context`], and gathers their results in a `collector`, where the first of two overlapping
 //! leaks wins.
 //!
-//! - `token`, `url`, `header` and `sql` recognize credentials in any text.
+//! - `token`, `url`, `webhook`, `header` and `sql` recognize credentials in any text.
 //! - `named` checks a variable or label, `command` a command line, and `lines` a whole file.
 //! - The detectors ask `name` whether a name suggests a credential, and `value` whether the value really is
 //!   one, and not a `placeholder`, `path` or `reference`.
@@ -52,6 +52,7 @@ mod url;
 mod url_key;
 mod userinfo;
 mod value;
+mod webhook;
 mod words;
 mod written;
 
@@ -163,6 +164,7 @@ fn find_shapes(text: &Text, written: &InterpolatedText, found: &mut LeakCollecto
         token::find_hashes(text.value, found);
     }
     url::find(written, found);
+    webhook::find(text.name, written, found);
     header::find(written, found);
     sql::find(written, found);
 }

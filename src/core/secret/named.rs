@@ -46,6 +46,7 @@ pub(super) fn find(
     header::find_scheme(name, range.clone(), written, found);
     json::find(&range, written, found);
     pairs::find(&range, context == Context::Option, written, found);
+    header::find_in_list(name, &range, written, found);
     let is_command_label = is_label && name.ends_with(".command");
     if has_options(value) || is_command_label {
         command::find(&range, written, found);

@@ -39,13 +39,13 @@ impl<'a> LoneUser<'a> {
     /// Whether no output may show it. HTTP has little use for a user without a password, so a digit is enough there.
     pub(super) fn might_be_key(&self) -> bool {
         let has_digit = self.name.contains(|it: char| it.is_ascii_digit());
-        self.name.len() >= MIN_MASKED && (self.is_http() && has_digit || self.is_generated())
+        self.name.len() >= MIN_MASKED && (self.is_http() && has_digit || is_generated(self.name))
     }
 
     /// Whether it deserves a finding. Sentry's HTTP addresses and those of Ethereum's nodes have public keys.
     pub(super) fn is_secret_key(&self) -> bool {
         let can_be_public = self.is_http() || matches!(&*self.scheme, "enode" | "enrtree");
-        self.is_token() || !can_be_public && self.name.len() >= MIN_REPORTED && self.is_generated()
+        self.is_token() || !can_be_public && self.name.len() >= MIN_REPORTED && is_generated(self.name)
     }
 
     /// Whether it is long and random in both letter cases, as in `discord://TOKEN@channel`. Public keys have one case.
@@ -59,12 +59,28 @@ impl<'a> LoneUser<'a> {
         matches!(&*self.scheme, "http" | "https")
     }
 
-    /// Whether it is hexadecimal, a UUID, or has a random part, unlike `reporting-readonly-2024`.
-    fn is_generated(&self) -> bool {
-        let parts = || self.name.split(SEPARATORS);
-        let hexadecimal = parts().filter(|part| part.bytes().all(|it| it.is_ascii_hexdigit()));
-        hexadecimal.map(str::len).sum::<usize>() >= MIN_REPORTED || parts().any(is_random)
+}
+
+/// Whether a segment of a path or the value of a header is a random key, unlike `order-created-v2` or a number.
+pub(super) fn is_generated_key(text: &str) -> bool {
+    let is_plain = text.bytes().all(|it| it.is_ascii_alphanumeric() || b"-_=".contains(&it));
+    if text.len() < MIN_REPORTED || !is_plain || !text.contains(char::is_alphabetic) {
+        return false;
     }
+
+    // A name has its digits at the end of a word, as in `paymentNotifications2024`.
+    let is_long_and_mixed = |word: &str| {
+        let stem = word.trim_end_matches(|it: char| it.is_ascii_digit());
+        word.len() >= MIN_REPORTED && stem.matches(|it: char| it.is_ascii_digit()).count() > 1
+    };
+    looks_random(text) && (is_generated(text) || text.split(SEPARATORS).any(is_long_and_mixed))
+}
+
+/// Whether a text is hexadecimal, a UUID, or has a random part, unlike `reporting-readonly-2024`.
+fn is_generated(text: &str) -> bool {
+    let parts = || text.split(SEPARATORS);
+    let hexadecimal = parts().filter(|part| part.bytes().all(|it| it.is_ascii_hexdigit()));
+    hexadecimal.map(str::len).sum::<usize>() >= MIN_REPORTED || parts().any(is_random)
 }
 
 /// Whether a word alternates between letters and digits more often than a name such as `s3backup2024` does.
