@@ -136,6 +136,7 @@ impl DeploySource {
             name: false,
             is_name_inferred: false,
             shared: false,
+            is_reused: false,
             ..it.unknown.clone()
         };
 

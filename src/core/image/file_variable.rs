@@ -106,6 +106,11 @@ pub fn takes_secret_name(image: &str, variable: &str) -> bool {
     program_for_image(image).is_some_and(|it| it.secret_names.iter().any(|it| it == variable))
 }
 
+/// Describes the content of the file that a variable names, if that is not the plain value.
+pub fn secret_format(image: &str, variable: &str) -> Option<&'static str> {
+    program_for_image(image)?.secret_formats.get(variable).map(String::as_str)
+}
+
 /// Returns the value with which a variable such as `POSTGRES_PASSWORD_FILE` names a secret.
 pub fn secret_reference(image: &str, variable: &str, secret: &str) -> String {
     let directory = if takes_secret_name(image, variable) { "" } else { "/run/secrets/" };

@@ -46,7 +46,7 @@ pub use crate::compat::ended;
 pub use completions::{names, variables, versions};
 pub use file_variable::{Both, FileVariable, file_variable, file_variables};
 #[doc(hidden)]
-pub use file_variable::{reads_file, secret_reference, takes_secret_name};
+pub use file_variable::{reads_file, secret_format, secret_reference, takes_secret_name};
 #[doc(hidden)]
 pub use mirror::upstream;
 pub use official::is_official;

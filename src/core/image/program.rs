@@ -73,6 +73,9 @@ pub struct Program {
     /// The variables that take the name of a file in `/run/secrets`, and not its path.
     #[serde(default)]
     pub secret_names: Vec<String>,
+    /// The variables whose file must not have the plain value, each with a description of its content.
+    #[serde(default)]
+    pub secret_formats: std::collections::BTreeMap<String, String>,
     /// The versions of Docker's API that its releases request without negotiating.
     #[serde(default)]
     pub api: Vec<Api>,

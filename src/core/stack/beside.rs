@@ -87,6 +87,8 @@ pub struct StackContext {
     pub config_targets: Vec<String>,
     /// The proxies of the stack with their files, and its routing table.
     pub routing: DerivedCache,
+    /// The variables that helps offer in place of the exposed secrets.
+    pub secret_variables: DerivedCache,
     /// The first marker of an unfinished merge in each input that has one.
     pub conflicts: Vec<Span>,
     /// The commands that are meant to deploy the stack, but that Docker refuses.

@@ -52,6 +52,8 @@ pub struct UnknownDeployInputs {
     pub files: Elsewhere,
     /// Whether another deploy may merge these files with others, which a fix could then break.
     pub shared: bool,
+    /// Whether a stack with another name reads one of its stack files, env files or configs.
+    pub is_reused: bool,
     /// The files that may supply what the stack lacks. `None` if a deploy command lists its files.
     pub candidates: Option<Candidates>,
 }

@@ -254,6 +254,10 @@ fn to_secret(
 
     let image = service.node.get("image")?.as_text()?;
     let file_variable = image::file_variable(image, &entry.key.text)?.name?;
+    // The title could not say how to write the secret.
+    if image::secret_format(image, &file_variable).is_some() {
+        return None;
+    }
     // A quick fix may already offer the same change.
     let mut offered_edits = fixes.iter().flat_map(|it| &it.edits);
     if offered_edits.any(|it| it.replacement.contains(&*file_variable)) {

@@ -365,6 +365,11 @@ fn report_shared_name(
 
 /// Shows what a full name is: by a service of this stack if the stack's name is known, or else in words.
 fn example_name(service: Option<&str>, stack: &Stack) -> String {
+    // `production_api` in a shared file would send the requests of staging to production.
+    if stack.unknown.is_reused {
+        return "with each stack's own name and `_` in front; a line that several stacks share needs a variable or an override"
+            .to_owned();
+    }
     match known_name(stack).zip(service) {
         Some((prefix, key)) => format!("such as {}", backticked(&Namespace(prefix).qualify(key))),
         None => "with the stack name and `_` in front".to_owned(),

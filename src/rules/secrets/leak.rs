@@ -1,6 +1,6 @@
 //! How findings describe a secret in plain text: by name, kind and length, never by its value.
 
-use swarm_plan_core::image::{file_variable, secret_reference};
+use swarm_plan_core::image::{file_variable, secret_format, secret_reference};
 use swarm_plan_core::secret::{Confidence, LeakKind, LeakSeverity};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::exposure::{Exposure, Section};
@@ -14,6 +14,7 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Help};
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::secrets::rotation::with_rotation;
+use crate::rules::secrets::variable_names::variable_for;
 
 /// The help message for images whose support for secrets is unknown.
 pub(super) const GENERAL: &str =
@@ -186,18 +187,19 @@ fn readers(exposure: &Exposure) -> &'static str {
     }
 }
 
-/// Returns the help for a secret in a variable, naming the image's `_FILE` variable if it has one. `source` is
-/// the text of the file that contains the secret.
-pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, source: &str) -> String {
+/// Returns the help for a secret in a variable, naming the image's `_FILE` variable if it has one.
+pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> String {
+    let source = context.whole_text(exposure.span);
     let service = exposure.service.as_ref().and_then(|it| stack.service(it));
     let image = service.map_or("", |it| text(it.image.as_ref()));
-    let general = || format!("{GENERAL}\n{}", out_of_git(exposure));
+    let general = || format!("{GENERAL}\n{}", out_of_git(exposure, stack, context));
     let Some(name) = exposure.leak.name.as_ref() else { return general() };
 
     // The variable already takes a path, but was given the secret itself.
     if name.ends_with("_FILE") {
         let value = backticked_snippet(&secret_reference(image, name, "NAME"));
-        return format!("{CREATE_SECRET}\nset {} to {value}; it takes a file", backticked(name));
+        let content = format_step(image, name);
+        return format!("{CREATE_SECRET}{content}\nset {} to {value}; it takes a file", backticked(name));
     }
 
     // Lists and env files have `NAME=value`, and mappings have `NAME: value`.
@@ -207,7 +209,8 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, source: &str) ->
     // `Some(None)` means that the image is known to have no such variable, and `None` that we don't know.
     let help = match file_variable(image, name).map(|it| it.name) {
         Some(Some(file)) => format!(
-            "{CREATE_SECRET}\nreplace {} with {}",
+            "{CREATE_SECRET}{}\nreplace {} with {}",
+            format_step(image, &file),
             backticked(name),
             backticked_snippet(&format!(
                 "{file}{separator}{}",
@@ -219,7 +222,7 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, source: &str) ->
              secret-in-environment`); {} cannot read a file\n{}",
             backticked(name),
             backticked(image),
-            out_of_git(exposure),
+            out_of_git(exposure, stack, context),
         ),
         None => general(),
     };
@@ -235,19 +238,21 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, source: &str) ->
     format!("{help}{reader}{shared}")
 }
 
+/// Returns another line for a help, if the file that a `variable` names must have more than the plain value.
+pub(super) fn format_step(image: &str, variable: &str) -> String {
+    let format = secret_format(image, variable);
+    format.map(|it| format!("\nwrite the secret as {it}")).unwrap_or_default()
+}
+
 /// Returns the choice that works with every image. It protects the secret only from the readers of the repository.
-pub(super) fn out_of_git(exposure: &Exposure) -> String {
-    let leak = &exposure.leak;
-    let is_variable = |name: &&str| name.bytes().all(|it| it.is_ascii_uppercase() || it == b'_');
-    let is_whole_value = matches!(leak.kind, LeakKind::Named | LeakKind::Token { .. });
-    let name = leak.name.as_deref().filter(|it| is_whole_value && is_variable(it));
+pub(super) fn out_of_git(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> String {
 
     if exposure.section == Section::EnvFile {
         "or at least keep this env file out of Git".to_owned()
-    } else if leak.in_default {
+    } else if exposure.leak.in_default {
         "or replace the default with `:?`, and set the variable for the deploy".to_owned()
     } else {
-        format!("or write `${{{}:?}}`, and set it for the deploy", name.unwrap_or("PASSWORD"))
+        format!("or write `${{{}:?}}`, and set it for the deploy", variable_for(exposure, stack, context))
     }
 }
 

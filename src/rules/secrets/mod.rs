@@ -24,3 +24,4 @@ pub(super) mod secret_in_stack_file;
 pub(super) mod secret_path_as_value;
 pub(super) mod secret_unreadable_by_user;
 pub(super) mod ssh_key_readable;
+mod variable_names;

@@ -50,7 +50,7 @@ use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::message_format::{backticked, backticked_snippet};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
-use crate::rules::secrets::leak::{GENERAL, other_reader};
+use crate::rules::secrets::leak::{GENERAL, format_step, other_reader};
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-from-variable",
@@ -98,8 +98,9 @@ fn help(service: &Service, name: &str) -> String {
 
     let value = secret_reference(image, &file, &name.to_lowercase());
     format!(
-        "create a Docker secret, and replace the variable with {}",
-        backticked_snippet(&format!("{file}: {value}"))
+        "create a Docker secret, and replace the variable with {}{}",
+        backticked_snippet(&format!("{file}: {value}")),
+        format_step(image, &file)
     )
 }
 

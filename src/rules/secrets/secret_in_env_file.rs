@@ -75,6 +75,6 @@ fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
     if exposure.section != Section::EnvFile {
         return;
     }
-    let help = variable_help(exposure, stack, context.whole_text(exposure.span));
+    let help = variable_help(exposure, stack, context);
     report(exposure, stack, &help, context);
 }

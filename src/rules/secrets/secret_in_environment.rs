@@ -98,7 +98,7 @@ fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
     }
 
     let patch = as_secret(exposure, stack, context);
-    let help = variable_help(exposure, stack, context.whole_text(exposure.span));
+    let help = variable_help(exposure, stack, context);
     if let Some(finding) = report(exposure, stack, &help, context) {
         finding.fix(Patch::risky(patch, "move the value into a Docker secret"));
     }

@@ -68,7 +68,7 @@ fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
     } else {
         format!(
             "keep the secret in a file, if the application can read it from there\n{}",
-            out_of_git(exposure)
+            out_of_git(exposure, stack, context)
         )
     };
     report(exposure, stack, &help, context);

@@ -61,6 +61,7 @@ use crate::models::files::secret_path;
 use crate::models::message_format::backticked;
 use crate::models::services::{recognized_image, resolved_image_text};
 use crate::rules::framework::assumption::Assumption;
+use crate::rules::secrets::leak::format_step;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -98,7 +99,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             && let Some(doubt) = doubt(service, stack)
         {
             let file = variable_for_path.unwrap_or_else(|| format!("{name}_FILE"));
-            report_other_image(name, value, &file, doubt, context);
+            report_other_image(image, name, value, &file, doubt, context);
         }
     }
 }
@@ -128,19 +129,21 @@ fn report_known_image(
 
 /// Reports a path in the variable `name`, for an image that may support the variable `file`.
 fn report_other_image(
+    image: &str,
     name: &str,
     value: &Text,
     file: &str,
     doubt: Assumption,
     context: &mut RuleContext,
 ) {
+    let content = format_step(image, file);
     let file = backticked(file);
     let what = kind_of_value(name);
     let message =
         format!("{} is set to a path, which most applications use as the {what}", backticked(name));
 
     context.draft().assuming(doubt).report(value, message).help(format!(
-        "use {file} if the image supports it\nor read the file in an entrypoint script"
+        "use {file} if the image supports it{content}\nor read the file in an entrypoint script"
     ));
 }
 

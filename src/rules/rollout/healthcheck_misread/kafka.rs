@@ -59,16 +59,27 @@ fn check_quorum(service: &Named<Service>, stack: &Stack, context: &mut RuleConte
     // Every member finds the same problem, so only the first one reports it.
     if let Some((_, port)) = waiting.first().filter(|(name, _)| *name == service.name.value) {
         let names = backticked_short_list(waiting.iter().map(|(name, _)| *name));
+        // Confluent's images have Bash, but no `nc`.
+        let host = listening_host(service, *port);
         context
             .draft()
             .assuming(Assumption::Likely)
             .report(voters, format!("{names} cannot pass a health check that needs a Kafka quorum"))
             .note(format!("{NAMES_NOTE} The controllers therefore wait for each other."))
             .help(format!(
-                "check only the controller's port in each service, as with `nc -z localhost {port}`"
+                "check only each service's own controller port, as with `bash -c '</dev/tcp/{host}/{port}'`"
             ));
     }
     waiting.iter().any(|(name, _)| *name == service.name.value)
+}
+
+/// Returns a host at which a broker reaches its own `port`. A listener such as `CONTROLLER://k1:9093` is not on localhost.
+fn listening_host(service: &Service, port: u32) -> &str {
+    let listeners = known_setting(service, "LISTENERS").into_iter().flat_map(|it| it.split(','));
+    match listeners.filter_map(host_and_port).find(|(_, number)| *number == port) {
+        None | Some(("" | "0.0.0.0" | "[::]", _)) => "localhost",
+        Some((host, _)) => host,
+    }
 }
 
 fn check_own_name(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
