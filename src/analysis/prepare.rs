@@ -14,6 +14,7 @@ use swarm_plan_core::stack::nodes::NodeSigns;
 use swarm_plan_core::stack::{
     self, Object, Stack, StackProblemDetails, Step, Verdict, beside, exposure,
 };
+use swarm_plan_core::swarm::env_files::EnvFilePath;
 use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::swarm::{convert, manager, newer, unknown};
@@ -242,6 +243,11 @@ fn convert(
         });
     // The stand-in for a value such as `memory: ${MEMORY}` must not decide what the manager accepts or places.
     unknown::withdraw(stack, request.stack_name, &mut specs, facts);
+    if !context.is_export {
+        for (key, spec) in &specs.services {
+            facts.entry(spec).env_files = stack.service(key).map(|it| EnvFilePath::all(it, stack));
+        }
+    }
 
     let invalid_name = convert::check_name(request.stack_name);
     // An invalid stack name makes every derived name invalid, so report only the stack name.

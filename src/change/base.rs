@@ -293,7 +293,7 @@ fn find_predecessors(
     for (mut old_index, new) in earlier.pair(chosen).into_iter().zip(chosen) {
         // With `-c draft.yml`, the old version of that file counts even if discovery did not take it for a stack.
         if old_index.is_none()
-            && has_explicit_files
+            && (has_explicit_files || earlier.only_guessed_otherwise(new))
             && !earlier
                 .sharing_a_file(new)
                 .is_some_and(|it| scripts_name_both(&old_deploys[it], new, request))

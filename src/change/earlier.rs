@@ -9,7 +9,7 @@ use swarm_plan_core::stack::neighborhood::Neighborhood;
 
 use crate::change::read;
 use crate::deploy::{InputError, SharedFileSource, StackDeploy, Workspace, neighbors};
-use crate::repository::discovery::Origin;
+use crate::repository::discovery::{Origin, Reason};
 use crate::repository::discovery::{
     DeployEvidence, Inventories, Project, SettingsCache, StackDefinition, Tree, deployed_by,
     name_of, path,
@@ -193,6 +193,17 @@ impl EarlierProject {
         let files = files.iter().map(|it| self.project.path(it)).collect();
         let old = new.clone().with_files(files);
         old.configured_in(&mut self.project, &mut self.inventories, &*self.revision).map(Some)
+    }
+
+    /// Whether `new` is a guessed stack whose files are unchanged, and were skipped by another guess. For example, a
+    /// Compose file stops being the local twin of a stack once the pipeline of that stack is removed.
+    pub(super) fn only_guessed_otherwise(&self, new: &StackDeploy) -> bool {
+        let was_skipped = |path: &String| {
+            let mut left_out = self.project.left_out.iter();
+            left_out.any(|it| it.path == *path && matches!(it.reason, Reason::Development | Reason::NoSign))
+        };
+        let is_unchanged = |path: &String| !self.revision.differs(&self.project.path(path));
+        new.is_guessed() && self.old_paths(new).iter().all(|it| was_skipped(it) && is_unchanged(it))
     }
 
     /// The paths from the root that the stack files of a deploy had in the revision.

@@ -14,6 +14,7 @@ use crate::analysis;
 use crate::analysis::match_findings::FindingTally;
 use crate::change::ChangeProximity;
 use crate::change::base::{ChangeBase, Predecessor};
+use crate::change::indirect_inputs::versions::FileVersions;
 use crate::change::read::OrLog;
 use crate::deploy::excuse::Excuse;
 use crate::deploy::report::StacksToCheck;
@@ -183,9 +184,11 @@ fn moves_missing_pieces(old: &DeployInputs, new: &DeployInputs, stack: &Stack) -
             .is_some_and(|it| it.have_gained_missing_pieces(stack, old.tree(), new.tree()))
 }
 
-/// Whether a file differs between the versions. Its `path` is relative to the root of the repository.
+/// Whether a file differs in more than comments. Its `path` is relative to the root of the repository.
 fn is_edited(path: &Path, old: &DeployInputs, new: &DeployInputs) -> bool {
     let path = new.deploy.source.root.join(path);
     let [before, after] = [old, new].map(|it| it.tree().read_hint(&path).unwrap_or_default());
+    let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
     before != after
+        && FileVersions::new(&path.to_string_lossy(), Some(text(&before)), text(&after)).is_changed()
 }

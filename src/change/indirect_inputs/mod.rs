@@ -30,7 +30,7 @@ mod reloads;
 pub(super) mod required;
 mod script_errors;
 mod trace;
-mod versions;
+pub(super) mod versions;
 
 pub(super) use outline::command::deploy_start;
 pub(super) use reloads::{ReloadKind, ScriptedReloads};

@@ -19,7 +19,7 @@ const MAX_REMEMBERED: usize = 4 << 20;
 
 /// The versions of a file, the old one first. An unchanged file has only one. One that is absent or too large is empty.
 #[derive(Debug)]
-pub(super) struct FileVersions {
+pub(crate) struct FileVersions {
     pub path: String,
     texts: Vec<String>,
     pub is_script: bool,
@@ -32,7 +32,7 @@ pub(super) struct FileVersions {
 
 impl FileVersions {
     /// `old` is `None` if the file has not changed. A file in which only comments differ also counts as unchanged.
-    pub(super) fn new(path: &str, old: Option<String>, new: String) -> Self {
+    pub(crate) fn new(path: &str, old: Option<String>, new: String) -> Self {
         let old = old.filter(|it| it.is_empty() || !lines(it).eq(lines(&new)));
         let texts: Vec<_> = old.into_iter().chain([new]).collect();
         let has_containers = |text: &String| {
@@ -53,7 +53,7 @@ impl FileVersions {
     }
 
     /// Whether the file has changed, apart from comments and blank lines.
-    pub(super) fn is_changed(&self) -> bool {
+    pub(crate) fn is_changed(&self) -> bool {
         self.texts.len() > 1
     }
 
@@ -138,5 +138,7 @@ impl FileVersions {
 }
 
 fn lines(text: &str) -> impl Iterator<Item = &str> {
-    text.lines().map(without_comment).filter(|it| !it.is_empty())
+    // Jenkinsfiles and JavaScript start a comment with `//`, and batch files with `REM`.
+    let is_comment = |line: &str| ["// ", "REM "].iter().any(|it| line.trim_start().starts_with(it));
+    text.lines().map(without_comment).filter(move |it| !it.is_empty() && !is_comment(it))
 }

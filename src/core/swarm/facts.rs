@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::swarm::env_files::EnvFilePath;
 use crate::swarm::spec::{HealthConfig, ServiceSpec};
 use crate::swarm::unknown::ServiceUnknowns;
 use crate::value::shared_paths::SharedPaths;
@@ -35,6 +36,8 @@ pub struct ServiceFacts {
     pub assumed_constraints: Vec<String>,
     /// The hosts without which it does not work, if its files were read. These include the hosts in its configs.
     pub called_hosts: Option<Vec<String>>,
+    /// Its env files, if it comes from a stack file.
+    pub env_files: Option<Vec<EnvFilePath>>,
 }
 
 static NO_FACTS: ServiceFacts = ServiceFacts {
@@ -45,6 +48,7 @@ static NO_FACTS: ServiceFacts = ServiceFacts {
     unknown: None,
     written: None,
     called_hosts: None,
+    env_files: None,
     assumed_constraints: Vec::new(),
 };
 

@@ -17,6 +17,7 @@ use crate::rollout;
 use crate::source::Named;
 use crate::stack::Service;
 use crate::swarm::convert::IMAGE_LABEL;
+use crate::swarm::env_files::EnvFilePath;
 use crate::swarm::facts::ServiceFacts;
 use crate::swarm::spec::ServiceSpec;
 use crate::swarm::unknown::MODE;
@@ -143,7 +144,28 @@ impl ServicePair<'_> {
 
         // `docker stack deploy` copies the image into a label, which would report the same change twice.
         fields.retain(|it| it.path != format!("Labels[{IMAGE_LABEL}]"));
+        fields.extend(self.unread_env_files());
         (fields, names)
+    }
+
+    /// Returns the change of `env_file`, if it involves a file that only the deploy has.
+    fn unread_env_files(&self) -> Option<Field> {
+        let old = self.earlier.env_files.as_ref()?;
+        let new = self.facts.env_files.as_ref()?;
+        let listed = |files: &[EnvFilePath]| {
+            (!files.is_empty()).then(|| files.iter().map(|it| it.written.as_str()).collect())
+        };
+        EnvFilePath::unread_ones_differ(old, new).then(|| Field {
+            span: self.written.map(|it| it.env_file.first().unwrap_or(&it.name).span()),
+            path: "TaskTemplate.ContainerSpec.Env".to_owned(),
+            name: "env_file".to_owned(),
+            old: listed(old),
+            new: listed(new),
+            unit: effect::Unit::Plain,
+            is_order: false,
+            outcome: Outcome::Unknown,
+            note: None,
+        })
     }
 
     fn field(&self, it: Difference, whole: rollout::Effect) -> Field {

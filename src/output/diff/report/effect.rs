@@ -412,6 +412,8 @@ fn possible_restart(change: &Change) -> Effect {
 
     let may_move = change.fields.iter().any(|it| it.note == Some(FieldNote::MovesUnknown))
         || change.service_notes.contains(&ServiceNote::GlobalTasksUnknown);
-    let condition = if may_move { " if a task is on a node that no longer matches" } else { "" };
+    let condition = if may_move { " if a task is on a node that no longer matches" } else if change.fields.iter().any(|it| it.name == "env_file") {
+        ", depending on an env file that could not be read"
+    } else { "" };
     Effect::new(EffectKind::MightRestart, format!("might restart{condition}"))
 }
