@@ -122,7 +122,11 @@ fn differences_from_saved(
 
 fn differences_of_several(documents: &Counterparts<Value>) -> serde_json::Result<Vec<String>> {
     let saved = stack_indexes(documents.saved);
-    let now = stack_indexes(documents.masked);
+    let mut now = stack_indexes(documents.masked);
+    // A later release can discover more stacks. An unchanged one adds nothing to what was reviewed.
+    now.retain(|key, index| {
+        saved.contains_key(key) || documents.masked["stacks"][*index]["state"] != "unchanged"
+    });
     if saved.keys().ne(now.keys()) {
         return Ok(vec!["the saved changes are for other stacks".to_owned()]);
     }
