@@ -351,8 +351,10 @@ impl<'a> Uncertainty<'a> {
         let unknown = &self.stack.unknown;
 
         // The unread lines can use an anchor, or belong to a key, that the fix removes or moves.
-        let mut structural_edits =
-            fix.edits.iter().filter(|it| it.replacement.is_empty() || it.replacement.contains('\n'));
+        let mut structural_edits = fix
+            .edits
+            .iter()
+            .filter(|it| it.replacement.is_empty() || it.replacement.contains('\n'));
         if fix.safety == Safety::Safe
             && structural_edits.any(|it| self.is_in_half_read_template(it.span))
         {

@@ -9,11 +9,11 @@ use swarm_plan_core::stack::neighborhood::Neighborhood;
 
 use crate::change::read;
 use crate::deploy::{InputError, SharedFileSource, StackDeploy, Workspace, neighbors};
-use crate::repository::discovery::{Origin, Reason};
 use crate::repository::discovery::{
     DeployEvidence, Inventories, Project, SettingsCache, StackDefinition, Tree, deployed_by,
     name_of, path,
 };
+use crate::repository::discovery::{Origin, Reason};
 use crate::repository::disk::remove_hidden;
 use crate::repository::disk::revision::{Revision, TreeSource};
 use crate::repository::disk::{Checkout, history};
@@ -200,7 +200,9 @@ impl EarlierProject {
     pub(super) fn only_guessed_otherwise(&self, new: &StackDeploy) -> bool {
         let was_skipped = |path: &String| {
             let mut left_out = self.project.left_out.iter();
-            left_out.any(|it| it.path == *path && matches!(it.reason, Reason::Development | Reason::NoSign))
+            left_out.any(|it| {
+                it.path == *path && matches!(it.reason, Reason::Development | Reason::NoSign)
+            })
         };
         let is_unchanged = |path: &String| !self.revision.differs(&self.project.path(path));
         new.is_guessed() && self.old_paths(new).iter().all(|it| was_skipped(it) && is_unchanged(it))

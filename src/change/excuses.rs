@@ -190,5 +190,6 @@ fn is_edited(path: &Path, old: &DeployInputs, new: &DeployInputs) -> bool {
     let [before, after] = [old, new].map(|it| it.tree().read_hint(&path).unwrap_or_default());
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
     before != after
-        && FileVersions::new(&path.to_string_lossy(), Some(text(&before)), text(&after)).is_changed()
+        && FileVersions::new(&path.to_string_lossy(), Some(text(&before)), text(&after))
+            .is_changed()
 }

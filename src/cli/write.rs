@@ -103,9 +103,7 @@ fn create_for(readers: Readers, path: &Path, text: &str) -> io::Result<()> {
     if path.symlink_metadata().is_ok() {
         return Err(ErrorKind::AlreadyExists.into());
     }
-    atomically(path, text.as_bytes(), readers, |it| {
-        Ok(it.persist_noclobber(path).map(drop)?)
-    })
+    atomically(path, text.as_bytes(), readers, |it| Ok(it.persist_noclobber(path).map(drop)?))
 }
 
 fn overwrite(path: &Path, bytes: &[u8], readers: Readers) -> io::Result<()> {

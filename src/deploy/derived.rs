@@ -84,11 +84,18 @@ impl StackDeploy {
         let source = self.own_source();
         source.node_signs.is_complete = source.evidence == DeployEvidence::Deployed;
         let UnknownDeployInputs {
-            substitution_markers: marks, is_template, namesake, is_reused, doubt, ..
+            substitution_markers: marks,
+            is_template,
+            namesake,
+            is_reused,
+            doubt,
+            ..
         } = std::mem::take(&mut source.unknown);
         source.unknown = UnknownDeployInputs {
             is_name_inferred,
-            namesake, is_reused, doubt: doubt.filter(|it| *it == Doubt::GuessedMerge),
+            namesake,
+            is_reused,
+            doubt: doubt.filter(|it| *it == Doubt::GuessedMerge),
             substitution_markers: if is_template { marks } else { Vec::new() },
             is_template,
             ..UnknownDeployInputs::default()

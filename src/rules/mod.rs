@@ -78,7 +78,6 @@ pub(crate) use placement::swarm_api_not_on_manager::needs_manager;
 pub(crate) use placement::unknown::disturbs_others;
 pub(crate) use references::deploy_input_missing::of_command as missing_stack_file;
 pub(crate) use refusals::causes::{is_typo, may_need_compose, needs_compose};
-pub(crate) use secrets::secret_in_environment::secret_name;
 pub(crate) use refusals::is_compose_key;
 pub(crate) use refusals::is_compose_only;
 pub use refusals::is_refusal;
@@ -91,6 +90,7 @@ pub(crate) use rollout::orphaned_service::{
 };
 pub(crate) use rollout::partial_release::offer_all as offer_partial_releases;
 pub(crate) use rollout::restarts::SEE_STEPS;
+pub(crate) use secrets::secret_in_environment::secret_name;
 pub(crate) use secrets::secret_path_as_value::depends_on_source_code;
 pub(crate) use security::insecure_admin_interface::admin_ports;
 pub(crate) use storage::mounted_config_changed::{ConfigUptake, MountedFile};

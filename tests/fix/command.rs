@@ -155,7 +155,10 @@ fn prints_the_command_to_create_a_new_secret() {
                  POSTGRES_PASSWORD: Xk29vLqp71Zt\nsecrets: {other: {external: true}}\n";
     fs::write(&file, stack).unwrap();
     let output = run(folder.path(), &["--fix", "--unsafe-fixes", "db.yml"], "");
-    let to_do = ["before the deploy, run `docker secret create ", "_db_postgres_password .swarm-plan-secrets/"];
+    let to_do = [
+        "before the deploy, run `docker secret create ",
+        "_db_postgres_password .swarm-plan-secrets/",
+    ];
     assert!(to_do.iter().all(|it| err(&output).contains(it)), "{}", err(&output));
     assert!(!err(&output).contains("Xk29vLqp71Zt") && !text(&file).contains("Xk29vLqp71Zt"));
 }

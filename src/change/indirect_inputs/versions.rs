@@ -139,6 +139,7 @@ impl FileVersions {
 
 fn lines(text: &str) -> impl Iterator<Item = &str> {
     // Jenkinsfiles and JavaScript start a comment with `//`, and batch files with `REM`.
-    let is_comment = |line: &str| ["// ", "REM "].iter().any(|it| line.trim_start().starts_with(it));
+    let is_comment =
+        |line: &str| ["// ", "REM "].iter().any(|it| line.trim_start().starts_with(it));
     text.lines().map(without_comment).filter(move |it| !it.is_empty() && !is_comment(it))
 }

@@ -9,9 +9,9 @@ use swarm_plan_core::plural;
 use swarm_plan_core::source::{SourceId, Sources};
 use swarm_plan_core::stack::Stack;
 
-use crate::analysis::{Analysis, prepare};
 use crate::analysis::fix::{self, Fixed};
 use crate::analysis::match_findings::FindingTally;
+use crate::analysis::{Analysis, prepare};
 use crate::change::{RepositoryChange, age};
 use crate::cli::args::{ColorArg, GlobalArgs};
 use crate::cli::check::arguments::Arguments;
@@ -497,7 +497,6 @@ fn report_remaining(
 fn is_changed(file: SourceId, before: &Sources, fixed: &Fixed) -> bool {
     text(before, file) != text(&fixed.sources, file)
 }
-
 
 fn text(sources: &Sources, file: SourceId) -> &str {
     &sources.get(file).text

@@ -22,8 +22,14 @@ enum Likeness {
 }
 
 impl Likeness {
-    const STRONGEST_FIRST: [Self; 6] =
-        [Self::IdAndHostname, Self::Id, Self::Hostname, Self::FormerId, Self::ShortName, Self::Address];
+    const STRONGEST_FIRST: [Self; 6] = [
+        Self::IdAndHostname,
+        Self::Id,
+        Self::Hostname,
+        Self::FormerId,
+        Self::ShortName,
+        Self::Address,
+    ];
 
     fn applies(self, entry: &Named<Node>, file: &Cluster, live: &Cluster, index: usize) -> bool {
         let node = &live.nodes[index];

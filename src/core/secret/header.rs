@@ -46,7 +46,8 @@ pub(super) fn find(written: &InterpolatedText, found: &mut LeakCollector) {
 
 /// Splits a value into its scheme, in lower case, and the rest. In a list of headers, the space can be URL-encoded.
 pub(super) fn split_scheme(value: &str) -> Option<(&'static str, &str)> {
-    let starts_value = |it: &&str| value.get(..it.len()).is_some_and(|head| head.eq_ignore_ascii_case(it));
+    let starts_value =
+        |it: &&str| value.get(..it.len()).is_some_and(|head| head.eq_ignore_ascii_case(it));
     let scheme = SCHEMES.into_iter().find(starts_value)?;
     let rest = [" ", "%20", "+"].iter().find_map(|it| value[scheme.len()..].strip_prefix(it))?;
     Some((scheme, rest.trim_start_matches(' ')))
@@ -73,7 +74,8 @@ pub(super) fn find_in_list(
         let header = header.trim().to_ascii_lowercase();
         let value = value.trim();
 
-        let is_identifier = ["id", "tenant", "project", "version"].iter().any(|it| header.ends_with(it));
+        let is_identifier =
+            ["id", "tenant", "project", "version"].iter().any(|it| header.ends_with(it));
         if !is_identifier && is_generated_key(value) {
             let leak = RawLeak {
                 range: end - value.len()..end,

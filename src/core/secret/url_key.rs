@@ -45,7 +45,8 @@ impl<'a> LoneUser<'a> {
     /// Whether it deserves a finding. Sentry's HTTP addresses and those of Ethereum's nodes have public keys.
     pub(super) fn is_secret_key(&self) -> bool {
         let can_be_public = self.is_http() || matches!(&*self.scheme, "enode" | "enrtree");
-        self.is_token() || !can_be_public && self.name.len() >= MIN_REPORTED && is_generated(self.name)
+        self.is_token()
+            || !can_be_public && self.name.len() >= MIN_REPORTED && is_generated(self.name)
     }
 
     /// Whether it is long and random in both letter cases, as in `discord://TOKEN@channel`. Public keys have one case.
@@ -58,7 +59,6 @@ impl<'a> LoneUser<'a> {
     fn is_http(&self) -> bool {
         matches!(&*self.scheme, "http" | "https")
     }
-
 }
 
 /// Whether a segment of a path or the value of a header is a random key, unlike `order-created-v2` or a number.

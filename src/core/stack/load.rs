@@ -16,7 +16,8 @@ use crate::stack::model::is_true;
 use crate::stack::problem::{FileStep, Problem, Step};
 use crate::stack::unknown::{Elsewhere, PartialStack};
 use crate::stack::{
-    File, Stack, check, exposure, image, merge, substitution_markers, support, unknown_text, version,
+    File, Stack, check, exposure, image, merge, substitution_markers, support, unknown_text,
+    version,
 };
 use crate::value::release::Release;
 use crate::value::{duration, port};

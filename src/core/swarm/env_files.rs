@@ -28,7 +28,8 @@ impl EnvFilePath {
 
     /// Whether two versions of a service load different files among those that were not read, or in another order.
     pub(crate) fn unread_ones_differ(old: &[Self], new: &[Self]) -> bool {
-        let is_unread = |file: &&Self| old.iter().chain(new).any(|it| !it.is_read && it.is_same(file));
+        let is_unread =
+            |file: &&Self| old.iter().chain(new).any(|it| !it.is_read && it.is_same(file));
         let [old, new] = [old, new].map(|it| it.iter().filter(is_unread).collect::<Vec<_>>());
         old.len() != new.len() || old.iter().zip(new).any(|(old, new)| !old.is_same(new))
     }

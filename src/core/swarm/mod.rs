@@ -10,9 +10,9 @@
 
 pub mod convert;
 #[doc(hidden)]
-pub mod facts;
-#[doc(hidden)]
 pub mod env_files;
+#[doc(hidden)]
+pub mod facts;
 #[doc(hidden)]
 pub mod images;
 #[doc(hidden)]

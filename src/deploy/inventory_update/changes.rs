@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use swarm_plan_core::secret::{self, Context, Text};
 use swarm_plan_core::yaml::{Node, Value};
 
-use crate::deploy::inventory_update::{Comparison, differing_keys, entries, items};
 use crate::deploy::inventory_update::nodes::omitted_value;
+use crate::deploy::inventory_update::{Comparison, differing_keys, entries, items};
 use crate::deploy_tools::tree::scalar_text;
 
 /// Returns one line for each difference between the file `before` and `after` its update.
@@ -37,12 +37,15 @@ fn of_nodes(before: &Comparison, after: &Comparison) -> Vec<String> {
         let Some(kept) = after.pairs.iter().position(|it| *it == before.pairs[index]) else {
             lines.push(format!("- node {name}"));
             let keys = before.lost_keys[index].iter().map(|it| (&it.key.text, &it.node));
-            lines.extend(keys.map(|(key, value)| format!("- {key} of {name}: {}", shown(key, value))));
+            lines.extend(
+                keys.map(|(key, value)| format!("- {key} of {name}: {}", shown(key, value))),
+            );
             continue;
         };
 
         let mut keys = edits("", &before.old.nodes()[index].node, &after.old.nodes()[kept].node);
-        if let (Some(old), Some(new)) = (node.engine.as_deref(), after.file.nodes[kept].engine.as_deref())
+        if let (Some(old), Some(new)) =
+            (node.engine.as_deref(), after.file.nodes[kept].engine.as_deref())
             && old != new
         {
             keys.push(format!("engine {old} → {new}"));
@@ -65,8 +68,9 @@ fn of_objects(kind: &str, old: Option<&Node>, new: Option<&Node>) -> Vec<String>
     let line = |name: &&str| match (old.get(name), new.get(name)) {
         (None, _) => Some(format!("+ {kind} {name}")),
         (_, None) => Some(format!("- {kind} {name}")),
-        (Some(old), Some(new)) => (old != new)
-            .then(|| format!("~ {kind} {name}: {}", edits("", old, new).join(", "))),
+        (Some(old), Some(new)) => {
+            (old != new).then(|| format!("~ {kind} {name}: {}", edits("", old, new).join(", ")))
+        }
     };
     names.into_iter().filter_map(line).collect()
 }
@@ -88,7 +92,11 @@ fn edits(prefix: &str, old: &Node, new: &Node) -> Vec<String> {
         } else {
             let path = format!("{prefix}{key}");
             let [old, new] = [old, new].map(|it| {
-                if it.is_null() { omitted_value(&path).unwrap_or("unset").to_owned() } else { shown(key, it) }
+                if it.is_null() {
+                    omitted_value(&path).unwrap_or("unset").to_owned()
+                } else {
+                    shown(key, it)
+                }
             });
             found.push(format!("{path} {old} → {new}"));
         }
@@ -110,7 +118,9 @@ fn shown(key: &str, value: &Node) -> String {
         Value::List(items) => {
             format!("[{}]", items.iter().map(|it| shown(key, it)).collect::<Vec<_>>().join(", "))
         }
-        _ if secret::is_secret_name(key) || value.as_text().is_some_and(has_secret) => "***".to_owned(),
+        _ if secret::is_secret_name(key) || value.as_text().is_some_and(has_secret) => {
+            "***".to_owned()
+        }
         _ => scalar_text(value).unwrap_or_default(),
     }
 }

@@ -45,7 +45,9 @@ pub(crate) enum UpdateRefusal {
     OtherSwarm,
     #[error("none of its node IDs is in this swarm")]
     OtherIds,
-    #[error("`{gone}` would be removed with its {keys}, although the new node `{new}` might be the same machine")]
+    #[error(
+        "`{gone}` would be removed with its {keys}, although the new node `{new}` might be the same machine"
+    )]
     MaybeRenamed { gone: String, keys: String, new: String },
     #[error("it is not an inventory")]
     NoInventory,

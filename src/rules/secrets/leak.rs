@@ -199,7 +199,10 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
     if name.ends_with("_FILE") {
         let value = backticked_snippet(&secret_reference(image, name, "NAME"));
         let content = format_step(image, name);
-        return format!("{CREATE_SECRET}{content}\nset {} to {value}; it takes a file", backticked(name));
+        return format!(
+            "{CREATE_SECRET}{content}\nset {} to {value}; it takes a file",
+            backticked(name)
+        );
     }
 
     // Lists and env files have `NAME=value`, and mappings have `NAME: value`.
@@ -246,13 +249,15 @@ pub(super) fn format_step(image: &str, variable: &str) -> String {
 
 /// Returns the choice that works with every image. It protects the secret only from the readers of the repository.
 pub(super) fn out_of_git(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> String {
-
     if exposure.section == Section::EnvFile {
         "or at least keep this env file out of Git".to_owned()
     } else if exposure.leak.in_default {
         "or replace the default with `:?`, and set the variable for the deploy".to_owned()
     } else {
-        format!("or write `${{{}:?}}`, and set it for the deploy", variable_for(exposure, stack, context))
+        format!(
+            "or write `${{{}:?}}`, and set it for the deploy",
+            variable_for(exposure, stack, context)
+        )
     }
 }
 

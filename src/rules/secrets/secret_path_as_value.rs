@@ -61,10 +61,10 @@ use crate::models::files::secret_path;
 use crate::models::message_format::backticked;
 use crate::models::services::{recognized_image, resolved_image_text};
 use crate::rules::framework::assumption::Assumption;
-use crate::rules::secrets::leak::format_step;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::secrets::leak::format_step;
 use crate::rules::shared::built::{is_built, unmodified_image_assumption};
 use crate::rules::shared::fixes::rename_variable;
 

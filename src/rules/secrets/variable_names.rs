@@ -22,7 +22,8 @@ fn name_all(stack: &Stack, context: &RuleContext) -> FxHashMap<Span, String> {
     let mut names = FxHashMap::default();
     for (index, exposure) in stack.exposures.iter().enumerate() {
         let natural = natural_name(exposure, context);
-        let of_service = exposure.service.as_ref().map(|it| as_variable(&format!("{it}_{natural}")));
+        let of_service =
+            exposure.service.as_ref().map(|it| as_variable(&format!("{it}_{natural}")));
         let numbered = format!("{natural}_{}", index + 1);
 
         let value = Some(context.text(exposure.span));
@@ -45,7 +46,8 @@ fn natural_name(exposure: &Exposure, context: &RuleContext) -> String {
     let before = context.whole_text(exposure.span).get(..exposure.span.start()).unwrap_or_default();
     let line = before.rsplit('\n').next().unwrap_or_default();
     let key = line.split_once([':', '=']).map(|(key, _)| key.trim_matches([' ', '-', '"', '\'']));
-    let key = key.filter(|key| key.chars().all(|it| it.is_ascii_alphanumeric() || "_.-".contains(it)));
+    let key =
+        key.filter(|key| key.chars().all(|it| it.is_ascii_alphanumeric() || "_.-".contains(it)));
     as_variable(&format!("{}_{suffix}", key.unwrap_or_default()))
 }
 

@@ -412,8 +412,12 @@ fn possible_restart(change: &Change) -> Effect {
 
     let may_move = change.fields.iter().any(|it| it.note == Some(FieldNote::MovesUnknown))
         || change.service_notes.contains(&ServiceNote::GlobalTasksUnknown);
-    let condition = if may_move { " if a task is on a node that no longer matches" } else if change.fields.iter().any(|it| it.name == "env_file") {
+    let condition = if may_move {
+        " if a task is on a node that no longer matches"
+    } else if change.fields.iter().any(|it| it.name == "env_file") {
         ", depending on an env file that could not be read"
-    } else { "" };
+    } else {
+        ""
+    };
     Effect::new(EffectKind::MightRestart, format!("might restart{condition}"))
 }

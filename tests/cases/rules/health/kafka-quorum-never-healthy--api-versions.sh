@@ -43,10 +43,15 @@ holds 'any("health check" in it["message"] for it in errors + warnings)'
 
 # `hostname` does not help, so it is not suggested.
 sed -i 's/kafka-broker-api-versions/kafka-topics --list/' stack.yml
-run check; once 'rule: healthcheck-misread'; says 'nc -z localhost 9093'; lacks 'set `hostname`'
+run check; once 'rule: healthcheck-misread'; says '/dev/tcp/localhost/9093'; lacks 'set `hostname`'
 sed -i -E 's/^  (log.):/&\n    hostname: \1/' stack.yml
 run check; says 'Kafka quorum'
 
+# A listener with a host name is not on localhost.
+sed -i '1,/^  log2:/s|CONTROLLER://:|CONTROLLER://log1:|' stack.yml
+run check; says '/dev/tcp/log1/9093'
+
 # Two of the three controllers are a majority.
-sed -i '1,/^  log3:/s/test: .*/test: nc -z localhost 9093/' stack.yml
+sed -i "1,/^  log2:/s|test: .*|test: bash -c '</dev/tcp/log1/9093'|" stack.yml
+sed -i "/^  log2:/,/^  log3:/s|test: .*|test: bash -c '</dev/tcp/localhost/9093'|" stack.yml
 run check; lacks 'healthcheck-misread'
