@@ -10,7 +10,7 @@ use rustc_hash::{FxBuildHasher, FxHashMap, FxHashSet};
 use swarm_plan_core::shell::deploy::CommandRefusal;
 use swarm_plan_core::stack::Object;
 
-use crate::analysis::not_checked::UnreadFilePart;
+use crate::analysis::not_checked::{GapWeight, UnreadFilePart};
 use crate::deploy_tools::{DeployMethod, DockerLogin, StackRemoval};
 use crate::repository::discovery::DeployEvidence;
 use crate::repository::discovery::builds::BuildFacts;
@@ -544,6 +544,17 @@ impl ScriptFacts {
         let run =
             if place.is_document { format!("{}:{line}", place.path) } else { self.run.clone() };
         let is_described = place.is_document || self.is_example;
+        if state.stands_for_dropped_paths && !is_described {
+            let unread = UnreadFilePart {
+                weight: GapWeight::Usual,
+                path: place.path.clone(),
+                line: Some(line),
+                reason: "this line can deploy more combinations of files than are followed",
+            };
+            if !self.given_up.contains(&unread) {
+                self.given_up.push(unread);
+            }
+        }
 
         self.deploys.push(DeployCommand {
             run,

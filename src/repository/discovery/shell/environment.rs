@@ -8,8 +8,9 @@ use crate::repository::discovery::file_matching::{PathMatch, SearchAmong};
 use crate::repository::discovery::script::budget::{SEARCH, ScriptBudget};
 use crate::repository::discovery::script::gitlab;
 use crate::repository::discovery::shell::load::LoadedTextUse;
+use crate::repository::discovery::shell::merge::distinct;
 use crate::repository::discovery::shell::relevant::used;
-use crate::repository::discovery::shell::run::{ShellInterpreter, distinct};
+use crate::repository::discovery::shell::run::ShellInterpreter;
 use crate::repository::discovery::shell::state::ShellState;
 use crate::repository::discovery::{path, placeholder};
 

@@ -15,8 +15,9 @@ use crate::repository::discovery::script::budget::{COMMAND, ScriptBudget};
 use crate::repository::discovery::script::read_script;
 use crate::repository::discovery::shell::environment::MAX_PATH;
 use crate::repository::discovery::shell::filter::{filtered, xargs};
+use crate::repository::discovery::shell::merge::distinct;
 use crate::repository::discovery::shell::output::ProgramOutput;
-use crate::repository::discovery::shell::run::{DEPTH, ShellInterpreter, distinct};
+use crate::repository::discovery::shell::run::{DEPTH, ShellInterpreter};
 use crate::repository::discovery::shell::state::{ShellFlow, ShellState};
 use crate::repository::discovery::words::{environment, split_lowercase_words};
 

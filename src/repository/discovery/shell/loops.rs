@@ -8,7 +8,8 @@ use crate::repository::discovery::placeholder;
 use crate::repository::discovery::script::budget::SEARCH;
 use crate::repository::discovery::script::read_script;
 use crate::repository::discovery::shell::environment::MAX_PATH;
-use crate::repository::discovery::shell::run::{ShellInterpreter, distinct};
+use crate::repository::discovery::shell::merge::distinct;
+use crate::repository::discovery::shell::run::ShellInterpreter;
 use crate::repository::discovery::shell::state::{ShellFlow, ShellState};
 
 impl ShellInterpreter<'_, '_> {
@@ -179,12 +180,12 @@ fn variable_of_read(command: &ShellCommand) -> Option<&String> {
 
 /// Makes the path of a match relative to the working directory again, if the glob is below that.
 fn as_printed(glob: &str, file: &str) -> String {
+    let slash = if glob.ends_with('/') { "/" } else { "" };
     if glob.starts_with('/') || glob.starts_with("../") {
-        return path::rooted(file);
+        return path::rooted(file) + slash;
     }
 
     let depth = glob.split('/').filter(|it| !it.is_empty() && *it != ".").count();
     let parts: Vec<&str> = file.split('/').collect();
-    let tail = parts[parts.len().saturating_sub(depth)..].join("/");
-    if glob.ends_with('/') { tail + "/" } else { tail }
+    parts[parts.len().saturating_sub(depth)..].join("/") + slash
 }

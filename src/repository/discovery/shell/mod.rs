@@ -23,6 +23,7 @@ mod images;
 mod inert_commands;
 mod load;
 mod loops;
+mod merge;
 mod objects;
 mod output;
 mod processing;

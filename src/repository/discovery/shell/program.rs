@@ -11,8 +11,9 @@ use crate::repository::discovery::programs::{ProgramAction, is_instant, mentions
 use crate::repository::discovery::script::budget::COMMAND;
 use crate::repository::discovery::shell::docker::options;
 use crate::repository::discovery::shell::docker::ssh_destination;
+use crate::repository::discovery::shell::merge::distinct;
 use crate::repository::discovery::shell::output::ProgramOutput;
-use crate::repository::discovery::shell::run::{ShellInterpreter, append, distinct};
+use crate::repository::discovery::shell::run::{ShellInterpreter, append};
 use crate::repository::discovery::shell::state::ShellState;
 use crate::repository::discovery::shell::sudo::state_behind_sudo;
 

@@ -13,14 +13,12 @@ use crate::repository::discovery::script::budget::{COMMAND, FOR_ALL_PATHS, FOR_O
 use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource};
 use crate::repository::discovery::shell::RunState;
 use crate::repository::discovery::shell::condition::asks_for_stack;
+use crate::repository::discovery::shell::merge::{distinct, merged};
 use crate::repository::discovery::shell::output::{ProgramOutput, StandardStream};
 use crate::repository::discovery::shell::state::{CopyOnWrite, ShellFlow, ShellState};
 use crate::repository::discovery::shell::table::VariableTable;
 use crate::repository::discovery::steps::is_understood;
 use crate::repository::discovery::{path, placeholder};
-
-/// The maximum number of paths through a script that are followed.
-const MAX_STATES: usize = 16;
 
 /// The maximum depth of function calls and nested scripts.
 pub(super) const DEPTH: usize = 24;
@@ -671,34 +669,4 @@ pub(super) fn append(states: &mut Vec<ShellState>, mut more: Vec<ShellState>) {
     } else {
         states.append(&mut more);
     }
-}
-
-/// Merges equivalent states, and drops those beyond the limit.
-pub(super) fn distinct(states: Vec<ShellState>) -> Vec<ShellState> {
-    merged(states, ShellState::is_equivalent)
-}
-
-/// Merges each state into the first for which `is_same` holds, and drops those beyond the limit.
-fn merged(
-    states: Vec<ShellState>,
-    is_same: fn(&ShellState, &ShellState) -> bool,
-) -> Vec<ShellState> {
-    if states.len() < 2 {
-        return states;
-    }
-
-    let mut kept: Vec<ShellState> = Vec::with_capacity(states.len());
-    for state in states {
-        if let Some(same) = kept.iter_mut().find(|it| is_same(it, &state)) {
-            same.intersect(&state);
-        } else if kept.len() < MAX_STATES {
-            kept.push(state);
-        } else {
-            // A value is certain only if the dropped path has it too.
-            for other in &mut kept {
-                other.intersect(&state);
-            }
-        }
-    }
-    kept
 }

@@ -54,6 +54,8 @@ pub(in crate::repository::discovery) struct ShellState {
     pub(super) input: StandardStream,
     pub(super) output: StandardStream,
     pub(super) flow: ShellFlow,
+    /// Whether other paths have led here that are too many to follow, and too different to be merged.
+    pub(in crate::repository::discovery) stands_for_dropped_paths: bool,
     pub(in crate::repository::discovery) run_state: CopyOnWrite<RunState>,
 }
 
@@ -275,11 +277,16 @@ impl ShellState {
 
     /// Returns whether two states differ at most in their literals and their past, which affect no command.
     pub(super) fn is_equivalent(&self, other: &Self) -> bool {
-        self.flow == other.flow
-            && self.others == other.others
-            && self.exports_all == other.exports_all
+        self.others == other.others
             && self.variables == other.variables
             && self.given == other.given
+            && self.has_surroundings_of(other)
+    }
+
+    /// Returns whether two states differ at most in their variables and their past.
+    pub(super) fn has_surroundings_of(&self, other: &Self) -> bool {
+        self.flow == other.flow
+            && self.exports_all == other.exports_all
             && self.run_state.context == other.run_state.context
             && self.env_files == other.env_files
             && self.folders == other.folders
@@ -292,6 +299,7 @@ impl ShellState {
         self.unexported.0.intersect(&other.unexported.0);
         self.dropped_by_sudo.0.intersect(&other.dropped_by_sudo.0);
         self.may_have_unknown_variables |= other.may_have_unknown_variables;
+        self.stands_for_dropped_paths |= other.stands_for_dropped_paths;
 
         // A path with other env files is another deploy.
         if self.env_files == other.env_files {

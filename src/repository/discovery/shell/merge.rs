@@ -1,0 +1,129 @@
+//! Keeps the number of paths through a script small.
+//!
+//! Each condition that cannot be decided doubles the paths. Beyond a limit, similar paths are joined, and the variables
+//! in which they differ become unknown. Paths that choose different stack files are never joined.
+
+use crate::repository::discovery::placeholder;
+use crate::repository::discovery::shell::state::{ShellFlow, ShellState};
+
+/// The maximum number of paths that are followed at once.
+const MAX_STATES: usize = 16;
+
+/// How far apart two paths can be in the list to be joined. The latest condition has made its paths neighbors.
+const MAX_DISTANCE: usize = 4;
+
+/// Merges equivalent states, and then similar ones until they are within the limit.
+pub(super) fn distinct(states: Vec<ShellState>) -> Vec<ShellState> {
+    let mut states = merged(states, ShellState::is_equivalent);
+    while states.len() > MAX_STATES && join_most_similar(&mut states) {
+        states = merged(states, ShellState::is_equivalent);
+    }
+
+    if states.len() > MAX_STATES {
+        states.sort_by_key(|it| it.flow == ShellFlow::Ended);
+        for dropped in states.split_off(MAX_STATES) {
+            for kept in &mut states {
+                // A value is certain only if the dropped path has it too.
+                kept.intersect(&dropped);
+                kept.stands_for_dropped_paths |= dropped.flow != ShellFlow::Ended;
+            }
+        }
+    }
+    states
+}
+
+/// Merges each state into the first for which `is_same` holds.
+pub(super) fn merged(
+    states: Vec<ShellState>,
+    is_same: fn(&ShellState, &ShellState) -> bool,
+) -> Vec<ShellState> {
+    if states.len() < 2 {
+        return states;
+    }
+
+    let mut kept: Vec<ShellState> = Vec::with_capacity(states.len());
+    for state in states {
+        // Searching only the latest states keeps a huge `case` from taking quadratic time.
+        let start = kept.len().saturating_sub(4 * MAX_STATES);
+        match kept[start..].iter_mut().find(|it| is_same(it, &state)) {
+            Some(same) => same.intersect(&state),
+            None => kept.push(state),
+        }
+    }
+    kept
+}
+
+/// Joins the pairs of states for which that loses the least. Returns `false` if no pair can be joined.
+fn join_most_similar(states: &mut Vec<ShellState>) -> bool {
+    let mut pairs = Vec::new();
+    for distance in 1..=MAX_DISTANCE {
+        for (first, second) in (distance..states.len()).enumerate() {
+            pairs.extend(loss(&states[first], &states[second]).map(|it| (it, first, second)));
+        }
+    }
+    let Some(least) = pairs.iter().map(|(loss, ..)| *loss).min() else { return false };
+
+    let mut is_joined = vec![false; states.len()];
+    let mut slots: Vec<_> = states.drain(..).map(Some).collect();
+    for (loss, first, second) in pairs {
+        if loss == least
+            && !is_joined[first]
+            && !is_joined[second]
+            && let Some(other) = slots[second].take()
+            && let Some(state) = &mut slots[first]
+        {
+            join(state, &other);
+            is_joined[first] = true;
+            is_joined[second] = true;
+        }
+    }
+    states.extend(slots.into_iter().flatten());
+    true
+}
+
+/// Rates what joining two states would lose. Returns `None` if they lead to different deploys.
+fn loss(one: &ShellState, other: &ShellState) -> Option<usize> {
+    const SWITCHES: [&str; 7] = ["", "0", "1", "yes", "no", "true", "false"];
+
+    if !one.has_surroundings_of(other) {
+        return None;
+    }
+    if one.flow == ShellFlow::Ended {
+        return Some(0);
+    }
+
+    let mut loss = 0;
+    for name in differing_variables(one, other) {
+        for value in [one, other].map(|it| it.variables.get(name).unwrap_or_default()) {
+            if value.contains(".yml") || value.contains(".yaml") {
+                return None;
+            }
+            // Another word, such as `staging`, can become a part of a path.
+            loss += usize::from(placeholder::is_known(value) && !SWITCHES.contains(&value));
+        }
+    }
+    Some(loss)
+}
+
+fn differing_variables<'a>(
+    one: &'a ShellState,
+    other: &'a ShellState,
+) -> impl Iterator<Item = &'a str> {
+    let changed =
+        one.variables.unordered().filter(|(name, value)| other.variables.get(name) != Some(value));
+    let added = other.variables.unordered().filter(|(name, _)| one.variables.get(name).is_none());
+    changed.chain(added).map(|(name, _)| name)
+}
+
+/// Makes `state` stand for `other` too.
+fn join(state: &mut ShellState, other: &ShellState) {
+    let names: Vec<_> = differing_variables(state, other).map(str::to_owned).collect();
+    for name in names {
+        state.variables.insert(&name, &placeholder::variable(&name, None));
+    }
+    for name in other.given.iter() {
+        state.give(name);
+    }
+    state.others |= other.others;
+    state.intersect(other);
+}
