@@ -74,7 +74,7 @@ fn add_statements(lines: &[&str], template: &mut EnvTemplate) {
 /// Returns the variables in which `filler` replaces text, each with that text.
 fn replaced<'t>(lines: &[&'t str], filler: &Filler, target: Target) -> Vec<(&'t str, Vec<String>)> {
     let commands = match filler {
-        Filler::Sed(script) => substitutions("sed", script).unwrap_or_default(),
+        Filler::Editor(_, script) => substitutions("sed", script).unwrap_or_default(),
         Filler::Template | Filler::Envsubst(_) => Vec::new(),
     };
 
@@ -83,7 +83,7 @@ fn replaced<'t>(lines: &[&'t str], filler: &Filler, target: Target) -> Vec<(&'t 
         let marks: Vec<&str> = match filler {
             Filler::Template => jinja_expressions(value, target),
             Filler::Envsubst(arguments) => variables(value, arguments),
-            Filler::Sed(script) => commands
+            Filler::Editor(_, script) => commands
                 .iter()
                 .flat_map(|it| matches_in_value(it, line, value))
                 .filter(|it| is_placeholder(it, script, target))

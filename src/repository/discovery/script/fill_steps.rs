@@ -1,4 +1,4 @@
-//! Finds the steps that replace placeholders in a file: Ansible's `template`, `sed` and `envsubst`.
+//! Finds the steps that replace placeholders in a file: Ansible's `template`, `sed`, `perl` and `envsubst`.
 //!
 //! Such a step often prepares a server long before the deploy, in a function or a task list that no followed run
 //! reaches. The scripts are therefore searched from top to bottom, and not interpreted.
@@ -15,7 +15,7 @@ use swarm_plan_core::yaml::{self, Node, Value};
 use crate::repository::discovery::script::scope::replace_template_expressions;
 use crate::repository::discovery::script::{ScriptFile, calls, entries, mentions_deploy};
 use crate::repository::discovery::script_format::ScriptFormat;
-use crate::repository::discovery::shell::is_in_place_option;
+use crate::repository::discovery::shell::EditorArguments;
 use crate::repository::discovery::{path, placeholder};
 
 /// The most values that are followed for a variable or a loop.
@@ -43,7 +43,8 @@ pub(in crate::repository::discovery) struct FillStep {
 #[derive(Clone, Debug)]
 pub(in crate::repository::discovery) enum Filler {
     Template,
-    Sed(Vec<String>),
+    /// The name of `sed` or `perl`, and the arguments with which `sed` does the same.
+    Editor(&'static str, Vec<String>),
     Envsubst(Vec<String>),
 }
 
@@ -70,7 +71,7 @@ impl FillStep {
     pub(in crate::repository::discovery) fn as_unresolved(&self) -> UnresolvedStep {
         let program = match self.filler {
             Filler::Template => "template",
-            Filler::Sed(_) => "sed",
+            Filler::Editor(program, _) => program,
             Filler::Envsubst(_) => "envsubst",
         };
         UnresolvedStep { program, script: self.script.clone() }
@@ -78,7 +79,7 @@ impl FillStep {
 }
 
 fn has_filter(text: &str) -> bool {
-    calls(text, "sed") || calls(text, "envsubst")
+    ["sed", "perl", "envsubst"].iter().any(|it| calls(text, it))
 }
 
 /// The search of one script.
@@ -205,11 +206,13 @@ impl Search<'_> {
                     fillers
                         .push(Filler::Envsubst(arguments.iter().map(|it| unquoted(it)).collect()));
                 }
-                "sed" => {
-                    let (script, files) = split_sed(arguments);
-                    is_in_place |= arguments.iter().any(|it| is_in_place_option(it));
-                    fillers.push(Filler::Sed(script));
-                    inputs.extend(files);
+                name @ ("sed" | "perl") => {
+                    let name = if name == "sed" { "sed" } else { "perl" };
+                    let words: Vec<_> = arguments.iter().map(|it| unquoted(it)).collect();
+                    let editor = EditorArguments::read(name, &words).unwrap_or_default();
+                    is_in_place |= editor.is_in_place;
+                    fillers.push(Filler::Editor(name, editor.in_pipeline()));
+                    inputs.extend(editor.files.iter().map(|it| &arguments[*it]));
                 }
                 _ => {}
             }
@@ -305,30 +308,6 @@ fn unquoted(word: &str) -> String {
         _ => piece.text.to_owned(),
     });
     pieces.collect()
-}
-
-/// Splits the arguments of `sed` into its unquoted options and scripts, and its files.
-fn split_sed(arguments: &[String]) -> (Vec<String>, Vec<&String>) {
-    let mut script = Vec::new();
-    let mut files = Vec::new();
-    let mut expects_script = true;
-    for argument in arguments {
-        let word = unquoted(argument);
-        // macOS needs the empty word in `-i ''`.
-        if word.is_empty() {
-            continue;
-        }
-
-        if word.starts_with('-') {
-            expects_script |= word == "-e";
-            script.push(word);
-        } else if std::mem::take(&mut expects_script) {
-            script.push(word);
-        } else {
-            files.push(argument);
-        }
-    }
-    (script, files)
 }
 
 /// Returns an argument of an Ansible module, from a mapping or from `src=a dest=b`.

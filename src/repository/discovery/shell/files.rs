@@ -6,6 +6,7 @@ use crate::repository::discovery::programs::{
     ProgramAction, asks_to_write, is_own_program, only_reads,
 };
 use crate::repository::discovery::script::budget::SEARCH;
+use crate::repository::discovery::shell::EditorArguments;
 use crate::repository::discovery::shell::FileEdit;
 use crate::repository::discovery::shell::docker::{options, positionals};
 use crate::repository::discovery::shell::exported::Renderer;
@@ -212,7 +213,10 @@ impl ShellInterpreter<'_, '_> {
     /// `sed -i s/__TAG__/1/ stack.yml` is an edit, `some-tool stack.yml` is an unread step, and
     /// `python render.py stack.yml` is both. `yamllint stack.yml` and a `sed` without `-i` are neither.
     fn record_edits(&mut self, state: &ShellState, program: &str, words: &[String]) {
-        let has_in_place_option = || words.iter().any(|it| is_in_place_option(it));
+        let has_in_place_option = || match EditorArguments::read(program, words) {
+            Some(arguments) => arguments.is_in_place,
+            None => words.iter().any(|it| is_in_place_option(it)),
+        };
         let is_in_place = matches!(program, "sed" | "yq" | "perl") && has_in_place_option();
         // Without `-i`, a program such as `sed`, `yq` or `envsubst` prints its result, and leaves its files alone.
         let only_prints = matches!(
@@ -255,10 +259,9 @@ impl ShellInterpreter<'_, '_> {
     }
 }
 
-/// Whether a word is an option such as `-i`, `-Ei`, `-pi` or `--in-place`.
-pub(in crate::repository::discovery) fn is_in_place_option(word: &str) -> bool {
-    let letters = word.strip_prefix('-').unwrap_or_default();
-    letters.starts_with("-in") || letters.trim_start_matches(['E', 'r', 'p', '0']).starts_with('i')
+/// Whether a word is an option such as `-i` or `--inplace`, as `yq` has.
+fn is_in_place_option(word: &str) -> bool {
+    word.starts_with("-i") || word.starts_with("--in")
 }
 
 /// Returns the files that a command edits, and the command as it would be written in a pipeline.
@@ -271,18 +274,18 @@ fn split_edit<'w>(
     let last = words
         .last()
         .filter(|it| is_in_place && (!placeholder::is_known(it) || path::is_temporary(it)));
-    let (files, arguments): (Vec<_>, Vec<_>) =
-        words.iter().partition(|it| is_yaml(it) || Some(*it) == last);
-
-    // Of a group such as `-Ei`, the option for extended patterns stays.
     let mut command = vec![program.to_owned()];
-    if words
-        .iter()
-        .any(|it| is_in_place_option(it) && !it.starts_with("--") && it.contains(['E', 'r']))
-    {
-        command.push("-E".to_owned());
-    }
-    command.extend(arguments.into_iter().filter(|it| !is_in_place_option(it)).cloned());
+    let operands: Vec<_> = match EditorArguments::read(program, words).filter(|_| is_in_place) {
+        Some(arguments) => {
+            command.extend(arguments.in_pipeline());
+            arguments.files.iter().map(|it| &words[*it]).collect()
+        }
+        None => words.iter().filter(|it| !is_in_place_option(it)).collect(),
+    };
+
+    let (files, others): (Vec<_>, Vec<_>) =
+        operands.into_iter().partition(|it| is_yaml(it) || Some(*it) == last);
+    command.extend(others.into_iter().cloned());
     (files, command)
 }
 

@@ -24,9 +24,10 @@ pub(super) fn filtered(program: &str, words: &[String], text: &str) -> Option<St
     match program {
         // An approximation: the order, repetition and layout of the lines are ignored.
         "cat" | "sort" | "tee" | "uniq" | "xargs" => Some(text.to_owned()),
-        // `-E` and `-r` select extended patterns, and `-e` only introduces a script.
-        "sed" if letters.chars().all(|it| "Ere".contains(it)) => {
-            sed(&arguments.join("\n"), letters.contains(['E', 'r']), text)
+        "sed" => {
+            let arguments = EditorArguments::read(program, words)
+                .filter(|it| it.other_options.is_empty() && !it.is_in_place)?;
+            sed(&arguments.possible_scripts(words).join("\n"), arguments.is_extended, text)
         }
         "grep" | "egrep" if letters.chars().all(|it| "vEehs".contains(it)) => {
             grep(program, &letters, &arguments, text)
@@ -239,6 +240,87 @@ fn substitute<'s>(
     Some((result.join("\n"), &rest[usize::from(is_global)..]))
 }
 
+/// The arguments of `sed`, or of a `perl` that is used like it.
+#[derive(Default)]
+pub(in crate::repository::discovery) struct EditorArguments<'w> {
+    scripts: Vec<&'w str>,
+    /// The indexes of the files among the words.
+    pub(in crate::repository::discovery) files: Vec<usize>,
+    pub(in crate::repository::discovery) is_in_place: bool,
+    is_extended: bool,
+    /// The options whose effect is not modeled, such as `-n`.
+    other_options: Vec<&'w str>,
+}
+
+impl<'w> EditorArguments<'w> {
+    /// Reads the unquoted `words` after the name of a `program`. Returns `None` for any other program.
+    pub(in crate::repository::discovery) fn read(
+        program: &str,
+        words: &'w [String],
+    ) -> Option<Self> {
+        if !matches!(program, "sed" | "perl") {
+            return None;
+        }
+
+        let mut arguments = Self { is_extended: program == "perl", ..Self::default() };
+        let mut rest = words.iter().map(String::as_str).enumerate().peekable();
+        while let Some((index, word)) = rest.next() {
+            if !word.starts_with('-') {
+                arguments.files.push(index);
+                continue;
+            }
+            match arguments.add_option(word) {
+                Some("") => arguments.scripts.extend(rest.next().map(|(_, script)| script)),
+                script => arguments.scripts.extend(script),
+            }
+            // On macOS, the ending of the backup is a word of its own, as in `-i ''`.
+            rest.next_if(|(_, next)| word.ends_with('i') && matches!(*next, "" | ".bak" | ".orig"));
+        }
+
+        if arguments.scripts.is_empty() && !arguments.files.is_empty() {
+            arguments.scripts.push(&words[arguments.files.remove(0)]);
+        }
+        Some(arguments)
+    }
+
+    /// Records an option, or a group such as `-pi`. If it takes a script, returns the part that is attached to it.
+    fn add_option(&mut self, word: &'w str) -> Option<&'w str> {
+        match word.split_once('=').unwrap_or((word, "")) {
+            ("--expression", script) => return Some(script),
+            ("--in-place", _) => self.is_in_place = true,
+            ("--regexp-extended", _) => self.is_extended = true,
+            _ if word.starts_with("--") => self.other_options.push(word),
+            _ => {
+                // The rest of the word after `e` is a script, and after `i` the ending of a backup.
+                let (letters, rest) = word.split_at(word.find(['e', 'i']).unwrap_or(word.len()));
+                self.is_extended |= letters.contains(['E', 'r']);
+                self.is_in_place |= rest.starts_with('i');
+                if letters.contains(|it| !"-Erp07".contains(it)) {
+                    self.other_options.push(letters);
+                }
+                return rest.strip_prefix('e');
+            }
+        }
+        None
+    }
+
+    /// Returns the arguments with which `sed` would do the same in a pipeline.
+    pub(in crate::repository::discovery) fn in_pipeline(&self) -> Vec<String> {
+        let options = self.other_options.iter().copied().chain(self.is_extended.then_some("-E"));
+        let scripts = self.scripts.iter().flat_map(|it| ["-e", it]);
+        options.chain(scripts).map(str::to_owned).collect()
+    }
+
+    /// Returns the scripts, and then the files among the `words`. In `sed $OPTIONS s/a/b/`, the script looks like a file.
+    fn possible_scripts(&self, words: &'w [String]) -> Vec<&'w str> {
+        self.scripts
+            .iter()
+            .copied()
+            .chain(self.files.iter().map(|it| words[*it].as_str()))
+            .collect()
+    }
+}
+
 /// An `s` command of `sed` or Perl.
 pub(in crate::repository::discovery) struct SedSubstitution {
     /// The lines to which it applies, or `None` for all.
@@ -252,17 +334,12 @@ pub(in crate::repository::discovery) fn substitutions(
     program: &str,
     words: &[String],
 ) -> Option<Vec<SedSubstitution>> {
-    if !matches!(program, "sed" | "perl") {
-        return None;
-    }
-
-    let (options, scripts): (Vec<&String>, Vec<&String>) =
-        words.iter().partition(|it| it.starts_with('-'));
-    let is_extended = program == "perl" || options.iter().any(|it| it.contains(['E', 'r']));
-
+    let arguments = EditorArguments::read(program, words)?;
     let mut found = Vec::new();
-    for line in scripts.iter().flat_map(|it| it.lines()).take(MAX_COMMANDS) {
-        add_substitutions(line, is_extended, &mut found)?;
+    for line in
+        arguments.possible_scripts(words).iter().flat_map(|it| it.lines()).take(MAX_COMMANDS)
+    {
+        add_substitutions(line, arguments.is_extended, &mut found)?;
     }
     (!found.is_empty()).then_some(found)
 }
@@ -341,7 +418,10 @@ fn partial_regex(pattern: &str, is_extended: bool) -> Option<Arc<Regex>> {
         StringPart::Known(text) => extended(text),
         _ => r"[[:word:]]+".to_owned(),
     });
-    regex(&pieces.collect::<String>(), true)
+    let pattern: String = pieces.collect();
+    // Perl takes the braces of `{{TAG}}` literally.
+    regex(&pattern, true)
+        .or_else(|| regex(&pattern.replace("{{", r"\{\{").replace("}}", r"\}\}"), true))
 }
 
 /// Converts a basic regular expression to an extended one, in which brackets need no backslash.
