@@ -213,7 +213,8 @@ impl DeployInputs {
     pub(crate) fn object_files(&self, stack: &Stack) -> BTreeSet<PathBuf> {
         let objects = stack.configs.iter().chain(&stack.secrets);
         let files = objects.filter_map(|it| it.value.file.as_ref());
-        files.map(|file| normalize_path(&self.working_dir.join(&file.value))).collect()
+        let directory = self.working_dir.join(&stack.working_dir);
+        files.map(|file| normalize_path(&directory.join(&file.value))).collect()
     }
 
     /// The absolute paths of the env files of a stack's services, including those that are missing.

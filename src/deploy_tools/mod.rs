@@ -316,6 +316,7 @@ impl DeployMethod {
             && self.refused.commands.is_empty()
             && !self.interpolates_twice
             && !self.waits_for_tasks
+            && self.working_dir.is_none()
             && self.compose_use == ComposeUse::No;
         if self.tool() == Tool::Docker && self.removal.is_none() && is_plain {
             return environment;

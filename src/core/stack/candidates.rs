@@ -30,12 +30,16 @@ type Piece = (&'static str, String);
 pub struct RepositoryStackFiles {
     root: PathBuf,
     paths: Vec<String>,
+    /// The files that commands deploy only by themselves.
+    deployed_alone: BTreeSet<String>,
     outlines: OnceLock<Vec<FileOutline>>,
 }
 
 impl PartialEq for RepositoryStackFiles {
     fn eq(&self, other: &Self) -> bool {
-        self.root == other.root && self.paths == other.paths
+        self.root == other.root
+            && self.paths == other.paths
+            && self.deployed_alone == other.deployed_alone
     }
 }
 
@@ -43,8 +47,8 @@ impl Eq for RepositoryStackFiles {}
 
 impl RepositoryStackFiles {
     /// Takes the absolute root of a repository, and paths relative to it.
-    pub fn new(root: PathBuf, paths: Vec<String>) -> Self {
-        Self { root, paths, outlines: OnceLock::new() }
+    pub fn new(root: PathBuf, paths: Vec<String>, deployed_alone: BTreeSet<String>) -> Self {
+        Self { root, paths, deployed_alone, outlines: OnceLock::new() }
     }
 
     fn outlines(&self, disk: &dyn Files) -> &[FileOutline] {
@@ -79,9 +83,10 @@ impl Candidates {
             let fragments = incomplete
                 .iter()
                 .filter(|it| !it.undeclared.is_disjoint(&other.declared) && !it.overrides(other));
+            let is_alone = self.all.deployed_alone.contains(&other.path);
             other.services.is_empty()
                 || without_image >= MIN_WITHOUT_IMAGE
-                || own.iter().any(|it| it.is_named_as_partner_of(other))
+                || own.iter().any(|it| it.is_named_as_partner_of(other, is_alone))
                 || fragments.count() >= MIN_FRAGMENTS
         };
         let mut suppliers = outlines.iter().filter(|it| !it.declared.is_disjoint(&lacking));
@@ -166,8 +171,8 @@ impl FileOutline {
     }
 
     /// Whether the names of two files suggest a base and its override, as `stack.yml` and `stack.prod.yml` do, or two
-    /// fragments of one stack.
-    fn is_named_as_partner_of(&self, other: &Self) -> bool {
+    /// fragments of one stack. A name such as `core.yml` suggests nothing if `other` is deployed alone.
+    fn is_named_as_partner_of(&self, other: &Self, is_other_alone: bool) -> bool {
         const OF_BASE: [&str; 4] = ["base", "common", "core", "shared"];
         const OF_FRAGMENTS: [&str; 4] = ["fragments", "includes", "partials", "parts"];
 
@@ -183,8 +188,14 @@ impl FileOutline {
         }
 
         let [own_words, other_words] = [self, other].map(Self::distinctive_words);
-        let has_base_word =
-            own_words.union(&other_words).any(|it| OF_BASE.contains(it) || *it == "override");
+        let is_base = |words: &BTreeSet<&str>| OF_BASE.iter().any(|it| words.contains(it));
+        // A neighbor that is complete needs no base, unless it changes the services of that base.
+        let may_need_base = !other.undeclared.is_empty()
+            || !other.has_all_images()
+            || !self.services.is_disjoint(&other.services);
+        let has_base_word = !is_other_alone
+            && (is_base(&other_words) || is_base(&own_words) && may_need_base)
+            || own_words.union(&other_words).any(|it| *it == "override");
         let extends_other = if own_words == other_words {
             // If `docker-stack.yml` has its own images, it is an alternative to `docker-compose.yml`, not an override.
             self.overrides(other)

@@ -8,6 +8,7 @@ use swarm_plan_core::source::SourceId;
 use swarm_plan_core::stack::loader::ComposeUse;
 use swarm_plan_core::yaml::{self, Node};
 
+use crate::deploy_tools::compose::DEFAULT_FILES;
 use crate::repository::discovery::deployment::{
     ExcludedStackFile, Origin, Reason, StackDefinition,
 };
@@ -15,8 +16,10 @@ use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::marks::without_template_ending;
 use crate::repository::discovery::purpose::{PathPurposes, PathWordMeaning, is_vendored, means};
 use crate::repository::discovery::role::{FileRole, needs_swarm};
-use crate::repository::discovery::services::is_override;
-use crate::repository::discovery::stack_file::{StackFile, is_true};
+use crate::repository::discovery::services::{has_most_services_of, is_override};
+use crate::repository::discovery::siblings::prefix_neighbor;
+use crate::repository::discovery::stack_file::{StackFile, has_merge_tags, is_true};
+use crate::repository::discovery::words::stem_words;
 use crate::repository::discovery::{DeployEvidence, path, script};
 use crate::repository::disk::discover::{Kind, kind_of};
 
@@ -25,8 +28,8 @@ use crate::repository::disk::discover::{Kind, kind_of};
 pub(super) struct RepositoryContext {
     /// The directories that contain a deployed stack file.
     pub(super) folders: BTreeSet<String>,
-    /// The directories named `stacks` in which most files have a sign of Swarm.
-    pub(super) collections: BTreeSet<String>,
+    /// The files that need no sign of Swarm, because most of their siblings have one.
+    pub(super) among_stacks: BTreeSet<String>,
     /// Files that Compose starts, each with whether a script does so or a document describes it.
     pub(super) started: BTreeMap<String, DeployEvidence>,
     /// Files that a document or a comment starts with Compose.
@@ -103,9 +106,8 @@ fn has_enough_signs(
         || context.folders.is_empty()
         || path::name(folder) == "stacks";
     let needed_signs = if is_likely_place { 1 } else { 2 };
-    let is_in_collection = context.collections.contains(folder) && !stack_file.is_unreadable;
 
-    if stack_file.is_for_swarm || is_called_stack(file) || is_in_collection {
+    if stack_file.is_for_swarm || is_called_stack(file) || context.among_stacks.contains(file) {
         return true;
     }
 
@@ -129,20 +131,6 @@ fn unused_external_objects(world: &DiscoveryFiles, file: &str) -> usize {
         external.filter(|it| !used.contains(&it.key.text.as_str())).count()
     };
     unused("secrets") + unused("configs")
-}
-
-/// Returns the directories for [`RepositoryContext::collections`].
-pub(super) fn collections(world: &DiscoveryFiles) -> BTreeSet<String> {
-    let mut balances: BTreeMap<&str, isize> = BTreeMap::new();
-    for (file, summary) in &world.stack_files {
-        let folder = path::folder(file);
-        if summary.has_services && path::name(folder) == "stacks" {
-            *balances.entry(folder).or_default() += if summary.signs > 0 { 1 } else { -1 };
-        }
-    }
-
-    balances.retain(|_, balance| *balance > 0);
-    balances.into_keys().map(str::to_owned).collect()
 }
 
 /// Returns whether the path of a file shows that it is a sample, a test or a copy.
@@ -249,6 +237,10 @@ impl Guesser<'_, '_> {
     /// `reason` is the result of `skip_reason`, which the other files can overrule. For example, a `stack.prod.yml`
     /// that only sets `deploy` keys is no stack by itself, but forms one with `stack.yml`.
     fn stack_of(&self, file: &str, reason: Option<Reason>) -> Result<Vec<String>, Reason> {
+        if let Some(base) = self.base_of_tagged_overlay(file, reason.as_ref()) {
+            return Ok(vec![base, file.to_owned()]);
+        }
+
         let summary = self.world.stack_files.get(file);
         let sibling = base(self.world, file);
         // `sibling` is the base that the name suggests, such as `stack.yml` for `stack.prod.yml`. A file that is named
@@ -289,6 +281,32 @@ impl Guesser<'_, '_> {
         }
 
         Ok(base.into_iter().chain([file.to_owned()]).collect())
+    }
+
+    /// Returns the file that an overlay with `!reset` or `!override` adapts for Swarm, even if it has images itself.
+    fn base_of_tagged_overlay(&self, file: &str, reason: Option<&Reason>) -> Option<String> {
+        let summary = self.world.stack_files.get(file)?;
+        let is_local = self.context.started.contains_key(file)
+            || stem_words(file)
+                .iter()
+                .any(|it| it == "override" || means(it, PathWordMeaning::Local));
+        let is_for_swarm = match reason {
+            None => true,
+            // `build: !reset null` looks like a build.
+            Some(Reason::Override | Reason::NoSign | Reason::Development) => {
+                !is_local && (summary.signs > 0 || needs_swarm(file, summary))
+            }
+            Some(_) => false,
+        };
+        if !is_for_swarm || !has_merge_tags(&self.world.stack_text(file)) {
+            return None;
+        }
+
+        let exists = |it: &str| it != file && self.world.stack_files.contains_key(it);
+        let mut defaults = DEFAULT_FILES.iter().map(|it| path::join(path::folder(file), it));
+        prefix_neighbor(file, exists).or_else(|| {
+            defaults.find(|it| exists(it) && has_most_services_of(self.world, it, file))
+        })
     }
 
     /// Whether the instructions start a file with Compose, and nothing suggests that it is a stack.

@@ -67,6 +67,7 @@ mod script_results;
 mod services;
 mod settings;
 mod shell;
+mod siblings;
 mod skipped;
 mod stack_file;
 mod steps;
@@ -101,8 +102,9 @@ pub(crate) use script::make::MakeRule;
 pub(crate) use script::{mentions_deploy, mentions_rollout, recipes};
 pub(crate) use settings::ProjectSettings;
 pub use settings::{NAME, SettingsCache, SettingsFile, Unreadable, is_repository};
+pub(crate) use siblings::prefix_neighbor;
 pub(crate) use skipped::{SkippedFile, is_stack_template};
-pub(crate) use stack_file::resembles_stack;
+pub(crate) use stack_file::{has_merge_tags, resembles_stack};
 pub use tree::Tree;
 pub(crate) use words::EnvironmentSet;
 
@@ -440,7 +442,7 @@ fn repository_context(
     let files = deployed.iter().flat_map(|it| &it.stack.files);
     RepositoryContext {
         folders: files.map(|it| path::folder(it).to_owned()).collect(),
-        collections: heuristics::collections(world),
+        among_stacks: siblings::among_stacks(world),
         started: started_files(world, facts),
         instructed: instructions::started_with_compose(world, scripts, deployed.is_empty()),
         has_production: world.stack_files.keys().any(|it| role::is_for_production(it)),
@@ -502,8 +504,7 @@ fn guess_stacks(
 ) -> (Vec<StackDefinition>, Vec<ExcludedStackFile>) {
     let mut deployed: FxHashSet<&String> = deployed.iter().flat_map(|it| &it.stack.files).collect();
     // The target of a deployed symbolic link is deployed too.
-    let links = deployed.iter().filter(|it| !world.tree.has(it));
-    let targets: Vec<_> = links.filter_map(|it| link_target(&world.tree.root, it)).collect();
+    let targets: Vec<_> = deployed.iter().filter_map(|it| linked_file(world, it)).collect();
     deployed.extend(&targets);
     let undeployed = || world.stack_files.iter().filter(|(path, _)| !deployed.contains(path));
 
@@ -518,7 +519,16 @@ fn guess_stacks(
                 missing.map(|it| Reason::MadeBase(placeholder::display_with_wildcards(it)));
             (path, reason.or_else(|| heuristics::skip_reason(world, path, file, context)))
         });
-    let (stacks, mut left_out) = heuristics::stacks(world, candidates.collect(), context);
+    let (mut stacks, mut left_out) = heuristics::stacks(world, candidates.collect(), context);
+
+    // A link and its target are one stack, so the link only counts if the target would be skipped.
+    stacks.retain(|stack| {
+        let Some(target) = stack.files.last().and_then(|it| linked_file(world, it)) else {
+            return true;
+        };
+        let was_skipped = left_out.extract_if(.., |it| it.path == target).count() > 0;
+        was_skipped || !world.stack_files.contains_key(&target)
+    });
 
     left_out.extend(set_aside.into_iter().filter(|it| !deployed.contains(&it.path)));
     // A `stack.yml` with only networks or volumes is listed as skipped, too.
@@ -528,6 +538,14 @@ fn guess_stacks(
     left_out.extend(only_resources);
 
     (stacks, left_out)
+}
+
+/// Returns the file of the repository to which a path leads through a symbolic link.
+fn linked_file(world: &DiscoveryFiles, file: &str) -> Option<String> {
+    let tree = world.tree;
+    let may_be_link = !tree.has(file)
+        || heuristics::is_called_stack(file) && tree.texts.follow_link(&tree.path(file)).is_some();
+    if may_be_link { link_target(&tree.root, file).filter(|it| it != file) } else { None }
 }
 
 /// Returns the candidate for files that resemble a stack. A comment in them may describe their deploy.
@@ -570,7 +588,13 @@ fn complete_stacks(
         own.method.compose_use = heuristics::compose_use(stack, context);
 
         let from_contents = || stack.files.iter().find_map(|file| tools.get(file).copied());
-        own.method.tool = own.method.tool.or_else(from_contents);
+        let from_tags = || {
+            let is_merged_by_compose = own.evidence == DeployEvidence::Resembles
+                && stack.from == Origin::Look
+                && stack.files.iter().any(|it| has_merge_tags(&world.stack_text(it)));
+            is_merged_by_compose.then_some(Tool::ComposeConfig)
+        };
+        own.method.tool = own.method.tool.or_else(from_contents).or_else(from_tags);
     }
 }
 

@@ -712,6 +712,11 @@ impl Resolver<'_, '_> {
         facts.routes.push(self.route(reading));
 
         facts.method = reading.processing.apply(&deploy.method, &self.facts.edits);
+        let own_directory = reading.files.first().map_or("", |it| path::folder(it));
+        facts
+            .method
+            .working_dir
+            .take_if(|it| it == own_directory || reading.processing.resolves_paths());
         let swarm = deploy.method.swarm.as_ref();
         facts.method.swarm = swarm.map(|it| bind_selection(it, &reading.values).into());
         facts
@@ -741,7 +746,27 @@ impl Resolver<'_, '_> {
         let written = placeholder::bind(self.deploy.name.as_ref()?, &reading.values);
         let name = placeholder::settled(&written)?;
         let is_reliable = evidence > DeployEvidence::Resembles || self.deploy.has_unread_list;
-        (is_reliable && is_stack_name(&name)).then(|| name.into_owned())
+        (is_reliable && is_stack_name(&name) && !self.is_general_example(reading, &name))
+            .then(|| name.into_owned())
+    }
+
+    /// Whether a document only shows how to deploy any stack. `-c docker-compose.yml my-app` at the root does not name
+    /// `wiki/docker-compose.yml`.
+    fn is_general_example(&self, reading: &Reading, name: &str) -> bool {
+        let (Some(StackFileArgument::File(source)), Some(file)) =
+            (self.deploy.files.first(), reading.files.first())
+        else {
+            return false;
+        };
+        // The path can start with the directory of a clone.
+        let ending = format!("/{file}");
+        let has_path =
+            |folder: &String| format!("/{}", path::join(folder, &source.path)).ends_with(&ending);
+        self.deploy.is_document
+            && !reading.is_printed
+            && path::name(&source.path) == path::name(file)
+            && !source.folders.iter().any(has_path)
+            && !file.contains(name)
     }
 
     /// Returns the variables that the script sets, but that do not reach the files of a reading.

@@ -1,8 +1,9 @@
 //! Extracts the facts from a YAML file that determine whether it is a stack.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use memchr::memmem;
+use serde::de::IgnoredAny;
 use swarm_plan_core::shell::deploy::DeployArguments;
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::stack::assumed_nodes::text_shows_second_node as shows_second_node;
@@ -328,12 +329,28 @@ pub(crate) fn resembles_stack(path: &str, text: &str) -> bool {
         && (is_named_for_swarm(path) || has_sign())
 }
 
-/// Returns whether `text` has `key` at the start of a line or directly after a `{`.
+/// Returns whether `text` has `key` at the start of a line or directly after a `{`, or is a JSON object with that key.
 fn has_key(text: &str, key: &str) -> bool {
+    let body = text.trim_start_matches('\u{feff}').trim_start();
+    if body.starts_with('{')
+        && let Ok(object) = serde_json::from_str::<BTreeMap<String, IgnoredAny>>(body)
+    {
+        return object.contains_key(key);
+    }
     memmem::find_iter(text.as_bytes(), key).any(|at| {
         let before = text[..at].trim_end_matches(['"', '\'']);
         let after = text[at + key.len()..].trim_start_matches(['"', '\'']).trim_start_matches(' ');
         (before.is_empty() || before.ends_with(['\n', '{', '\u{feff}'])) && after.starts_with(':')
+    })
+}
+
+/// Whether a file has `!reset` or `!override`, which mean something only if Compose merges it into another.
+pub(crate) fn has_merge_tags(text: &str) -> bool {
+    [": !reset", ": !override"].iter().any(|tag| {
+        memmem::find_iter(text.as_bytes(), tag).any(|at| {
+            let line = text[..at].rsplit('\n').next().unwrap_or_default();
+            !line.contains(['#', '"', '\''])
+        })
     })
 }
 

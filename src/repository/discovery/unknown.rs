@@ -50,7 +50,7 @@ pub(super) fn record(
         .collect();
     let submodules = submodules(world);
     // These are the stack files that might be merged into a stack without our knowing.
-    let (candidates, candidate_count) = candidates(world, left_out);
+    let (candidates, candidate_count) = candidates(world, left_out, deployed_alone(world, stacks));
     let shared = shared_files(stacks, left_out);
     let rewrites = Rewrites::of(world, script_facts);
     // These two are caches that the stacks share.
@@ -423,17 +423,29 @@ fn names_after(sign: char, text: &str) -> impl Iterator<Item = &str> {
         .filter(|it| it.starts_with(char::is_alphabetic))
 }
 
+/// Returns the files that a command deploys by themselves, and none together with others.
+fn deployed_alone(world: &DiscoveryFiles, stacks: &[DiscoveredStack]) -> BTreeSet<String> {
+    let with_command = stacks.iter().filter(|it| it.facts.evidence > DeployEvidence::Resembles);
+    let (alone, merged): (Vec<_>, Vec<_>) = with_command.partition(|found| {
+        matches!(&found.stack.files[..], [file] if !may_be_part(found) || is_described_alone(world, file))
+    });
+    let [alone, merged] = [alone, merged]
+        .map(|all| all.into_iter().flat_map(|it| it.stack.files.clone()).collect::<BTreeSet<_>>());
+    &alone - &merged
+}
+
 /// Returns the stack files that are not samples, and their number.
 fn candidates(
     world: &DiscoveryFiles,
     left_out: &[ExcludedStackFile],
+    deployed_alone: BTreeSet<String>,
 ) -> (Arc<RepositoryStackFiles>, usize) {
     let samples = left_out.iter().filter(|it| it.reason == Reason::Sample);
     let samples: FxHashSet<&String> = samples.map(|it| &it.path).collect();
     let paths: Vec<_> =
         world.stack_files.keys().filter(|it| !samples.contains(it)).cloned().collect();
     let count = paths.len();
-    (Arc::new(RepositoryStackFiles::new(world.tree.root.clone(), paths)), count)
+    (Arc::new(RepositoryStackFiles::new(world.tree.root.clone(), paths, deployed_alone)), count)
 }
 
 /// Returns the files that are deployed in several combinations, or are in the same directory as an

@@ -233,11 +233,15 @@ pub(crate) fn is_in_index(path: &Path) -> bool {
     lists(path, Part::All)
 }
 
-/// Returns the sorted paths of the index, without links and submodules.
+/// Returns the sorted paths of the index, without submodules, and without links other than to stacks.
 pub(crate) fn regular_files(root: &Path) -> Vec<String> {
     let listing = answer(root, &["ls-files", "--stage", "-z"]).unwrap_or_default();
-    let files = listing.split('\0').filter(|it| it.starts_with("100"));
-    files.filter_map(|it| Some(it.split_once("0\t")?.1.to_owned())).collect()
+    let entries = listing.split('\0').filter_map(|it| it.split_once("0\t"));
+    let files = entries.filter(|(mode, path)| {
+        mode.starts_with("100")
+            || mode.starts_with("120") && super::walk::is_linked_stack(root, path)
+    });
+    files.map(|(_, path)| path.to_owned()).collect()
 }
 
 /// Returns whether the index has more than about a thousand files.

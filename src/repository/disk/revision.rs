@@ -315,6 +315,12 @@ impl Revision {
     /// Like [`Self::files`], for what is checked out: with submodules, and within a sparse checkout.
     pub(crate) fn files_with_submodules(&self) -> io::Result<Vec<String>> {
         let mut files = self.files()?;
+        let links = self.entries()?.all().filter(|(_, entry)| entry.kind == EntryKind::Link);
+        let is_linked_stack = |link: &&str| {
+            super::walk::has_stack_name(link)
+                && self.link_target(link).is_ok_and(|it| self.lists(&normalize_path(&it)))
+        };
+        files.extend(links.map(|(path, _)| path).filter(is_linked_stack).map(str::to_owned));
         if git::is_sparse(&self.root) {
             files.retain(|it| !git::is_withheld(&self.root.join(it)));
         }

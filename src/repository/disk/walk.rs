@@ -9,6 +9,7 @@ use ignore::gitignore::Gitignore;
 use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::source::without_number;
 
+use crate::repository::disk::discover;
 use crate::repository::disk::ignores::{self, IgnoreLists};
 use crate::repository::disk::{absolute, git, normalize_path};
 
@@ -99,7 +100,9 @@ impl Walk<'_> {
             if name == ".git" || lists.exclude(&directory.join(name), kind.is_dir(), &self.global) {
                 continue;
             }
-            if kind.is_file() {
+            if kind.is_file()
+                || kind.is_symlink() && is_linked_stack(&self.root, &format!("{prefix}{name}"))
+            {
                 content.files.push([prefix.as_str(), name].concat());
             } else if kind.is_dir() {
                 let prefix = format!("{prefix}{name}/");
@@ -183,6 +186,16 @@ fn slashed(path: &Path) -> Option<String> {
 /// Removes the OS error number and a leading `./` from an error message.
 pub(super) fn reason(text: &str) -> String {
     without_number(&text).trim_start_matches("./").to_owned()
+}
+
+/// Whether a link has a name such as `stack.yml`. Only such links are listed, because others would repeat their targets.
+pub(super) fn has_stack_name(link: &str) -> bool {
+    Path::new(link).file_name().and_then(discover::kind_of) == Some(discover::Kind::Stack)
+}
+
+/// Whether a link below `root` is named like a stack, and leads to a file below `root`.
+pub(super) fn is_linked_stack(root: &Path, link: &str) -> bool {
+    has_stack_name(link) && link_target(root, link).is_some()
 }
 
 /// Returns the path from `root` of the file that a path below it leads to, unless that is outside.

@@ -10,6 +10,7 @@ mod batch;
 pub(super) mod budget;
 mod build_action;
 mod code;
+mod deploy_actions;
 mod doco_cd;
 mod document;
 pub(super) mod fill_steps;

@@ -7,11 +7,13 @@ use swarm_plan_core::source::Sources;
 use swarm_plan_core::yaml::{self, Map, Node, Value};
 
 use crate::deploy_tools::{DeployFlags, DeployMethod, DockerLogin, ResolveImage, Tool};
+use crate::repository::discovery::DeployEvidence;
 use crate::repository::discovery::builds::mentions_build;
 use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::programs::{mentions_renderer, only_reads};
+use crate::repository::discovery::script::deploy_actions::DeployAction;
 use crate::repository::discovery::script::gitlab::{self, GitLabPipeline};
 use crate::repository::discovery::script::reusable::with_inputs;
 use crate::repository::discovery::script::scope::{
@@ -299,7 +301,8 @@ impl<'r, 't> Reader<'r, 't> {
         if let Some(uses) = map.get("uses")
             && deploys_unnamed_file(&action, map.get("with"))
         {
-            self.record_deploy(uses, &scope, None, "", &DeployMethod::default());
+            let stack_name = map.get("with").and_then(|it| input(it, &NAMES));
+            self.record_deploy(uses, &scope, stack_name.as_deref(), "", &DeployMethod::default());
         }
 
         // Each of these does nothing unless the mapping has its shape. In order, they look for an action or module that
@@ -562,6 +565,11 @@ impl<'r, 't> Reader<'r, 't> {
                 let password = input("password").unwrap_or_default();
                 DockerLogin::new(known(registry), input("username").and_then(known), &password)
             }
+        } else if let Some(action) = DeployAction::of(action)
+            && let Some(password) = action.password_inputs.iter().find_map(|it| input(it))
+        {
+            let registry = input(action.registry_input).unwrap_or_else(|| "docker.io".to_owned());
+            DockerLogin::new(known(registry), input(action.user_input).and_then(known), &password)
         } else {
             return;
         };
@@ -575,6 +583,11 @@ impl<'r, 't> Reader<'r, 't> {
     fn read_action(&mut self, action: &str, inputs: &Node, scope: &CommandScope) -> bool {
         self.record_writes(action, inputs, &scope.state);
         self.record_builds(action, inputs, scope);
+
+        if let Some(known) = DeployAction::of(action) {
+            self.read_known_action(known, inputs, scope);
+            return true;
+        }
 
         let is_portainer = action.contains("portainer");
         if !is_portainer && !["stack", "swarm"].iter().any(|it| action.contains(it)) {
@@ -612,6 +625,42 @@ impl<'r, 't> Reader<'r, 't> {
         let node = KEYS.iter().find_map(|it| inputs.get(it)).unwrap_or(inputs);
         self.record_deploy(node, &scope, name.as_deref(), &files, &method);
         true
+    }
+
+    /// Records the deploy of an action whose defaults are known.
+    fn read_known_action(&mut self, action: &DeployAction, inputs: &Node, scope: &CommandScope) {
+        let files =
+            input(inputs, &[action.files_input]).unwrap_or_else(|| action.default_files.to_owned());
+        let mode = input(inputs, action.mode_input.as_slice());
+        if mode.is_some_and(|it| placeholder::is_known(&it) && it != "swarm") {
+            let started = files.split_whitespace().map(|it| scope.state.source(it));
+            self.facts.started.extend(started.map(|it| (it, DeployEvidence::Deployed)));
+            return;
+        }
+
+        let is_set = |names: &[&str]| input(inputs, names).is_some_and(|it| !it.is_empty());
+        let forwards_login =
+            is_set(action.password_inputs) || is_set(action.forwarding_input.as_slice());
+        // An input with an expression makes its flag unknown.
+        let asked = action_flags(inputs);
+        let flags = DeployFlags {
+            prune: if is_set(&["prune"]) { asked.prune } else { action.flags.prune },
+            resolve_image: if is_set(&["resolve_image"]) {
+                asked.resolve_image
+            } else {
+                action.flags.resolve_image
+            },
+            with_registry_auth: if forwards_login {
+                Some(true)
+            } else {
+                action.flags.with_registry_auth
+            },
+        };
+        let waits_for_tasks = switch(inputs, &["detach"]).map_or(action.waits_for_tasks, |it| !it);
+        let method = DeployMethod { flags, waits_for_tasks, ..DeployMethod::default() };
+
+        let name = input(inputs, &NAMES);
+        self.record_deploy(inputs, &action_scope(inputs, scope), name.as_deref(), &files, &method);
     }
 
     /// Records a deploy if `map` looks like an entry in a list of stacks, in a format that no known tool defines. An
@@ -661,7 +710,7 @@ impl<'r, 't> Reader<'r, 't> {
         }
     }
 
-    /// Records a deploy of `files`, which are separated by commas or whitespace.
+    /// Records a deploy of `files`, which are separated by commas, whitespace or `-c`.
     fn record_deploy(
         &mut self,
         node: &Node,
@@ -673,7 +722,9 @@ impl<'r, 't> Reader<'r, 't> {
         let place = ScriptSource::line_of(self.path, self.line(node));
         for state in self.turns(scope) {
             let files = state.resolve(files, &self.facts.budget);
-            let files = files.split([',', '\n', ' ']).filter(|it| !it.is_empty());
+            let files =
+                files.split([',', '\n', ' ']).map(|it| it.trim_start_matches("--compose-file="));
+            let files = files.filter(|it| !matches!(*it, "" | "-c" | "--compose-file"));
             let files = files.map(|it| StackFileArgument::File(state.source(it))).collect();
             let name = name.map(|it| state.resolve(it, &self.facts.budget));
             self.facts.deploy(&place, 0, &state, name, files, method.clone());
@@ -716,9 +767,10 @@ fn action_flags(inputs: &Node) -> DeployFlags {
 /// Returns the scope in which an action deploys: on the host that its inputs name, and with their variables.
 fn action_scope(inputs: &Node, outer: &CommandScope) -> CommandScope {
     let mut scope = outer.clone();
-    if let Some(host) =
-        input(inputs, &["host", "remote_host", "url", "portainer-host", "portainer_url"])
-    {
+    if let Some(host) = input(
+        inputs,
+        &["host", "remote_host", "ssh_remote_hostname", "url", "portainer-host", "portainer_url"],
+    ) {
         let endpoint =
             input(inputs, &["endpoint", "endpoint-id", "endpoint_id"]).unwrap_or_default();
         scope.state.run_state.host = Some(format!("{host}/{endpoint}"));

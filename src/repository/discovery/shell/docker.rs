@@ -183,6 +183,10 @@ impl ShellInterpreter<'_, '_> {
             ..DeployMethod::default()
         };
 
+        if paths[0] == "-" {
+            method.working_dir = self.directory_of_pipe(state);
+        }
+
         // An unknown word that is neither a file nor the name can contain any flag. Without one, the flags that are
         // absent have Docker's defaults.
         let has_hidden_flags = count_unknown(argument_words.iter().map(String::as_str))
@@ -224,6 +228,24 @@ impl ShellInterpreter<'_, '_> {
         // In a document, any word of a sentence can precede `stack deploy`.
         let is_program = |name: &String| !self.place.is_document || name.starts_with("docker");
         if object == "stack" { unknown_client(client).filter(is_program) } else { None }
+    }
+
+    /// Returns the directory of the repository in which a command gets a stack on standard input, if it is certain.
+    /// Docker resolves the stack's paths from there.
+    fn directory_of_pipe(&self, state: &ShellState) -> Option<String> {
+        if state.run_state.host.is_some() {
+            return None;
+        }
+
+        // A script might be started in its own directory or at the root. Only one of them has the piped file.
+        let files = self.repository_files;
+        let has_input = |folder: &str| {
+            state.input.sources.iter().any(|it| files.tree.has(&path::join(folder, &it.path)))
+        };
+        let is_only = |folder: &String| state.folders.iter().all(|it| it == folder);
+        let mut possible = state.folders.iter().filter(|it| is_only(it) || has_input(it));
+        let folder = possible.next().filter(|it| it.is_empty() || files.has_folder(it))?;
+        possible.all(|it| it == folder).then(|| folder.clone())
     }
 
     /// Interprets one value of `--compose-file`: the standard input, a `<(…)`, or a path.

@@ -33,6 +33,11 @@ pub(in crate::repository::discovery) struct FileEdit {
 }
 
 impl OutputProcessing {
+    /// Whether `compose config` or `stack config` has made the paths in the stack absolute.
+    pub(in crate::repository::discovery) fn resolves_paths(&self) -> bool {
+        self.compose.is_some() || self.is_interpolated
+    }
+
     /// Appends the steps that follow.
     pub(in crate::repository::discovery) fn then(&mut self, later: &Self) {
         self.compose = later.compose.clone().or(self.compose.take());

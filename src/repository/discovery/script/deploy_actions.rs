@@ -1,0 +1,62 @@
+//! What GitHub actions for deploying a stack do without being told, and how their inputs are named.
+
+use crate::deploy_tools::{DeployFlags, ResolveImage};
+
+/// The facts from the definition and the script of one action.
+pub(super) struct DeployAction {
+    repository: &'static str,
+    /// The input that names the stack files.
+    pub(super) files_input: &'static str,
+    pub(super) default_files: &'static str,
+    /// The input with which any other value than `swarm` runs Compose instead.
+    pub(super) mode_input: Option<&'static str>,
+    /// The flags that apply unless an input sets them. A login turns `--with-registry-auth` on.
+    pub(super) flags: DeployFlags,
+    /// The input that turns that flag on with any value, even `false`.
+    pub(super) forwarding_input: Option<&'static str>,
+    /// Whether it passes `--detach=false` by default.
+    pub(super) waits_for_tasks: bool,
+    pub(super) registry_input: &'static str,
+    pub(super) user_input: &'static str,
+    pub(super) password_inputs: &'static [&'static str],
+}
+
+const ACTIONS: [DeployAction; 2] = [
+    // From `action.yml`.
+    DeployAction {
+        repository: "serversideup/github-action-docker-swarm-deploy",
+        files_input: "docker_compose_file_path",
+        default_files: "docker-compose.yml docker-compose.prod.yml",
+        mode_input: None,
+        flags: DeployFlags {
+            prune: Some(true),
+            resolve_image: Some(ResolveImage::Always),
+            with_registry_auth: Some(true),
+        },
+        forwarding_input: None,
+        waits_for_tasks: true,
+        registry_input: "registry",
+        user_input: "registry-username",
+        password_inputs: &["registry-password", "registry-token"],
+    },
+    // From `action.yaml` and `src/main.sh`, at the tag `v1`.
+    DeployAction {
+        repository: "cssnr/stack-deploy-action",
+        files_input: "file",
+        default_files: "docker-compose.yaml",
+        mode_input: Some("mode"),
+        flags: DeployFlags::DOCKER,
+        forwarding_input: Some("registry_auth"),
+        waits_for_tasks: false,
+        registry_input: "registry_host",
+        user_input: "registry_user",
+        password_inputs: &["registry_pass"],
+    },
+];
+
+impl DeployAction {
+    /// Returns the action that a step `uses`, which must be in lower case.
+    pub(super) fn of(uses: &str) -> Option<&'static Self> {
+        ACTIONS.iter().find(|it| uses.split('@').next() == Some(it.repository))
+    }
+}
