@@ -325,7 +325,9 @@ pub(super) fn of_files(
 
     let with_same_files: Vec<_> = project.stacks.iter().filter(|it| it.files == files).collect();
     let named = with_same_files.iter().find(|it| args.name.is_some() && it.name == args.name);
-    let known_index = named.or(with_same_files.first()).and_then(|it| project.index_of(it));
+    // `-c` gives the files straight to Docker.
+    let known = named.or(with_same_files.first()).filter(|it| !project.is_compose_guessed(it));
+    let known_index = known.and_then(|it| project.index_of(it));
     let mut deploy = match known_index {
         Some(index) => projects.deploy_at(&root, index)?,
         None => projects.deploy(&root, &StackDefinition { files, ..StackDefinition::default() })?,
@@ -337,7 +339,7 @@ pub(super) fn of_files(
 }
 
 /// Joins the values of `-c` that were split at a comma between quotes. Docker reads the option as a line of CSV.
-fn with_quoted_commas(pieces: &[PathBuf]) -> Vec<PathBuf> {
+pub(super) fn with_quoted_commas(pieces: &[PathBuf]) -> Vec<PathBuf> {
     let mut files = Vec::new();
     let mut pieces = pieces.iter();
     while let Some(first) = pieces.next() {

@@ -63,8 +63,8 @@ use swarm_plan_core::source::Files;
 use crate::deploy_tools::DeployFlags;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::repository::discovery::{
-    DeployEvidence, Inventories, Project, ProjectSettings, StackDefinition, default_stack_name,
-    deployed_by, label,
+    DeployEvidence, Inventories, Origin, Project, ProjectSettings, StackDefinition,
+    default_stack_name, deployed_by, label,
 };
 
 /// Describes how one stack is deployed, before its inputs are read.
@@ -107,6 +107,7 @@ impl StackDeploy {
         let mut deploy = Self::of_source(DeploySource::found(project, stack, configuration));
         if let Some(configuration) = configuration {
             deploy.options.configure(configuration, &deploy.source.files);
+            deploy.options.strict |= deploy.source.listed_strict == Some(true);
         }
         deploy
     }
@@ -183,6 +184,11 @@ impl StackDeploy {
             return None;
         }
         self.source.origin.as_ref().and_then(deployed_by)
+    }
+
+    /// Whether the settings list it, and no known command deploys it.
+    pub(crate) fn is_only_listed(&self) -> bool {
+        matches!(self.source.origin, Some(Origin::Settings { .. })) && self.source.routes.is_empty()
     }
 
     /// Whether the search took its files for a stack, although no command names them.

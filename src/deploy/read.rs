@@ -172,7 +172,7 @@ impl StackDeploy {
 
         // Text such as `{{ tag }}` or `__TAG__` is replaced before Docker sees it, so it is recorded as unknown.
         // A file's name, the settings or Jinja statements can show that the file has such placeholders.
-        let environment = variables::with_templates(environment, &sources);
+        let environment = variables::with_templates(environment, &self, &sources);
         let environment = variables::with_rendering(environment, &self.source.rendering, &sources);
         let environment = variables::with_jinja(environment, &self, &sources);
 

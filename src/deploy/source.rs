@@ -65,6 +65,8 @@ pub(crate) struct DeploySource {
     pub rendering: RenderingSettings,
     /// The inventory that the stack's entry in the settings names.
     pub listed_nodes: Option<ListedNodes>,
+    /// The value of `strict` in that entry.
+    pub listed_strict: Option<bool>,
     /// The signs of a second node in the repository.
     pub node_signs: NodeSigns,
 }
@@ -137,6 +139,13 @@ impl DeploySource {
             method.flags = overrides.flags.or(method.flags);
             method.variables.extend(overrides.variables);
             source.rendering.rewritten_by = overrides.rewritten_by;
+            source.listed_strict = overrides.strict;
+            if overrides.strict == Some(false) {
+                source.unknown.variables = true;
+                source.unknown.files.repository = Some(project.root.clone());
+            }
+            let given = overrides.given_files.iter().map(|it| settings_entry.folder.join(it));
+            source.unknown.files.given = given.map(|it| disk::normalize_path(&it)).collect();
             // `nodes = ""` says that this stack has no inventory.
             let inventory_path = |path: String| {
                 (!path.is_empty()).then(|| disk::normalize_path(&settings_entry.folder.join(path)))

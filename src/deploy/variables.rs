@@ -81,6 +81,7 @@ fn unknown_inputs(deploy: &StackDeploy) -> UnknownDeployInputs {
         UnknownDeployInputs {
             is_strict: true,
             is_substituted: deploy.source.unknown.is_substituted,
+            is_reused: deploy.source.unknown.is_reused,
             ..UnknownDeployInputs::default()
         }
     } else {
@@ -129,8 +130,13 @@ pub(super) fn with_rendering(
 
 /// Adds the placeholders of those stack files whose names say that they are templates. Docker never reads such a file
 /// as it is, even if the user names it.
-pub(super) fn with_templates(environment: Environment, files: &Sources) -> Environment {
-    if environment.unknown().variables {
+pub(super) fn with_templates(
+    environment: Environment,
+    deploy: &StackDeploy,
+    files: &Sources,
+) -> Environment {
+    // Discovery has already found those of the stacks that it knows.
+    if environment.unknown().variables && !deploy.is_only_listed() {
         return environment;
     }
 
@@ -140,7 +146,7 @@ pub(super) fn with_templates(environment: Environment, files: &Sources) -> Envir
         return environment;
     }
     let unknown = UnknownDeployInputs {
-        substitution_markers: marks,
+        substitution_markers: [&environment.unknown().substitution_markers[..], &marks].concat(),
         is_template: true,
         ..UnknownDeployInputs::clone(environment.unknown())
     };

@@ -38,4 +38,8 @@ pub(crate) struct StackDeploySettings {
     pub flags: DeployFlags,
     /// The program that changes the files before Docker reads them.
     pub rewritten_by: Option<String>,
+    /// Whether unknown inputs count as absent. Without the key, that depends on what deploys the stack.
+    pub strict: Option<bool>,
+    /// The files that are missing or empty until the deploy, relative to the directory of the settings file.
+    pub given_files: Vec<String>,
 }

@@ -271,6 +271,8 @@ impl Reader {
                 "env-files",
                 "deployed-with",
                 "rewritten-by",
+                "strict",
+                "given-files",
                 "nodes",
                 "variables",
                 "prune",
@@ -342,12 +344,15 @@ impl Reader {
             variables.extend(self.text(value).map(|it| (name.get_ref().to_string(), it.value)));
         }
         let resolve_image = table.get("resolve-image").and_then(|it| self.resolve_image(it));
+        let given_files = table.get("given-files").map(|it| self.texts(it)).unwrap_or_default();
 
         StackDeploySettings {
             tool: table.get("deployed-with").and_then(|it| self.tool(it)),
             nodes: table.get("nodes").and_then(|it| self.text(it)).map(|it| it.value),
             variables,
             rewritten_by: table.get("rewritten-by").and_then(|it| self.program(it)),
+            strict: table.get("strict").and_then(|it| self.boolean(it)),
+            given_files: given_files.into_iter().map(|it| it.value).collect(),
             flags: DeployFlags {
                 prune: table.get("prune").and_then(|it| self.boolean(it)),
                 resolve_image,

@@ -123,6 +123,11 @@ struct StackTable {
     /// refuse is then a warning, except for typos.
     #[schemars(length(min = 1))]
     rewritten_by: Option<String>,
+    /// With `false`, unset variables, files that Git ignores and absolute paths are unknown instead of errors. `--strict`
+    /// and a top-level `strict = true` override it.
+    strict: Option<bool>,
+    /// Files that are missing or empty until the deploy, relative to the directory of this file.
+    given_files: Option<Vec<String>>,
     /// Files with values for variables that the shell does not set.
     env_files: Option<Vec<String>>,
     /// The values that the deploy exports. The shell and `env-files` win over them.

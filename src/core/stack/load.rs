@@ -204,8 +204,11 @@ fn find_files_elsewhere(stack: &mut Stack, disk: &dyn Files) {
     let own = stack.secrets.iter().chain(&stack.configs).filter(|it| !is_true(&it.external));
     for file in own.filter_map(|it| it.file.as_ref()).filter(|it| !it.place.is_unset()) {
         let path = Path::new(&file.value);
-        if !file.is_empty() && disk.size(path).is_err_and(|it| elsewhere.explains(&it, path, disk))
-        {
+        let is_elsewhere = || match disk.size(path) {
+            Ok(size) => size == 0 && elsewhere.given.iter().any(|it| path.starts_with(it)),
+            Err(error) => elsewhere.explains(&error, path, disk),
+        };
+        if !file.is_empty() && is_elsewhere() {
             stack.files_elsewhere.insert(file.value.clone());
         }
     }

@@ -235,13 +235,15 @@ pub struct Elsewhere {
     pub created: Vec<PathBuf>,
     /// Absolute paths of missing files that the deploy is only guessed to find, for example on a server.
     pub guessed: Vec<PathBuf>,
+    /// Absolute paths of files that, as the settings say, are missing or empty until the deploy.
+    pub given: Vec<PathBuf>,
 }
 
 impl Elsewhere {
     /// Returns whether the deploy may find a file at this absolute path although it is missing here.
     pub fn may_have(&self, path: &Path, disk: &dyn Files) -> bool {
         let is_not_committed = |root: &PathBuf| !path.starts_with(root) || disk.is_ignored(path);
-        self.created.iter().chain(&self.guessed).any(|it| path.starts_with(it))
+        self.created.iter().chain(&self.guessed).chain(&self.given).any(|it| path.starts_with(it))
             || self.repository.as_ref().is_some_and(is_not_committed)
     }
 

@@ -165,13 +165,17 @@ impl StackDeclarations {
                 continue;
             };
             is_kept[index] = true;
-            // The one edit that applies to the earlier entry too is a new `rewritten_by`. It names a program that edits
-            // the stack files before the deploy, which is assumed to have done so before it was written down.
+            // Some new keys apply to the earlier entry too. They say what supplies or edits the inputs, which is assumed to
+            // have happened before it was written down.
             if let Some(old) = &mut entries[index].facts.entry
                 && let Some(new) = entry.facts.entry
             {
                 old.deploy.rewritten_by =
                     old.deploy.rewritten_by.take().or(new.deploy.rewritten_by);
+                old.deploy.strict = old.deploy.strict.or(new.deploy.strict.filter(|it| !it));
+                if old.deploy.given_files.iter().all(|it| new.deploy.given_files.contains(it)) {
+                    old.deploy.given_files = new.deploy.given_files;
+                }
             }
         }
 
@@ -261,8 +265,9 @@ fn matched<'f>(pattern: &str, file: &'f str) -> Option<&'f str> {
 /// Replaces the `*` in the name and the paths of an entry.
 fn filled(mut entry: DiscoveredStack, text: &str) -> DiscoveredStack {
     let StackDefinition { name, files, env_files, .. } = &mut entry.stack;
-    let nodes = entry.facts.entry.iter_mut().flat_map(|it| &mut it.deploy.nodes);
-    for value in name.iter_mut().chain(files).chain(env_files).chain(nodes) {
+    let deploy = entry.facts.entry.iter_mut().map(|it| &mut it.deploy);
+    let paths = deploy.flat_map(|it| it.nodes.iter_mut().chain(&mut it.given_files));
+    for value in name.iter_mut().chain(files).chain(env_files).chain(paths) {
         *value = value.replace(WILDCARD, text);
     }
     entry

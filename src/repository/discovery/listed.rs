@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::stack::unknown::{Doubt, UnknownDeployInputs};
 
-use crate::deploy_tools::DeployMethod;
 use crate::deploy_tools::command::SwarmSelection;
+use crate::deploy_tools::{DeployMethod, Tool};
 use crate::repository::discovery::declared::StackDeclarations;
 use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::forgotten_variables::assignments;
@@ -60,7 +60,11 @@ pub(super) fn describe(
     }
 
     let mut by_files: FxHashMap<&[String], Vec<usize>> = FxHashMap::default();
+    let mut by_file: FxHashMap<&String, Vec<&DiscoveredStack>> = FxHashMap::default();
     for (index, deploy) in found.iter().enumerate() {
+        for file in &deploy.stack.files {
+            by_file.entry(file).or_default().push(deploy);
+        }
         by_files.entry(&deploy.stack.files).or_default().push(index);
     }
     let mut entry_counts: FxHashMap<_, usize> = FxHashMap::default();
@@ -92,6 +96,7 @@ pub(super) fn describe(
             best.truncate(1);
         }
 
+        let first_new = deploys.len();
         if best.is_empty() {
             deploys.push(infer_from_other_deploys(
                 tree,
@@ -100,6 +105,11 @@ pub(super) fn describe(
             ));
         }
         deploys.extend(best.iter().map(|index| with_command(entry, &found[*index])));
+        for deploy in &mut deploys[first_new..] {
+            let sharing_a_file =
+                entry.stack.files.iter().filter_map(|it| by_file.get(it)).flatten();
+            sharing_a_file.for_each(|other| keep_knowledge_of_files(tree, deploy, other));
+        }
         matched.extend(best);
     }
 
@@ -132,13 +142,8 @@ fn best_matches(
     for &index in candidates {
         let command = &found[index];
         let words = environment_words(command);
-        // For example, an entry with `staging.env` does not describe the command that loads `prod.env`. This rules out
-        // only commands that a script runs. One with weaker evidence, as from a README, stays a candidate.
-        let contradicts = || {
-            name_other_environments(&entry_words, &words)
-                || has_rival_env_file(tree, entry, command)
-        };
-        if command.facts.evidence == DeployEvidence::Deployed && contradicts() {
+        // This rules out only commands that a script runs. One with weaker evidence, as from a README, stays a candidate.
+        if command.facts.evidence == DeployEvidence::Deployed && contradicts(tree, entry, command) {
             continue;
         }
 
@@ -157,6 +162,60 @@ fn best_matches(
 
     let best = scores.iter().map(|(_, score)| *score).max();
     scores.into_iter().filter(|(_, score)| Some(*score) == best).map(|(index, _)| index).collect()
+}
+
+/// Whether an entry is for another environment than a command, as one with `staging.env` is if that loads `prod.env`.
+pub(super) fn contradicts(tree: &Tree, entry: &DiscoveredStack, command: &DiscoveredStack) -> bool {
+    name_other_environments(&environment_words(entry), &environment_words(command))
+        || has_rival_env_file(tree, entry, command)
+}
+
+/// Gives the deploy of an entry what discovery knew about an `other` stack with one of its files.
+///
+/// If a step fills the placeholders of `base.yml` or sets its variables there, it must do so wherever that file is used.
+fn keep_knowledge_of_files(tree: &Tree, deploy: &mut DiscoveredStack, other: &DiscoveredStack) {
+    let is_guess = other.stack.from == Origin::Look;
+    let has_own_command = !deploy.facts.routes.is_empty();
+    if has_own_command && !is_guess {
+        return;
+    }
+
+    let unknown = &mut deploy.facts.unknown;
+    // An alias such as `*defaults` stands for a missing file, and the entry has all files.
+    for mark in other.facts.unknown.substitution_markers.iter().filter(|it| !it.starts_with('*')) {
+        if !unknown.substitution_markers.contains(mark) {
+            unknown.substitution_markers.push(mark.clone());
+        }
+    }
+    unknown.is_template |= other.facts.unknown.is_template;
+    for (file, template) in
+        other.facts.method.env_placeholders.0.iter().filter(|(_, it)| !it.is_loaded)
+    {
+        deploy
+            .facts
+            .method
+            .env_placeholders
+            .0
+            .entry(file.clone())
+            .or_insert_with(|| template.clone());
+    }
+
+    if !is_guess && other.stack.files != deploy.stack.files {
+        unknown.is_substituted |= other.facts.unknown.is_substituted;
+        unknown.files.created.extend(other.facts.unknown.files.created.iter().cloned());
+        add_inputs_without_env_files(tree, deploy, other);
+    }
+}
+
+/// Like [`add_inputs`], for another deploy, whose env files set nothing in this one.
+fn add_inputs_without_env_files(
+    tree: &Tree,
+    deploy: &mut DiscoveredStack,
+    other: &DiscoveredStack,
+) {
+    add_inputs(deploy, other);
+    let other_assignments = assignments(tree, &other.stack.env_files);
+    deploy.stack.given.names.retain(|it| !other_assignments.contains_key(it));
 }
 
 /// Returns the words in the names of a deploy's env files, inventory and targets.
@@ -197,10 +256,7 @@ fn infer_from_other_deploys<'a>(
 ) -> DiscoveredStack {
     let mut deploy = entry.clone();
     for other in same_file_deploys {
-        add_inputs(&mut deploy, other);
-        // The env files of another deploy set nothing in this one.
-        let other_assignments = assignments(tree, &other.stack.env_files);
-        deploy.stack.given.names.retain(|it| !other_assignments.contains_key(it));
+        add_inputs_without_env_files(tree, &mut deploy, other);
 
         // Copy the tool and its flags, but reset what holds only for the other command: its variables and its
         // mistakes.
@@ -241,6 +297,8 @@ fn with_command(entry: &DiscoveredStack, command: &DiscoveredStack) -> Discovere
         unknown.partial = None;
         unknown.candidates = None;
         unknown.doubt.take_if(|it| *it == Doubt::GuessedMerge);
+        // Without `deployed-with`, it gives even a file with `!reset` straight to Docker.
+        deploy.facts.method.tool.take_if(|it| *it == Tool::ComposeConfig);
     } else {
         deploy.facts.sourced.clone_from(&command.stack.env_files);
     }

@@ -41,6 +41,7 @@ mod instructions;
 mod inventory;
 mod label;
 mod listed;
+mod listed_commands;
 mod local_twins;
 mod locate;
 mod marks;
@@ -57,6 +58,7 @@ mod purpose;
 mod read;
 mod refused;
 mod resolve;
+mod reuse;
 mod role;
 mod route;
 mod scan;
@@ -120,6 +122,7 @@ use crate::repository::discovery::declared::StackDeclarations;
 use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::file_matching::{DiscoveryFiles, SearchAmong};
 use crate::repository::discovery::heuristics::RepositoryContext;
+use crate::repository::discovery::listed_commands::KnownCommands;
 use crate::repository::discovery::read::ClassifiedFiles;
 use crate::repository::discovery::script::ScriptFile;
 use crate::repository::discovery::script_facts::{DeployCommand, ScriptFacts};
@@ -135,7 +138,7 @@ pub use self::StackDefinition as Deployment;
 /// Finds the stacks that a tree deploys, and the files that resemble stacks but were skipped.
 pub fn find(tree: &Tree) -> Found {
     let Discovery { stacks, left_out, .. } =
-        discover(tree, &StackDeclarations::default(), Vec::new());
+        discover(tree, &StackDeclarations::default(), Vec::new(), &[]);
     let deployments = stacks.into_iter().map(|it| it.stack).filter(|it| is_requested(tree, it));
     Found { deployments: deployments.collect(), left_out }
 }
@@ -154,6 +157,7 @@ struct Discovery {
     /// The scripts and deploy commands that are not followed.
     given_up: Vec<UnreadFilePart>,
     absent: Vec<AbsentFile>,
+    named_files: reuse::NamedFiles,
     overview: RepositoryOverview,
 }
 
@@ -161,11 +165,13 @@ struct Discovery {
 /// what is known and unknown about each deploy.
 ///
 /// `declarations` are the settings about stacks. They are *complete* in a directory with `discover = false`. There, the
-/// `declared` stacks replace all others, and if that holds at the root, no script is interpreted.
+/// `declared` stacks replace all others, and if that holds at the root, no script is interpreted. The other
+/// `entries` only say which files a command deploys.
 fn discover(
     tree: &Tree,
     declarations: &StackDeclarations,
     declared: Vec<DiscoveredStack>,
+    entries: &[DiscoveredStack],
 ) -> Discovery {
     let needs_scripts = !declarations.are_complete_at("");
     let ClassifiedFiles { stack_files, stack_texts, scripts, possible_callers, set_aside, tools } =
@@ -196,13 +202,22 @@ fn discover(
 
     // The declared files can be outside the requested directories, where files were only skimmed.
     if !tree.asked.is_empty() {
-        world.read_all(declared.iter().flat_map(|it| &it.stack.files));
+        world.read_all(declared.iter().chain(entries).flat_map(|it| &it.stack.files));
     }
     listed::replace_discovered(declarations, declared, &mut stacks, &mut left_out);
     parts.extend(parts::of_guesses(&world, declarations, &stacks));
     parts::remove(&parts, &mut stacks, &mut left_out);
     left_out.sort_by(|a, b| a.path.cmp(&b.path));
 
+    let gaps = DeployGap::of_all(&world, &facts, &unresolved);
+    let commands = KnownCommands {
+        world: &world,
+        facts: &facts,
+        steps: &steps,
+        unresolved: &unresolved,
+        gaps: &gaps,
+    };
+    stacks.extend(commands.deploys_of(entries, &stacks));
     complete_stacks(&world, &facts, &tools, &context, &mut stacks);
 
     // The list of stacks is final. Record what is wrong with their deploy commands, and what remains unknown.
@@ -211,7 +226,6 @@ fn discover(
     forgotten_variables::record_commands(&world, &mut stacks);
     unknown::record(&world, &all_scripts, &facts, &left_out, &mut stacks);
     env_templates::record(&world, &all_scripts, &mut stacks);
-    let gaps = DeployGap::of_all(&world, &facts, &unresolved);
     doubt::record(&unresolved, &gaps, &given_up, &mut stacks);
     doubt::weigh_lost_commands(&unresolved, &gaps, &stacks, &mut given_up);
 
@@ -248,6 +262,7 @@ fn discover(
         nodes,
         given_up,
         absent,
+        named_files: world.stack_files.into_iter().map(|(path, it)| (path, it.files)).collect(),
         overview,
     }
 }

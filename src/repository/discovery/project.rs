@@ -21,9 +21,9 @@ use crate::repository::discovery::settings::{
     ProjectSettings, SettingsCache, SettingsFile, Unreadable, is_repository,
 };
 use crate::repository::discovery::{
-    DeployEvidence, DeployFacts, DeployId, DeployRoute, ExcludedStackFile, Reason,
+    DeployEvidence, DeployFacts, DeployId, DeployRoute, ExcludedStackFile, Origin, Reason,
     RepositoryOverview, StackDefinition, Tree, debug_log, discover, forgotten_variables, label,
-    listed, name_of,
+    listed, name_of, reuse,
 };
 use crate::repository::disk::{base, below, is_tidy, normalize_path};
 use crate::repository::phase::Phase;
@@ -113,7 +113,7 @@ impl Project {
             .into_iter()
             .partition(|it| listed::is_in_complete_list(&declarations, it));
 
-        let discovery = discover(tree, &declarations, declared);
+        let discovery = discover(tree, &declarations, declared, &entries);
         let (declared, found): (Vec<_>, Vec<_>) =
             discovery.stacks.into_iter().partition(|it| it.facts.entry.is_some());
         let mut project = Self {
@@ -140,9 +140,13 @@ impl Project {
         project.add_included(tree);
 
         name_siblings(&mut project.stacks);
+        reuse::record(&discovery.named_files, &project.stacks, &mut project.facts);
         forgotten_variables::record_environments(tree, &project.stacks, &mut project.facts);
         label::identify(&project.root, &project.stacks, &mut project.facts);
         project.index_by_file();
+        project
+            .left_out
+            .retain(|it| it.reason != Reason::NoSign || !project.by_file.contains_key(&it.path));
 
         debug_log::decisions(tree, &project, &project.facts);
         Ok(project)
@@ -178,6 +182,17 @@ impl Project {
                 && !unlisted.contains(&index)
                 && stack.files.iter().all(|file| listed_files.contains(file));
             if is_listed {
+                continue;
+            }
+
+            // An entry for `stack.prod.yml` overrules the guess that it is merged with `stack.yml`.
+            if facts.evidence == DeployEvidence::Resembles
+                && let [base, overlay] = &stack.files[..]
+                && listed_files.contains(overlay)
+            {
+                let reason =
+                    if self.declarations.exclude(base) { Reason::Excluded } else { Reason::NoSign };
+                self.left_out.push(ExcludedStackFile { path: base.clone(), reason });
                 continue;
             }
 
@@ -241,6 +256,11 @@ impl Project {
             id: DeployId { files: stack.files.clone(), number: 0 },
             ..DeployFacts::default()
         })
+    }
+
+    /// Whether only its merge tags suggest that Compose renders a stack.
+    pub(crate) fn is_compose_guessed(&self, stack: &StackDefinition) -> bool {
+        stack.from == Origin::Look && self.facts(stack).method.is_rendered_by_compose()
     }
 
     /// Returns what the repository shows about the nodes of a stack with these facts.

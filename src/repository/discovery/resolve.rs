@@ -81,14 +81,8 @@ pub(super) fn resolve(
     deploy: &DeployCommand,
 ) -> Resolved {
     let reader = Resolver { world, facts, deploy };
-    let mut readings = vec![Reading { others: deploy.others, ..Reading::default() }];
-    for wanted in &deploy.files {
-        readings = reader.wanted(readings, wanted, 0);
-        readings.truncate(MAX_COMBINATIONS);
-    }
-
     let mut resolved = Resolved::default();
-    for reading in readings {
+    for reading in reader.readings() {
         let lacks_base = reading.is_unusable || reader.lacks_images(&reading.files);
         if lacks_base && let Some(missing) = reading.missing.clone() {
             resolved.incomplete.push((reading.files, missing));
@@ -99,6 +93,20 @@ pub(super) fn resolve(
     resolved
 }
 
+/// Returns the stack that a command deploys if its arguments stand for these `files`.
+pub(super) fn with_files(
+    world: &DiscoveryFiles,
+    facts: &ScriptFacts,
+    steps: &UnreadSteps,
+    deploy: &DeployCommand,
+    files: &[String],
+) -> DiscoveredStack {
+    let reader = Resolver { world, facts, deploy };
+    // Even a reading without files has the programs through which they pass.
+    let reading = reader.readings().into_iter().next().unwrap_or_default();
+    reader.deployment(Reading { files: files.to_vec(), ..reading }, DeployEvidence::Deployed, steps)
+}
+
 struct Resolver<'r, 't> {
     world: &'r DiscoveryFiles<'t>,
     facts: &'r ScriptFacts,
@@ -106,6 +114,16 @@ struct Resolver<'r, 't> {
 }
 
 impl Resolver<'_, '_> {
+    /// Returns each interpretation of all file arguments of the command.
+    fn readings(&self) -> Vec<Reading> {
+        let mut readings = vec![Reading { others: self.deploy.others, ..Reading::default() }];
+        for wanted in &self.deploy.files {
+            readings = self.wanted(readings, wanted, 0);
+            readings.truncate(MAX_COMBINATIONS);
+        }
+        readings
+    }
+
     /// Extends each of the `readings` with one file argument of the command.
     fn wanted(
         &self,

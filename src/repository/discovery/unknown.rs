@@ -59,7 +59,6 @@ pub(super) fn record(
 
     // Tell each stack if another command deploys other files under its name.
     record_namesakes(stacks);
-    record_reuse(world, stacks);
     for found in stacks {
         // Marks are placeholders such as `__TAG__`.
         found.facts.unknown.substitution_markers =
@@ -156,7 +155,12 @@ fn files_elsewhere<'s>(
     }
     // A file that Git ignores, or that the deploy creates, needs no guess.
     guessed.retain(|it| !may_exist.contains(it) && !tree.texts.is_ignored(it));
-    Elsewhere { repository: Some(tree.root.clone()), created: may_exist, guessed }
+    Elsewhere {
+        repository: Some(tree.root.clone()),
+        created: may_exist,
+        guessed,
+        given: Vec::new(),
+    }
 }
 
 /// Adds the placeholders that a step might replace although none is seen to, and decides whether the stack is a template.
@@ -491,25 +495,5 @@ fn record_namesakes(stacks: &mut [DiscoveredStack]) {
     for DiscoveredStack { stack, facts, .. } in stacks {
         let mut all = stack.name.iter().filter_map(|it| files.get(it)).flatten();
         facts.unknown.namesake = all.find(|it| !stack.files.contains(it)).cloned();
-    }
-}
-
-/// Tells each stack whether one with another name reads one of its files.
-fn record_reuse(world: &DiscoveryFiles, stacks: &mut [DiscoveredStack]) {
-    let inputs = |stack: &StackDefinition| -> Vec<String> {
-        let directory = stack.files.first().map_or("", |it| path::folder(it));
-        let summaries = stack.files.iter().filter_map(|it| world.stack_files.get(it));
-        let named = summaries.flat_map(|it| &it.files).map(|it| path::join(directory, it));
-        named.chain(stack.files.iter().cloned()).collect()
-    };
-
-    let mut readers: FxHashMap<String, BTreeSet<Option<String>>> = FxHashMap::default();
-    for DiscoveredStack { stack, .. } in &*stacks {
-        for file in inputs(stack) {
-            readers.entry(file).or_default().insert(stack.name.clone());
-        }
-    }
-    for DiscoveredStack { stack, facts, .. } in stacks {
-        facts.unknown.is_reused = inputs(stack).iter().any(|it| readers[it].len() > 1);
     }
 }
