@@ -2,6 +2,7 @@
 
 use clap::{Parser, Subcommand};
 
+use crate::cli::add;
 use crate::cli::args::GlobalArgs;
 use crate::cli::check;
 use crate::cli::ci_base;
@@ -98,6 +99,8 @@ pub(super) enum CliCommand {
     Explain(explain::Arguments),
     /// Create `swarm-plan.toml` and `nodes.yml`
     Init(init::Arguments),
+    /// List a stack in `swarm-plan.toml`, with the settings it needs
+    Add(add::Arguments),
     /// Convert a Docker Compose project to a stack file
     Convert(convert::Arguments),
     /// Start the language server for editors

@@ -6,6 +6,7 @@
 //! The subcommands share the other files. `project` opens repositories, `choose` finds the stacks that the
 //! arguments name, and `swarm` and `live` supply the nodes. `terminal` prints, and `write` saves files.
 
+mod add;
 mod args;
 mod check;
 mod choose;
@@ -129,6 +130,7 @@ fn dispatch(arguments: Arguments, terminal: &mut Terminal) -> Result<Outcome, Er
         CliCommand::Explain(args) => explain::run(&args, global, terminal),
         CliCommand::Lsp { .. } => lsp::run(global),
         CliCommand::Init(args) => init::run(&args, global, terminal),
+        CliCommand::Add(args) => add::run(&args, global, terminal),
         CliCommand::Convert(args) => convert::run(&args, global, terminal),
         CliCommand::Completions(args) => completions::run(&args, &Arguments::command(), terminal),
         CliCommand::Man(args) => completions::manual(&args, Arguments::command(), terminal),

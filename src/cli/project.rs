@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsString;
+use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -22,7 +23,7 @@ use crate::repository::discovery::{
     self, DeployId, Failure, Inventories, Origin, Project, ProjectSettings, SettingsCache,
     SettingsFile, SkippedFile, SkippedInventory, StackDefinition, Tree, is_repository,
 };
-use crate::repository::disk::{Checkout, ReadAhead, Remembered};
+use crate::repository::disk::{Checkout, Disk, ReadAhead, Remembered};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::invisible;
 
@@ -97,9 +98,9 @@ impl<'a> OpenProjects<'a> {
         Self { is_muted: true, ..self }
     }
 
-    /// Like [`Self::new`], but reads the settings of the absolute `folder` from `files`, and prints no mistakes.
-    pub(super) fn with_settings_from(
-        files: &dyn Files,
+    /// Like [`Self::new`], but takes `text` for the settings of the absolute `folder`, and prints no mistakes.
+    pub(super) fn with_settings(
+        text: &str,
         folder: &Path,
         global: &'a GlobalArgs,
     ) -> Result<Self, Error> {
@@ -107,7 +108,8 @@ impl<'a> OpenProjects<'a> {
         // Below the root, discovery only finds the settings files that are on the disk.
         let is_root = discovery::root_of(folder, &projects.disk) == folder;
         projects.settings = SettingsCache::new((!is_root).then(|| folder.join(discovery::NAME)));
-        projects.settings.configuration(folder, files).map_err(unreadable_settings)?;
+        let files = ProposedSettings { path: folder.join(discovery::NAME), text };
+        projects.settings.configuration(folder, &files).map_err(unreadable_settings)?;
         Ok(projects)
     }
 
@@ -329,7 +331,11 @@ impl<'a> OpenProjects<'a> {
 
     /// Returns the deploys at these indexes, except those with mistakes in their settings. These are reported
     /// when the stacks are checked themselves.
-    fn readable_deploys(&mut self, root: &Path, indexes: Vec<usize>) -> Vec<StackDeploy> {
+    pub(super) fn readable_deploys(
+        &mut self,
+        root: &Path,
+        indexes: Vec<usize>,
+    ) -> Vec<StackDeploy> {
         let is_muted = std::mem::replace(&mut self.is_muted, true);
         let deploys = indexes.into_iter().filter_map(|it| self.deploy_at(root, it).ok()).collect();
         self.is_muted = is_muted;
@@ -406,6 +412,22 @@ impl<'a> OpenProjects<'a> {
 
         self.report(&settings.sources, &mistakes)?;
         Err(Error::Told)
+    }
+}
+
+/// The disk, with a settings file that exists only in memory.
+struct ProposedSettings<'a> {
+    path: PathBuf,
+    text: &'a str,
+}
+
+impl Files for ProposedSettings<'_> {
+    fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
+        if path == self.path { Ok(self.text.into()) } else { Disk.read(path) }
+    }
+
+    fn size(&self, path: &Path) -> io::Result<u64> {
+        if path == self.path { Ok(self.text.len() as u64) } else { Disk.size(path) }
     }
 }
 

@@ -40,6 +40,7 @@ pub(crate) mod rejected_files;
 pub(crate) mod report;
 pub(crate) mod shared_simulation;
 mod source;
+pub(crate) mod supplied;
 mod swarm;
 mod swarm_context;
 pub(crate) mod variables;

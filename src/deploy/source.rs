@@ -8,7 +8,7 @@ use swarm_plan_core::stack::nodes::NodeSigns;
 use swarm_plan_core::stack::unknown::UnknownDeployInputs;
 
 use crate::analysis::settings::RenderingSettings;
-use crate::deploy_tools::DeployMethod;
+use crate::deploy_tools::{DeployMethod, Tool};
 use crate::repository::discovery::{
     DeployEvidence, DeployId, DeployRoute, Origin, Project, ProjectSettings, Qualifier,
     ScriptReads, StackDefinition, path,
@@ -154,6 +154,13 @@ impl DeploySource {
         }
         source.add_dotenv_of_compose(project, stack);
         source
+    }
+
+    /// Whether a script is known to pass these very files to `docker stack deploy`.
+    pub(crate) fn is_given_to_docker(&self) -> bool {
+        !self.routes.is_empty()
+            && self.method.tool == Some(Tool::Docker)
+            && self.unknown.steps.is_empty()
     }
 
     /// Adds what the general settings say about every deploy.

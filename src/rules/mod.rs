@@ -151,6 +151,18 @@ pub(crate) mod id {
     pub(crate) const CONSTRAINT_UNSATISFIABLE: &str =
         super::placement::constraint_unsatisfiable::RULE.id;
     pub(crate) const MISSING_FILE: &str = refusals::MISSING_FILE.id;
+    pub(crate) const ABSENT_FILES: [&str; 4] =
+        [MISSING_FILE, ENV_FILE_MISSING, refusals::CONFIG_EMPTY.id, refusals::SECRET_EMPTY.id];
+    pub(crate) const INVALID_NUMBERS: [&str; 6] = [
+        WRONG_TYPE,
+        refusals::VARIABLE_TYPE.id,
+        refusals::PORT_SYNTAX.id,
+        refusals::INVALID_BYTE_SIZE.id,
+        refusals::INVALID_CPU_VALUE.id,
+        refusals::INVALID_DURATION.id,
+    ];
+    pub(crate) const WRONG_TYPE: &str = refusals::WRONG_TYPE.id;
+    pub(crate) const MERGE_TAG_IGNORED: &str = compose::merge_tag_ignored::RULE.id;
     pub(crate) const ORPHANED_SERVICE: &str = rollout::orphaned_service::RULE.id;
     pub(crate) const PORT_CONFLICT: &str = refusals::PORT_CONFLICT.id;
     pub(crate) const PORT_HELD_BY_ANOTHER_SERVICE: &str =

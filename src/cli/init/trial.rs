@@ -1,10 +1,7 @@
 //! Checks a directory with settings that exist only in memory, so that `init` can test a list before it proposes it.
 
 use std::collections::BTreeSet;
-use std::io::{self, ErrorKind};
-use std::path::{Path, PathBuf};
-
-use swarm_plan_core::source::Files;
+use std::path::Path;
 
 use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
@@ -13,7 +10,6 @@ use crate::deploy::report::{ReportOptions, StacksToCheck};
 use crate::deploy::{StackDeploy, Workspace};
 use crate::deploy_tools::command::SwarmSelection;
 use crate::deploy_tools::{DeployFlags, DeployMethod, ResolveImage};
-use crate::repository::discovery::NAME;
 use crate::rules::framework::diagnostic::Severity;
 
 /// The files of a stack, relative to the root of the repository.
@@ -36,8 +32,7 @@ enum TrialError {
 impl SettingsTrial {
     /// Checks the stacks below the absolute `folder` as if its settings file had this `text`.
     pub(super) fn run(text: &str, folder: &Path, global: &GlobalArgs) -> Result<Self, Error> {
-        let settings = ProposedSettings { path: folder.join(NAME), text };
-        let mut projects = OpenProjects::with_settings_from(&settings, folder, global)?;
+        let mut projects = OpenProjects::with_settings(text, folder, global)?;
         let project = projects.project_containing(folder, SearchDepth::Whole)?;
         let root = project.root.clone();
         let indexes = indexes_below(project, folder).into_iter();
@@ -126,20 +121,4 @@ fn normalized(method: &DeployMethod) -> DeployMethod {
     };
     let swarm = method.swarm.clone().filter(|it| **it != *SwarmSelection::DEFAULT);
     DeployMethod { tool: Some(method.tool()), flags, swarm, ..method.clone() }
-}
-
-/// A file system that has only a settings file.
-struct ProposedSettings<'a> {
-    path: PathBuf,
-    text: &'a str,
-}
-
-impl Files for ProposedSettings<'_> {
-    fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
-        if path == self.path { Ok(self.text.into()) } else { Err(ErrorKind::NotFound.into()) }
-    }
-
-    fn size(&self, path: &Path) -> io::Result<u64> {
-        self.read(path).map(|it| it.len() as u64)
-    }
 }

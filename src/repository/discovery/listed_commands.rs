@@ -5,6 +5,7 @@
 
 use rustc_hash::FxHashMap;
 
+use crate::deploy_tools::Tool;
 use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::listed::contradicts;
@@ -76,5 +77,7 @@ fn with_files_of(entry: &DiscoveredStack, mut deploy: DiscoveredStack) -> Discov
     deploy.facts.unknown.partial = None;
     deploy.facts.method.lost_variables.clear();
     deploy.commands.clear();
+    // Nor do we know that Docker gets the files as they are.
+    deploy.facts.method.tool.take_if(|it| *it == Tool::Docker);
     deploy
 }

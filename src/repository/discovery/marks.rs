@@ -196,7 +196,7 @@ pub(super) fn is_meant_as_written(mark: &str, line: &str) -> bool {
 }
 
 /// Returns the placeholders of a stack file that no command of the repository deploys.
-pub(super) fn suspected_marks(text: &str) -> BTreeSet<&str> {
+pub(crate) fn suspected_marks(text: &str) -> BTreeSet<&str> {
     let mut found = spelled_marks(text);
 
     for (key, value) in lines_with_operator_or_image(text).filter_map(|it| it.split_once(": ")) {

@@ -91,7 +91,7 @@ pub(crate) use inventory::{
     SkippedInventory, has_assumed_nodes, mark_as_assumed, without_assumed_mark,
 };
 pub(crate) use label::{DeployId, Qualifier, is_in_label, label};
-pub(crate) use marks::{looks_like_mark, template_marks};
+pub(crate) use marks::{looks_like_mark, suspected_marks, template_marks};
 pub(crate) use missing_files::AbsentFile;
 pub use neighbors::{Home, deployed_by, neighbors};
 pub(crate) use neighbors::{NeighborCandidate, ingress_ports, related_stacks};
