@@ -95,7 +95,7 @@ impl GapKind {
             Self::PullSwitch => "add --resolve-image",
             Self::Images => "use --images to query their registries",
             Self::PartialStack => {
-                "if you deploy with several -c files, list those files under `[[stacks]]` in swarm-plan.toml"
+                "if you deploy with several -c files, pass them all to `swarm-plan add`"
             }
             Self::Files => {
                 "assumed to exist at deploy time; use --strict to report missing files as errors"
@@ -152,12 +152,20 @@ pub(crate) struct Gap {
     pub cause: Option<String>,
     /// How to check it, if the remedy for its kind does not apply.
     pub remedy: Option<&'static str>,
+    /// For a skipped file that might be a stack, the `swarm-plan add` that lists it.
+    pub command: Option<String>,
 }
 
 impl Gap {
     /// Creates a gap that has its own cause.
     pub(crate) fn new(name: String, cause: &str, remedy: Option<&'static str>) -> Self {
-        Self { weight: GapWeight::Usual, name, cause: Some(cause.to_owned()), remedy }
+        Self {
+            weight: GapWeight::Usual,
+            name,
+            cause: Some(cause.to_owned()),
+            remedy,
+            command: None,
+        }
     }
 
     /// Whether it is unlikely to hide a failure.
@@ -191,7 +199,13 @@ impl From<UnreadFilePart> for Gap {
 
 impl<T: Into<String>> From<T> for Gap {
     fn from(name: T) -> Self {
-        Self { weight: GapWeight::Usual, name: name.into(), cause: None, remedy: None }
+        Self {
+            weight: GapWeight::Usual,
+            name: name.into(),
+            cause: None,
+            remedy: None,
+            command: None,
+        }
     }
 }
 

@@ -2,11 +2,15 @@
 //!
 //! Reports suggest `swarm-plan add` for these findings, and that command tries a setting for each kind.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use swarm_plan_core::source::{Files, Sources};
 
-use crate::repository::discovery::{looks_like_mark, path, suspected_marks};
+use crate::deploy::StackDeploy;
+use crate::deploy_tools::command::SuggestedCommand;
+use crate::repository::discovery::{
+    DeployEvidence, Origin, looks_like_mark, path, prefix_neighbor, suspected_marks,
+};
 use crate::repository::disk::Disk;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::TrackedFinding;
@@ -49,6 +53,39 @@ impl SuppliedInput {
             }
             _ => id::ABSENT_FILES.contains(&rule).then_some(Self::File),
         }
+    }
+
+    /// Whether `swarm-plan add` can still say that a deploy supplies this.
+    pub(crate) fn is_open_for(self, deploy: &StackDeploy) -> bool {
+        let source = &deploy.source;
+        if !matches!(source.origin, Some(Origin::Settings { .. })) {
+            return source.evidence != DeployEvidence::Deployed && self != Self::Variable;
+        }
+
+        // The command adds only the keys that an entry lacks.
+        match self {
+            Self::Placeholder => true,
+            Self::ComposeMerge => source.method.tool.is_none(),
+            Self::Variable => source.listed_strict.is_none() && !source.unknown.variables,
+            Self::File => source.unknown.files.given.is_empty(),
+            Self::StackFile => false,
+        }
+    }
+
+    /// Returns that command. A file that lacks a part of its stack comes after the base that its name suggests.
+    pub(crate) fn add_command(self, deploy: &StackDeploy) -> SuggestedCommand {
+        let source = &deploy.source;
+        let base = match (self, &source.files[..]) {
+            (Self::StackFile, [file]) => {
+                prefix_neighbor(&file.to_string_lossy(), |it| Disk.size(it.as_ref()).is_ok())
+            }
+            _ => None,
+        };
+        let files = base.into_iter().map(PathBuf::from).chain(source.files.iter().cloned());
+        SuggestedCommand::add_stack(
+            files,
+            source.name.as_deref().filter(|_| !deploy.is_name_inferred()),
+        )
     }
 }
 

@@ -230,6 +230,15 @@ impl SuggestedCommand {
         self
     }
 
+    /// Returns the command that lists a stack in the settings. Without a `name`, the user has to fill one in.
+    pub(crate) fn add_stack(
+        files: impl IntoIterator<Item = impl Into<PathBuf>>,
+        name: Option<&str>,
+    ) -> Self {
+        let files: Vec<_> = files.into_iter().map(Into::into).collect();
+        Self::local("swarm-plan add").stack_files(&files).argument(name.unwrap_or("NAME"))
+    }
+
     /// Adds `-c` for each stack file. Its value is a line of CSV.
     pub(crate) fn stack_files(mut self, paths: &[PathBuf]) -> Self {
         for path in paths {

@@ -12,6 +12,7 @@ use swarm_plan_core::source::{SourceId, Span};
 use crate::analysis::settings::Mistake;
 use crate::change::age;
 use crate::deploy::report::{RepositoryFinding, RepositoryReport};
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::lsp::check::CheckSnapshot;
 use crate::lsp::client::EditorClient;
 use crate::lsp::convert::LineStarts;
@@ -101,9 +102,12 @@ fn as_shown(mut finding: RepositoryFinding, snapshot: &CheckSnapshot) -> Diagnos
 }
 
 /// Returns the hint for a file that looks like a stack file, but that `check` does not take for one.
-pub(super) fn not_checked(range: Range) -> LspDiagnostic {
-    let message = "this file is not checked, because it belongs to no stack\n\
-                   help: if it is deployed to a swarm, list it under `[[stacks]]` in swarm-plan.toml";
+pub(super) fn not_checked(file_name: &str, range: Range) -> LspDiagnostic {
+    let message = &format!(
+        "this file is not checked, because it belongs to no stack\n\
+         help: if it is deployed to a swarm, run `{}` in its directory",
+        SuggestedCommand::add_stack([file_name], None)
+    );
     LspDiagnostic {
         range,
         severity: Some(DiagnosticSeverity::Hint),

@@ -212,11 +212,13 @@ impl Server {
         let starts_line = |at: usize| at == 0 || text[..at].ends_with(['\n', '\u{feff}']);
         let (start, _) = text.match_indices(KEY).find(|(at, _)| starts_line(*at))?;
 
-        let is_compose = path.file_name()?.to_string_lossy().contains("compose");
+        let name = path.file_name()?.to_string_lossy();
+        let is_compose = name.contains("compose");
         let is_needed = self.role(path) == DocumentRole::Draft
             && (discover::reason_to_pass(text, Kind::Compose).is_none()
                 || !is_compose && (document.is_edited || !self.files().is_tracked(path)));
-        is_needed.then(|| diagnostics::not_checked(lines.range(text, start..start + KEY.len())))
+        is_needed
+            .then(|| diagnostics::not_checked(&name, lines.range(text, start..start + KEY.len())))
     }
 
     /// Restores earlier diagnostics on unchanged lines, which a half-typed line may hide from the analysis.

@@ -3,8 +3,8 @@
 use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::plural::format_count;
 
-use crate::analysis::not_checked::{GapKind, NotChecked};
-use crate::output::not_checked::advice_for_stacks;
+use crate::analysis::not_checked::{GapKind, GapWeight, NotChecked};
+use crate::output::not_checked::advice_for_files;
 use crate::output::plan::capitalized;
 use crate::output::text::{join_abbreviated, join_with_and};
 use crate::rules::framework::change::{ChangeDoubt, UncheckedFile};
@@ -51,9 +51,7 @@ impl Doubts {
 
     /// Adds the skipped files among the `gaps` of a change, unless a finding has named them.
     pub(super) fn add_skipped_files(&mut self, gaps: &NotChecked) {
-        let mut files = gaps.clone();
-        files.keep(GapKind::SkippedFiles);
-        self.advice.extend(advice_for_stacks(&files));
+        self.advice.extend(advice_for_files(gaps, GapWeight::Stack));
 
         for (kind, gap) in gaps.each() {
             if kind == GapKind::SkippedFiles

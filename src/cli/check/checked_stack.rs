@@ -27,6 +27,8 @@ pub(super) struct CheckedStack {
     pub(super) tool: Tool,
     pub(super) evidence: DeployEvidence,
     pub(super) open_questions: OpenQuestions,
+    /// How it is deployed, unless no entry in the settings could correct that.
+    pub(super) correctable: Option<StackDeploy>,
     pub(super) diagnostics: Vec<Diagnostic>,
     pub(super) marks: Vec<FindingMetadata>,
     /// The findings that the report leaves out, such as copies and those in the baseline.
@@ -72,6 +74,7 @@ impl CheckedStack {
             tool: deploy.source.method.tool(),
             evidence: deploy.source.evidence,
             open_questions: OpenQuestions::about(deploy, chosen.len()),
+            correctable: is_correctable(deploy, chosen.len()).then(|| deploy.clone()),
             diagnostics,
             marks,
             unshown,
@@ -153,15 +156,7 @@ pub(super) struct OpenQuestions {
 impl OpenQuestions {
     /// Returns the questions about one of `count` stacks.
     fn about(deploy: &StackDeploy, count: usize) -> Self {
-        // A single file outside a repository has no deploy that settings could describe.
-        let is_lone_file = count == 1
-            && deploy.source.files.len() == 1
-            && !is_repository(&deploy.source.root, &Disk);
-        if is_lone_file
-            || deploy.options.strict
-            || deploy.options.has_known_inputs
-            || deploy.source.origin.is_none()
-        {
+        if !is_correctable(deploy, count) {
             return Self::default();
         }
 
@@ -173,4 +168,17 @@ impl OpenQuestions {
             may_have_ignored_files: deploy.source.unknown.files.repository.is_some(),
         }
     }
+}
+
+/// Whether settings would change the result for one of `count` stacks.
+fn is_correctable(deploy: &StackDeploy, count: usize) -> bool {
+    // A single file outside a repository has no deploy that settings could describe.
+    let is_lone_file = count == 1
+        && deploy.source.files.len() == 1
+        && !deploy.is_only_listed()
+        && !is_repository(&deploy.source.root, &Disk);
+    !is_lone_file
+        && !deploy.options.strict
+        && !deploy.options.has_known_inputs
+        && deploy.source.origin.is_some()
 }

@@ -1,10 +1,16 @@
 //! Decides which corrections a report suggests to the owner of a repository.
 
+use std::cell::LazyCell;
+use std::cmp::Reverse;
+
 use crate::cli::args::GlobalArgs;
 use crate::cli::check::arguments::{Arguments, CheckSection};
 use crate::cli::check::checked_stack::CheckedStack;
+use crate::deploy::full_path;
+use crate::deploy::supplied::{SuppliedInput, is_misplaced};
 use crate::output::Corrections;
 use crate::repository::discovery::DeployEvidence;
+use crate::repository::disk::regular_files;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::TrackedFinding;
 use crate::rules::{self, id};
@@ -12,7 +18,8 @@ use crate::rules::{self, id};
 /// Decides which hints about the settings the report should end with, in case we have misunderstood how the `checked`
 /// stacks are deployed.
 ///
-/// There are three such *corrections*. Discovery may have guessed the wrong files (`guessed`). A missing file may exist
+/// The main *correction* is `swarm-plan add` (`listing`), and there are three others.
+/// Discovery may have guessed the wrong files (`guessed`). A missing file may exist
 /// only where the deploy runs (`suggests_ignoring`). A line that Docker rejects may be a template, such as
 /// `replicas: <count>` (`suggests_rendering`).
 pub(super) fn suggest(
@@ -29,7 +36,10 @@ pub(super) fn suggest(
     // With a single file, there was nothing to choose from.
     let is_lone_file = matches!(checked, [only] if only.about.files.len() == 1);
 
-    let mut corrections = Corrections::default();
+    let listings = checked.iter().filter_map(|it| listing(it, args));
+    let worst = listings.min_by_key(|(severity, ..)| Reverse(*severity));
+    let listing = worst.map(|(_, input, command)| (input, command));
+    let mut corrections = Corrections { listing, ..Corrections::default() };
     for stack in checked {
         let questions = stack.open_questions;
         if shows_guesses && questions.is_guessed && !is_lone_file {
@@ -54,6 +64,31 @@ pub(super) fn suggest(
         }
     }
     corrections
+}
+
+/// Returns the severity of the worst finding that `swarm-plan add` might resolve, what it lacks, and that command.
+fn listing(stack: &CheckedStack, args: &Arguments) -> Option<(Severity, SuppliedInput, String)> {
+    let deploy = stack.correctable.as_ref()?;
+    let sources = &stack.report.sources;
+    let files = LazyCell::new(|| regular_files(&deploy.source.root));
+
+    // A change that adds an error needs a repair, and not a setting.
+    let is_added = |it: &TrackedFinding| (args.new.is_some() || args.changed) && it.is_new();
+    let findings = stack.marks.iter().map(|it| &it.facts).filter(|it| !is_added(it));
+    let resolvable = findings.filter_map(|finding| {
+        let input =
+            SuppliedInput::that_resolves(finding, sources).filter(|it| it.is_open_for(deploy))?;
+        let has_wrong_path = || {
+            let written =
+                sources.get(finding.span.source).text.get(finding.span.range()).unwrap_or_default();
+            let path =
+                deploy.directory().unwrap_or_default().join(written.trim_matches(['"', '\'']));
+            is_misplaced(&full_path(&path), &deploy.source.root, &files)
+        };
+        (input != SuppliedInput::File || !has_wrong_path()).then_some((finding.severity, input))
+    });
+    let (severity, input) = resolvable.min_by_key(|(severity, _)| Reverse(*severity))?;
+    Some((severity, input, input.add_command(deploy).to_string()))
 }
 
 /// Whether a line has a placeholder, such as `{{ tag }}`, `<tag>`, `@tag@` or `IMAGE_TAG`.

@@ -12,8 +12,11 @@ use crate::cli::args::StackArgs;
 use crate::cli::error::Error;
 use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::{choose, terminal};
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::{StackDescription, escape_control_chars, join_abbreviated};
-use crate::repository::discovery::{Reason, SkippedFile, is_retired, resembles_stack};
+use crate::repository::discovery::{
+    Reason, SkippedFile, is_retired, prefix_neighbor, resembles_stack,
+};
 
 /// The maximum number of skipped files listed in the error "no stack files found".
 const MAX_LISTED_FILES: usize = 5;
@@ -21,7 +24,10 @@ const MAX_LISTED_FILES: usize = 5;
 /// Prints each skipped file with its reason.
 pub(super) fn report(left_out: &[SkippedFile]) {
     for file in left_out {
-        terminal::complain(&describe_skipped(file));
+        let advice = gap(file).command.map(|it| format!("; if you deploy it, run `{it}`"));
+        terminal::complain(
+            &(describe_skipped(file) + &escape_control_chars(&advice.unwrap_or_default())),
+        );
     }
 }
 
@@ -34,15 +40,19 @@ pub(in crate::cli) fn not_checked(left_out: &[SkippedFile]) -> NotChecked {
 }
 
 fn gap(file: &SkippedFile) -> Gap {
-    let remedy = match file.reason {
-        _ if file.is_unlisted => Some("add it to `stacks` or `exclude`"),
-        Reason::Template => {
-            Some("to check templates, run `swarm-plan init` and list them in swarm-plan.toml")
-        }
-        _ => None,
-    };
+    let remedy = (file.reason == Reason::Template && !file.is_unlisted)
+        .then_some("to check templates, run `swarm-plan init` and list them in swarm-plan.toml");
     let weight = if is_minor(file) { GapWeight::Minor } else { file.weight.min(GapWeight::Usual) };
-    Gap { weight, ..Gap::new(file.path.clone(), &describe_reason(file), remedy) }
+    let might_be_stack = file.may_be_deployed() || file.has_swarm_keys;
+    let command = might_be_stack.then(|| add_command(file).to_string());
+    Gap { weight, command, ..Gap::new(file.path.clone(), &describe_reason(file), remedy) }
+}
+
+/// Returns the command that lists a skipped file as a stack, after its base if it looks incomplete.
+fn add_command(file: &SkippedFile) -> SuggestedCommand {
+    let is_incomplete = matches!(file.reason, Reason::Override | Reason::MadeBase(_));
+    let base = prefix_neighbor(&file.path, |it| is_incomplete && Path::new(it).is_file());
+    SuggestedCommand::add_stack(base.iter().chain([&file.path]), None)
 }
 
 /// Whether a skipped file is unlikely to be deployed to a swarm.
@@ -116,13 +126,20 @@ pub(super) fn no_stacks_message(
         text.push_str("\n`swarm-plan convert` writes a stack file for a Compose project.");
     }
 
-    text.extend(stacks_elsewhere(projects));
+    text.push_str(&stacks_elsewhere(projects).unwrap_or_else(|| {
+        let files = left_out
+            .iter()
+            .filter(|it| !matches!(it.reason, Reason::Excluded | Reason::NoServices));
+        let likeliest = files.min_by_key(|it| (it.weight, !it.has_swarm_keys));
+        let command =
+            likeliest.map_or_else(|| SuggestedCommand::add_stack(["FILE"], None), add_command);
+        format!(
+            "\nTo list a stack that you deploy, run `{}`.",
+            escape_control_chars(&command.to_string())
+        )
+    }));
 
-    if text.contains('\n') {
-        format!("{text}\nTo check a file anyway, pass it: {usage}")
-    } else {
-        format!("{text}; pass a file: {usage}")
-    }
+    format!("{text}\nTo check a file anyway, pass it: {usage}")
 }
 
 /// Returns a further line for the message, if the repository has stacks in other directories.

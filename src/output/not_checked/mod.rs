@@ -5,7 +5,7 @@
 mod sentences;
 mod topic;
 
-pub(super) use sentences::{advice_for_stacks, offline_limits, unread_inputs};
+pub(super) use sentences::{advice_for_commands, advice_for_files, offline_limits, unread_inputs};
 
 use std::io;
 

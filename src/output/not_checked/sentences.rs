@@ -2,7 +2,8 @@
 
 use swarm_plan_core::plural::format_count;
 
-use crate::analysis::not_checked::{GapKind, NotChecked};
+use crate::analysis::not_checked::{GapKind, GapWeight, NotChecked};
+use crate::output::escape_control_chars;
 use crate::output::not_checked::topic::{Coverage, UncheckedTopic, topics};
 use crate::output::text::{join_at_most, join_with_and};
 
@@ -80,21 +81,27 @@ pub(in crate::output) fn unread_inputs(gaps: &NotChecked) -> Option<String> {
     (!phrases.is_empty()).then(|| format!("Could not read: {}.", phrases.join("; ")))
 }
 
-/// Says how to settle the stacks that were not checked, if there are any.
-pub(in crate::output) fn advice_for_stacks(gaps: &NotChecked) -> Vec<String> {
-    let names = |wanted: GapKind| {
-        let names: Vec<_> =
-            gaps.stacks().filter(|(kind, _)| *kind == wanted).map(|(_, it)| &it.name).collect();
-        (!names.is_empty()).then(|| join_at_most(&names, 1, "and"))
-    };
-    let files = names(GapKind::SkippedFiles)
-        .map(|it| format!("In swarm-plan.toml, list {it} under `[[stacks]]` or `exclude`."));
-    let commands = names(GapKind::UnreadParts).map(|it| {
-        format!(
-            "To account for {it}, list your stacks in swarm-plan.toml, and set `discover = false`."
-        )
-    });
-    files.into_iter().chain(commands).collect()
+/// Says how to settle the skipped file that is most likely to be a stack, unless it is less likely than `least`.
+pub(in crate::output) fn advice_for_files(gaps: &NotChecked, least: GapWeight) -> Option<String> {
+    let files =
+        gaps.each().map(|(_, it)| it).filter(|it| it.weight <= least && it.command.is_some());
+    let file = files.min_by_key(|it| it.weight)?;
+    let advice = format!(
+        "If you deploy {}, run `{}`. If not, add it to `exclude` in swarm-plan.toml.",
+        file.name,
+        file.command.as_ref()?
+    );
+    Some(escape_control_chars(&advice).to_string())
+}
+
+/// Says how to settle the deploy commands whose stacks were not checked.
+pub(in crate::output) fn advice_for_commands(gaps: &NotChecked) -> Option<String> {
+    let commands = gaps.stacks().filter(|(kind, _)| *kind == GapKind::UnreadParts);
+    let names: Vec<_> = commands.map(|(_, it)| &it.name).collect();
+    (!names.is_empty()).then(|| {
+        let commands = join_at_most(&names, 1, "and");
+        format!("To account for {commands}, run `swarm-plan add -c FILE NAME` with its files and stack name.")
+    })
 }
 
 /// Returns a sentence such as "Not checked: your swarm (use --live) and images (--images).", or `None` if it would be

@@ -1,5 +1,7 @@
 //! The sentences about what the owner of a repository might know better than a report does.
 
+use crate::deploy::supplied::SuppliedInput;
+use crate::output::escape_control_chars;
 use crate::output::text::join_abbreviated;
 
 /// What the owner of a repository might have to correct.
@@ -7,6 +9,8 @@ use crate::output::text::join_abbreviated;
 pub(crate) struct Corrections {
     /// The labels of the stacks that no command names.
     pub guessed: Vec<String>,
+    /// What the deploy of a stack with errors might supply, and the `swarm-plan add` that says so.
+    pub listing: Option<(SuppliedInput, String)>,
     /// Whether Docker refuses a stack whose deploy was not read, and so might render it.
     pub suggests_rendering: bool,
     /// Whether a file is missing that would be unknown if Git ignored it.
@@ -23,7 +27,31 @@ impl Corrections {
         let doubts = [(self.suggests_rendering, RENDERING), (self.suggests_ignoring, IGNORING)];
         let doubts = doubts.iter().filter(|(applies, _)| *applies).map(|(_, it)| (*it).to_owned());
         let doubts = doubts.reduce(|all, it| format!("{all} {it}"));
-        self.inferred_names().into_iter().chain(doubts).collect()
+        self.inferred_names().into_iter().chain(self.advice_to_list().or(doubts)).collect()
+    }
+
+    fn advice_to_list(&self) -> Option<String> {
+        let (input, command) = self.listing.as_ref()?;
+        let command = escape_control_chars(command);
+        Some(match input {
+            SuppliedInput::Placeholder => {
+                format!("If your deploy fills in placeholders, run `{command}`.")
+            }
+            SuppliedInput::ComposeMerge => {
+                format!("If Compose merges the files for your deploy, run `{command}`.")
+            }
+            SuppliedInput::Variable => {
+                format!("If your deploy sets the variables, run `{command}`.")
+            }
+            SuppliedInput::File => {
+                format!("If your deploy supplies a missing or empty file, run `{command}`.")
+            }
+            SuppliedInput::StackFile => {
+                format!(
+                    "If your deploy merges several files, run `{command}`, with a `-c` for each of them."
+                )
+            }
+        })
     }
 
     fn inferred_names(&self) -> Option<String> {

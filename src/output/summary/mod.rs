@@ -17,7 +17,7 @@ pub(super) use counts::{existing_findings, finding_counts};
 use indexmap::IndexSet;
 use swarm_plan_core::plural::format_count;
 
-use crate::analysis::not_checked::{GapKind, NotChecked};
+use crate::analysis::not_checked::{GapKind, GapWeight, NotChecked};
 use crate::analysis::verdict::{Effect, FailureReason, Objection, ProblemAssessment};
 use crate::output::check::ListedFinding;
 use crate::output::doubts::Doubts;
@@ -153,7 +153,11 @@ fn sentences_on_all(report: &CheckReport, gaps: &NotChecked) -> Vec<String> {
             sentences.extend(not_checked::offline_limits(&limits, None));
         }
     }
-    sentences.extend(not_checked::advice_for_stacks(gaps));
+    // A report suggests `swarm-plan add` once, and an error matters more than a file that was not checked.
+    if report.corrections.listing.is_none() {
+        let for_files = not_checked::advice_for_files(gaps, GapWeight::Usual);
+        sentences.extend(for_files.or_else(|| not_checked::advice_for_commands(gaps)));
+    }
     sentences
 }
 

@@ -106,7 +106,7 @@ fn check(_: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
                     backticked_path(script),
                     backticked(deployment.name)
                 ),
-                "restore the command\nor list the stack under `[[stacks]]`",
+                "restore the command\nor pass its arguments to `swarm-plan add`",
             ),
         };
         let Some(span) = mention(file, stack).or_else(|| services_key_span(stack)) else {
