@@ -41,6 +41,7 @@ pub(crate) mod prepare;
 mod problems;
 pub(crate) mod removed_services;
 pub(crate) mod requests;
+mod running_twin;
 pub mod settings;
 pub(crate) mod simulation;
 mod suppressions;

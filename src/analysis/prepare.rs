@@ -150,7 +150,9 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: DeployContext<'a>) -> 
     let assumed = with_running_values(&specs, &mut facts, &stack, &context);
 
     // Services that `docker stack rm` or `--prune` removes make room for the new tasks.
-    let removed = removed_services::removed_services(&specs, &context);
+    stack.context.running_twin = super::running_twin::find(&stack, &specs, &context);
+    let removed =
+        removed_services::removed_services(&specs, stack.context.running_twin.as_ref(), &context);
     let swarm = swarm_at_start(&specs, &removed, &context);
 
     PreparedDeploy {

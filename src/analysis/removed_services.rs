@@ -13,12 +13,17 @@ use swarm_plan_core::value::namespace::Namespace;
 use crate::analysis::prepare::DeployContext;
 
 /// Returns the names of the services that are gone when Docker starts to create and update those of `specs`.
-pub(super) fn removed_services(specs: &Specs, context: &DeployContext) -> BTreeSet<String> {
+/// Those of its running `twin` count as gone, because the deploy probably replaces them.
+pub(super) fn removed_services(
+    specs: &Specs,
+    twin: Option<&String>,
+    context: &DeployContext,
+) -> BTreeSet<String> {
     let clearance = ServiceRemoval::of(context);
     let Some(cluster) = context.request.cluster else { return BTreeSet::new() };
 
     let of_other_stacks =
-        context.method.removed_stacks.iter().flat_map(|it| services_of(it, cluster));
+        context.method.removed_stacks.iter().chain(twin).flat_map(|it| services_of(it, cluster));
     let mut removed: BTreeSet<_> = of_other_stacks.map(str::to_owned).collect();
     if clearance != ServiceRemoval::Nothing {
         removed.extend(clearance.removed(services_of(context.request.stack_name, cluster), specs));
@@ -55,7 +60,7 @@ impl ServiceRemoval {
 }
 
 /// Returns the services of a stack. An inventory has no labels, so they are matched by name.
-fn services_of<'a>(stack: &'a str, cluster: &'a Cluster) -> Vec<&'a str> {
+pub(super) fn services_of<'a>(stack: &'a str, cluster: &'a Cluster) -> Vec<&'a str> {
     if let Some(running) = &cluster.running {
         return running.services_of(stack).map(|(name, _)| name).collect();
     }

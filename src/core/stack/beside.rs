@@ -68,6 +68,8 @@ pub struct StackContext {
     /// Whether the repository deploys the stack, and no change to it is being judged. Its author then has
     /// seen it run.
     pub is_established: bool,
+    /// The name of a running stack with the same services, if the name of this one is a guess.
+    pub running_twin: Option<String>,
     pub nodes: SwarmNodes,
     /// The directories that all nodes mount.
     pub shared_paths: SharedPaths,

@@ -19,6 +19,7 @@ pub(crate) mod lifetime;
 pub(crate) mod listening;
 pub(crate) mod node_agent;
 pub(crate) mod order;
+pub(crate) mod running_twin;
 mod store_users;
 pub(crate) mod texts;
 pub(super) mod tmpfs;

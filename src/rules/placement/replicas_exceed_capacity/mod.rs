@@ -61,6 +61,7 @@ mod one_node;
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
+use crate::rules::shared::running_twin;
 
 pub(crate) const RULE: Rule = Rule {
     id: "replicas-exceed-capacity",
@@ -68,7 +69,11 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Placement,
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
-    check: Check::Several(&[Check::Service(one_node::check), Check::Placement(nodes::check)]),
+    check: Check::Several(&[
+        Check::Service(one_node::check),
+        Check::Placement(nodes::check),
+        Check::Stack(running_twin::check_room),
+    ]),
     in_table: Some("too many replicas for its nodes"),
     formerly: &["replicas-exceed-max-per-node"],
     ..Rule::DEFAULT

@@ -47,6 +47,7 @@ mod running;
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
+use crate::rules::shared::running_twin;
 
 pub(crate) const RULE: Rule = Rule {
     id: "port-held-by-another-service",
@@ -59,6 +60,7 @@ pub(crate) const RULE: Rule = Rule {
         Check::Cluster(neighbors::on_nodes),
         Check::Stack(neighbors::by_one_script),
         Check::Change(running::check),
+        Check::Stack(running_twin::check_ports),
     ]),
     formerly: &["port-conflict-cross-stack"],
     can_be_info: true,
