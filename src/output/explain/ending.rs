@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use crate::deploy_tools::command::SwarmSelection;
 use crate::output::explain::context::is_start;
-use crate::output::explain::pattern::{self, Captures, MessagePattern, placeholders};
+use crate::output::explain::pattern::{self, MessagePattern};
 use crate::output::explain::{ENTRIES, Entry, ExplanationMatch};
 
 /// The number of lines that are searched.
@@ -40,7 +40,7 @@ fn by_template(swarm: &SwarmSelection, line: &str) -> Option<ExplanationMatch> {
             let (range, words) =
                 pattern.find(line).into_iter().find(|(range, _)| is_start(&line[..range.start]))?;
             let rank = (Reverse(letters), pattern::letters(&entry.says));
-            Some((rank, explain(swarm, entry, &line[range], &words)))
+            Some((rank, entry.explain_part(swarm, &line[range], &words)))
         })
     });
     found.min_by_key(|(rank, _)| *rank).map(|(_, explained)| explained)
@@ -55,18 +55,5 @@ fn by_example(swarm: &SwarmSelection, line: &str) -> Option<ExplanationMatch> {
 
     let mut found = entries().filter(|entry| entry.examples.iter().any(|it| it.ends_with(end)));
     let entry = found.next()?;
-    found.all(|it| it.rule == entry.rule).then(|| explain(swarm, entry, end, &Vec::new()))
-}
-
-/// Explains a part of a message. A value that was cut off is written like `SERVICE`.
-fn explain(
-    swarm: &SwarmSelection,
-    entry: &'static Entry,
-    text: &str,
-    words: &Captures,
-) -> ExplanationMatch {
-    let stand_ins: Vec<_> = placeholders(&entry.says).map(|it| (it, it.to_uppercase())).collect();
-    let all =
-        words.iter().copied().chain(stand_ins.iter().map(|(name, value)| (*name, value.as_str())));
-    entry.explain(swarm, text, &all.collect())
+    found.all(|it| it.rule == entry.rule).then(|| entry.explain_part(swarm, end, &Vec::new()))
 }

@@ -5,9 +5,11 @@
 //! context, a later entry lists the possible causes, or there is no explanation.
 
 mod context;
+mod cut;
 mod ending;
 mod pattern;
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::LazyLock;
 
@@ -30,6 +32,9 @@ const FILES: [&str; 10] = [
     include_str!("fragments.toml"),
     include_str!("proxy_fragments.toml"),
 ];
+
+/// The maximum number of different messages with `…` that are explained.
+const MAX_CUT_MESSAGES: usize = 20;
 
 /// A known error message and its explanation.
 #[derive(Debug, Deserialize)]
@@ -153,6 +158,11 @@ fn has_empty_value(message: &str, after: &str) -> bool {
         || words.any(|it| matches!(it.trim_end_matches([':', ',', '.']), "''" | "\"\""))
 }
 
+/// Joins causes for an [`Explanation`], which has no list of them.
+fn several_causes(causes: &[String]) -> String {
+    format!("There are several possible causes. {}", causes.join(" "))
+}
+
 /// A message in the input.
 struct Located {
     range: Range<usize>,
@@ -221,6 +231,22 @@ impl Entry {
         explained
     }
 
+    /// Explains a part of a message. A value that was cut off is written like `SERVICE`.
+    fn explain_part(
+        &'static self,
+        swarm: &SwarmSelection,
+        text: &str,
+        words: &Captures,
+    ) -> ExplanationMatch {
+        let stand_ins: Vec<_> =
+            pattern::placeholders(&self.says).map(|it| (it, it.to_uppercase())).collect();
+        let all = words
+            .iter()
+            .copied()
+            .chain(stand_ins.iter().map(|(name, value)| (*name, value.as_str())));
+        self.explain(swarm, text, &all.collect())
+    }
+
     /// Builds the explanation of an error message `text` from the templates of this entry: what it means, why it
     /// happens, and what to do.
     ///
@@ -234,11 +260,7 @@ impl Entry {
     ) -> ExplanationMatch {
         let fill = |text: &String| pattern::fill(text, words);
         let causes: Vec<_> = self.causes.iter().map(fill).collect();
-        let why = if causes.is_empty() {
-            fill(&self.why)
-        } else {
-            format!("There are several possible causes. {}", causes.join(" "))
-        };
+        let why = if causes.is_empty() { fill(&self.why) } else { several_causes(&causes) };
 
         let mut remedy = self
             .todo
@@ -273,7 +295,25 @@ pub fn explain(text: &str) -> Vec<Explanation> {
 
 /// Like [`explain`], with all details, and with commands that reach `swarm`.
 pub(crate) fn matches(swarm: &SwarmSelection, text: &str) -> Vec<ExplanationMatch> {
-    let found = whole_messages(swarm, text);
+    let mut found = Vec::new();
+    let mut whole_lines = String::new();
+    let mut cut_messages = BTreeSet::new();
+    for line in text.split_inclusive('\n') {
+        if let Some(visible) = cut::visible_part(line) {
+            // A table repeats the error for each task.
+            if cut_messages.len() >= MAX_CUT_MESSAGES || !cut_messages.insert(visible) {
+                continue;
+            }
+            found.extend(whole_messages(swarm, &std::mem::take(&mut whole_lines)));
+            found.extend(cut::matches(swarm, visible));
+        } else {
+            whole_lines.push_str(line);
+        }
+    }
+    found.extend(whole_messages(swarm, &whole_lines));
+
+    let mut seen = BTreeSet::new();
+    found.retain(|it| seen.insert((it.explanation.text.clone(), it.explanation.means.clone())));
     if found.is_empty() { ending::matches(swarm, text) } else { found }
 }
 
@@ -285,11 +325,5 @@ fn whole_messages(swarm: &SwarmSelection, text: &str) -> Vec<ExplanationMatch> {
     }
 
     found.sort_by_key(|it| it.position);
-    let mut all = Vec::new();
-    for it in found.into_iter().map(|it| it.explained) {
-        if !all.contains(&it) {
-            all.push(it);
-        }
-    }
-    all
+    found.into_iter().map(|it| it.explained).collect()
 }

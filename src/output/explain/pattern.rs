@@ -26,6 +26,9 @@ const MAX_MATCHES: usize = 10;
 /// The minimum number of literal letters in the end of a message that identifies it.
 const MIN_END_LETTERS: usize = 15;
 
+/// The minimum number of literal bytes in the start of a message that identifies it.
+const MIN_START_BYTES: usize = 12;
+
 /// A message template compiled to a regular expression.
 #[derive(Debug, Default)]
 pub(super) struct MessagePattern {
@@ -128,6 +131,42 @@ impl MessagePattern {
     }
 }
 
+/// Matches all of `visible` with the start of a template that goes on after it. Returns the values that are complete.
+pub(super) fn match_start<'a>(template: &'a str, visible: &'a str) -> Option<Captures<'a>> {
+    let mut captures = Vec::new();
+    let (mut template, mut visible) = (template, visible);
+    let mut literal_bytes = 0;
+    loop {
+        let next = placeholder(template);
+        let literal = next.map_or(template, |(before, ..)| before);
+        let common = literal.len().min(visible.len());
+        if !literal.get(..common)?.eq_ignore_ascii_case(visible.get(..common)?) {
+            return None;
+        }
+        literal_bytes += common;
+        if visible.len() < literal.len() {
+            break;
+        }
+
+        let (_, name, after) = next?;
+        visible = &visible[common..];
+        let Some(end) = visible.find(|it| after.starts_with(it) || !can_contain(name, it)) else {
+            break;
+        };
+        captures.push((name, &visible[..end]));
+        (template, visible) = (after, &visible[end..]);
+    }
+    (literal_bytes >= MIN_START_BYTES).then_some(captures)
+}
+
+/// Whether the value of the placeholder `name` can have this character.
+fn can_contain(name: &str, character: char) -> bool {
+    match name {
+        "code" | "count" => character.is_ascii_digit(),
+        _ => character != ' ' || MULTI_WORD_PLACEHOLDERS.contains(&name),
+    }
+}
+
 /// Counts the letters of a template outside its placeholders.
 pub(super) fn letters(template: &str) -> usize {
     let count = |text: &str| text.chars().filter(char::is_ascii_alphabetic).count();
@@ -167,6 +206,8 @@ pub(super) fn fill(text: &str, words: &Captures) -> String {
         let plain = unquoted(word.trim_end_matches(['.', ',', ';']));
 
         match word.char_indices().nth(MAX_VALUE_CHARS) {
+            // Docker has cut the value off, so it names nothing.
+            _ if word.contains('…') => filled.push_str(&name.to_uppercase()),
             Some((end, _)) => filled.extend([&word[..end], "…"]),
             None if is_command(&filled) => filled.push_str(&shell::argument(plain)),
             None => filled.push_str(plain),
