@@ -3,11 +3,12 @@
 //! Parsing is expensive, so the same load also serves the simulation or the stack's own check where it can.
 
 use std::collections::BTreeSet;
+use std::path::PathBuf;
 use std::sync::{Arc, Mutex};
 
 use swarm_plan_core::source::{Named, Sources};
-use swarm_plan_core::stack::derived::DerivedCache;
 use swarm_plan_core::stack::model::{Text, is_true, text};
+use swarm_plan_core::stack::neighborhood::NeighborDetails;
 use swarm_plan_core::stack::neighbors::{self, NeighborStack};
 use swarm_plan_core::stack::{FileObject, Stack};
 use swarm_plan_core::swarm::convert::Existing;
@@ -112,8 +113,7 @@ impl CreatedObjects {
 #[derive(Default)]
 pub(crate) struct Footprint {
     pub stack: Arc<NeighborStack>,
-    /// Its proxies with their files.
-    pub routing: DerivedCache,
+    pub details: NeighborDetails,
     pub created: CreatedObjects,
     pub needed: CreatedObjects,
     /// Its part in the simulation of its swarm, if it was loaded for [`LoadPurpose::Simulation`].
@@ -248,16 +248,19 @@ impl Footprint {
         let parsed = workspace.parse_cache.load_shared(&inputs);
         let (_, stack) = &*parsed;
         // An editor has absolute paths, which are too long for a message.
-        let shown_file = match last_file.file_name() {
-            Some(name) if inputs.in_editor => name,
-            _ => last_file.as_os_str(),
+        let shown = |path: &PathBuf| {
+            let relative = path.strip_prefix(&deploy.source.root).ok().filter(|_| inputs.in_editor);
+            relative.unwrap_or(path).to_string_lossy().into_owned()
         };
+        let files =
+            inputs.files.iter().copied().zip(deploy.source.files.iter().map(shown)).collect();
 
         let created = CreatedObjects::by_stack(stack, &inputs.name);
         let needed = CreatedObjects::needed_by(stack, &inputs.name);
         let routing = traefik::read(stack, &inputs.deploy.source.method.builds, inputs.tree());
-        let summary = neighbors::of_stack(stack, &inputs.name, &shown_file.to_string_lossy());
-        let footprint = Self { stack: Arc::new(summary), routing, created, needed, member: None };
+        let summary = neighbors::of_stack(stack, &inputs.name, &shown(last_file));
+        let details = NeighborDetails { routing, files };
+        let footprint = Self { stack: Arc::new(summary), details, created, needed, member: None };
 
         // The caller holds all returned stacks at once, so large ones would take too much memory.
         let is_small = inputs.size() < MAX_KEPT_BYTES;

@@ -11,6 +11,7 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use rustc_hash::FxHashMap;
 
+use crate::source::SourceId;
 use crate::stack::Stack;
 use crate::stack::derived::DerivedCache;
 use crate::stack::neighbors::{
@@ -46,6 +47,15 @@ type Owners = Arc<Vec<(usize, Option<usize>)>>;
 
 type Index<K> = FxHashMap<K, Owners>;
 
+/// The facts about a stack for which the released [`NeighborStack`] has no field.
+#[derive(Clone, Debug, Default)]
+pub struct NeighborDetails {
+    /// Its proxies with their files.
+    pub routing: DerivedCache,
+    /// The paths of its stack files for messages, by the sources that its spans refer to.
+    pub files: Vec<(SourceId, String)>,
+}
+
 /// The stacks of a run.
 pub struct StackDirectory {
     stacks: Vec<Arc<NeighborStack>>,
@@ -54,8 +64,8 @@ pub struct StackDirectory {
     /// For each of `stacks`, whether the commands that deploy most stacks leave it out.
     left_out: Vec<bool>,
     relate: Relate,
-    /// The proxies of the stacks with their files, by the indexes of the stacks.
-    routing: OnceLock<FxHashMap<usize, DerivedCache>>,
+    /// The details of the stacks that were loaded, by their indexes.
+    details: OnceLock<FxHashMap<usize, NeighborDetails>>,
     /// The decoded labels of the services.
     labels: DerivedCache,
     /// An [`Index`] for each type of key.
@@ -72,7 +82,7 @@ impl StackDirectory {
             copies,
             left_out,
             relate,
-            routing: OnceLock::new(),
+            details: OnceLock::new(),
             labels: DerivedCache::default(),
             indexes: Mutex::default(),
         })
@@ -218,16 +228,26 @@ impl Neighborhood {
         })
     }
 
-    /// Gives all stacks of the run their proxies, by their indexes, unless they have them already.
-    pub fn set_routing(&self, all: impl Iterator<Item = (usize, DerivedCache)>) {
+    /// Gives all stacks of the run their details, by their indexes, unless they have them already.
+    pub fn set_details(&self, all: impl Iterator<Item = (usize, NeighborDetails)>) {
         if let Some(directory) = &self.directory {
-            directory.routing.get_or_init(|| all.collect());
+            directory.details.get_or_init(|| all.collect());
         }
     }
 
     /// Returns the proxies of the stack at this index.
     pub fn routing(&self, at: usize) -> Option<&DerivedCache> {
-        self.directory.as_ref()?.routing.get()?.get(&at)
+        Some(&self.details(at)?.routing)
+    }
+
+    /// Returns the path of a file of the stack at this index.
+    pub fn file(&self, at: usize, source: SourceId) -> Option<&str> {
+        let (_, path) = self.details(at)?.files.iter().find(|(it, _)| *it == source)?;
+        Some(path)
+    }
+
+    fn details(&self, at: usize) -> Option<&NeighborDetails> {
+        self.directory.as_ref()?.details.get()?.get(&at)
     }
 
     /// Returns the services that have one of the keys, each once and in order.

@@ -21,6 +21,8 @@ struct PortOwner<'a> {
     stack: &'a NeighborStack,
     service: &'a Named<Service>,
     port: PublishedPort,
+    /// The file of the stack that publishes the port.
+    file: &'a str,
     tie: SameSwarmEvidence,
     order: (usize, usize),
 }
@@ -106,12 +108,15 @@ fn users<'a>(
     cluster: Option<&'a Cluster>,
     key: PortKey,
 ) -> impl Iterator<Item = PortOwner<'a>> {
-    let all = stack.neighborhood().services(key);
+    let neighborhood = stack.neighborhood();
+    let all = neighborhood.services(key);
     let all = all.filter(move |it| (it.tie == SameSwarmEvidence::Nodes) == cluster.is_some());
     all.filter_map(move |IndexedService { stack, service, tie, order }| {
         let service = &service.service;
         let port = published(service).find(|it| it.key() == key)?;
-        let user = PortOwner { stack, service, port, tie, order };
+        let (index, _) = order;
+        let file = neighborhood.file(index, port.at.span.source).unwrap_or(&stack.file);
+        let user = PortOwner { stack, service, port, file, tie, order };
         let name = user.name();
         let running = cluster.iter().flat_map(|it| &it.services);
         running.flatten().all(|it| it.name.value != name).then_some(user)
@@ -151,7 +156,7 @@ fn report_refused(
 ) {
     let PublishedPort { number, transport, at, .. } = port;
     let name = user.name();
-    let file = backticked(&user.stack.file);
+    let file = backticked(user.file);
     let message =
         format!("port {number}/{transport} is also published by {} of {file}", backticked(&name));
 
@@ -193,7 +198,7 @@ fn report_pending(
     context: &mut RuleContext,
 ) {
     let name = backticked(&user.name());
-    let file = backticked(&user.stack.file);
+    let file = backticked(user.file);
     let number = port.number;
 
     let finding = context
