@@ -12,6 +12,7 @@ use crate::secret::name::{NameSensitivity, name_sensitivity};
 use crate::secret::named;
 use crate::secret::strength::looks_random;
 use crate::secret::text::Context;
+use crate::secret::unmistakable::looks_like_password;
 use crate::secret::words::words;
 use crate::secret::written::InterpolatedText;
 use std::ops::Range;
@@ -139,6 +140,7 @@ impl<'a> Reader<'a> {
         self.written.is_script && (name.contains(" -") || is_empty_in_script(name, text, value))
             || is_switch_in_command(name, &text[value.clone()])
             || is_upstream(name, text, value)
+            || is_test_result(name, text, value)
     }
 
     /// Whether a value without quotes is computed.
@@ -266,6 +268,21 @@ fn is_empty_in_script(name: &str, text: &str, value: &Range<usize>) -> bool {
 fn is_switch_in_command(name: &str, value: &str) -> bool {
     let first = value.split([' ', '/', '"', '\'']).next().unwrap_or_default();
     name.contains(' ') && words().booleans.contains(first.to_ascii_lowercase().as_str())
+}
+
+/// Whether an apparent setting is a message that a command prints about a test, as in `echo "PASS: 3 checks"`.
+fn is_test_result(name: &str, text: &str, value: &Range<usize>) -> bool {
+    let Some(command) = name.strip_suffix("PASS") else { return false };
+    let is_label = command.contains(' ')
+        && command.ends_with([' ', '"', '\'', '['])
+        && text[..value.start].trim_end_matches([' ', '"', '\'']).ends_with(':');
+
+    // A script can also print a login, or write it to a file.
+    let message = &text[value.clone()];
+    let first_word = message.split([' ', '"', '\'']).next().unwrap_or_default();
+    let rest = message[first_word.len()..].trim_start_matches([' ', '"', '\'']);
+    let is_saved = rest.starts_with('>') && !rest.starts_with(">&");
+    is_label && !is_saved && !looks_like_password(first_word) && !looks_random(first_word)
 }
 
 /// Whether an apparent setting is a directive of nginx that names an upstream server, as in

@@ -50,6 +50,7 @@ mod token;
 pub(crate) mod unmistakable;
 mod url;
 mod url_key;
+mod user_salt;
 mod userinfo;
 mod value;
 mod webhook;
@@ -112,7 +113,12 @@ pub fn find(text: &Text) -> Vec<Leak> {
             named::find(text.name.unwrap_or_default(), whole, context, &written, &mut found);
         }
     }
-    found.leaks()
+
+    let mut leaks = found.leaks();
+    if text.context == Context::Config {
+        user_salt::remove(&mut leaks, text.value);
+    }
+    leaks
 }
 
 /// Returns the credentials in a command given as a list of arguments, each with the index of its

@@ -10,6 +10,7 @@ use crate::secret::name::{NameSensitivity, is_amount, is_file, name_sensitivity}
 use crate::secret::pairs;
 use crate::secret::placeholder::is_placeholder;
 use crate::secret::purpose::names_secret;
+use crate::secret::segments::segments;
 use crate::secret::strength::looks_random;
 use crate::secret::text::Context;
 use crate::secret::token;
@@ -124,6 +125,7 @@ fn credential_at_level(
             (classify_credential(value, NameSensitivity::Password), Confidence::Low)
         }
         NameSensitivity::None => return,
+        _ if lists_numeric_ids(name, value) => return,
         // The value is the name of a Docker secret, or a quantity as in `TOKEN_BUDGET=4000`.
         NameSensitivity::Secret if names_secret(name, value) => return,
         NameSensitivity::Secret if is_number(value.trim()) && is_amount(name) => return,
@@ -142,6 +144,21 @@ fn credential_at_level(
         );
     }
 }
+
+/// Whether a setting only lists accounts by their numbers, as `SECRET_READER_UIDS=0:10001` does.
+fn lists_numeric_ids(name: &str, value: &str) -> bool {
+    let mut items = value.split([',', ':', ';', ' ', '[', ']']).filter(|it| !it.is_empty());
+    if !items.all(|it| it.parse::<i64>().is_ok()) {
+        return false;
+    }
+    segments(name).iter().next_back().is_some_and(|it| ACCOUNT_LISTS.contains(&it))
+}
+
+/// The last words of names that can take the IDs of accounts.
+const ACCOUNT_LISTS: &[&str] = &[
+    "accounts", "admins", "channels", "chats", "gids", "groupids", "members", "owner", "owners",
+    "pgid", "pids", "puid", "readers", "uids", "userids", "writers",
+];
 
 /// Whether a value has at most 5 digits, and is no well-known password such as `1234`.
 fn is_small_number(value: &str) -> bool {

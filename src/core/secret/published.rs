@@ -18,9 +18,28 @@ const EXAMPLES: [&str; 7] = [
     "1x00000000000000000000",
 ];
 
+/// The starts of the keys that web applications send to every visitor.
+const BROWSER_PREFIXES: [&str; 3] = [
+    // Supabase
+    "sb_publishable_",
+    // Mapbox
+    "pk.eyJ",
+    // PostHog
+    "phc_",
+];
+
 /// Whether a value is a key that anyone may know.
 pub(crate) fn is_published_key(value: &str) -> bool {
-    is_example_key(value) || is_anonymous_token(value)
+    is_example_key(value) || is_anonymous_token(value) || is_browser_key(value)
+}
+
+/// Whether a value is only a key with one of the [`BROWSER_PREFIXES`].
+fn is_browser_key(value: &str) -> bool {
+    let rest = BROWSER_PREFIXES.iter().find_map(|it| value.strip_prefix(it));
+    rest.is_some_and(|it| {
+        it.len() >= 20
+            && it.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte))
+    })
 }
 
 /// Whether a value is a JSON web token with the role `anon`, which Supabase applications send to every visitor.
