@@ -30,6 +30,7 @@ use crate::analysis::value_origin::VariableOrigins;
 use crate::analysis::{Request, adapt_specs, defaults, removed_services};
 use crate::deploy_tools::Tool;
 use crate::deploy_tools::command::SwarmSelection;
+use crate::deploy_tools::compose::mounted_file;
 use crate::deploy_tools::{DeployFlags, DeployMethod};
 use crate::models::calls::{self, ServiceCalls};
 use crate::rules;
@@ -143,6 +144,8 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: DeployContext<'a>) -> 
     }
     if context.depth >= PreparationDepth::Secrets {
         find_secrets(&mut stack, sources, &context);
+        stack.context.possible_configs =
+            mounted_file::possible_configs(&stack, context.request.disk);
     }
 
     adapt_specs::adapt(&mut specs, &mut facts, &stack, &context);
@@ -171,7 +174,9 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: DeployContext<'a>) -> 
 /// Adds the secrets, and the markers of unfinished merges, in the stack files and in the files that the deploy loads.
 fn find_secrets(stack: &mut Stack, sources: &mut Sources, context: &DeployContext) {
     let Request { environment, disk, .. } = context.request;
-    stack.exposures = exposure::find(stack, sources, disk);
+    let mut exposures = exposure::find(stack, sources, disk);
+    exposures.retain(|it| !rules::is_overwritten_placeholder(it, stack, sources, disk));
+    stack.exposures = exposures;
 
     let env_files = context.variable_origins.into_iter().flat_map(VariableOrigins::env_files);
     #[expect(clippy::disallowed_methods, reason = "these paths are as the user sees them")]

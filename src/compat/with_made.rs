@@ -59,6 +59,10 @@ impl<F: Deref<Target: Files>> Files for WithMade<F> {
         self.or_made(path, self.files.size(path), UNKNOWN.len() as u64)
     }
 
+    fn is_executable(&self, path: &Path) -> Option<bool> {
+        self.files.is_executable(path)
+    }
+
     fn is_tracked(&self, path: &Path) -> bool {
         self.files.is_tracked(path)
     }

@@ -37,6 +37,10 @@ impl Files for GeneratedEnvFile<'_> {
         self.disk.size(path).or_else(|_| self.read(path).map(|it| it.len() as u64))
     }
 
+    fn is_executable(&self, path: &Path) -> Option<bool> {
+        self.disk.is_executable(path)
+    }
+
     fn is_tracked(&self, path: &Path) -> bool {
         self.disk.is_tracked(path)
     }
@@ -69,6 +73,10 @@ impl Files for ComposeEnvFiles<'_> {
 
     fn size(&self, path: &Path) -> io::Result<u64> {
         self.disk.size(path)
+    }
+
+    fn is_executable(&self, path: &Path) -> Option<bool> {
+        self.disk.is_executable(path)
     }
 
     fn is_tracked(&self, path: &Path) -> bool {

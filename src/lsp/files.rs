@@ -152,6 +152,10 @@ impl Files for EditorFiles {
         self.checked_text(path).map_or_else(|| self.disk.size(path), |it| Ok(it.len() as u64))
     }
 
+    fn is_executable(&self, path: &Path) -> Option<bool> {
+        self.disk.is_executable(path)
+    }
+
     fn is_tracked(&self, path: &Path) -> bool {
         self.disk.is_tracked(path)
     }

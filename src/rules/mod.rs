@@ -93,6 +93,7 @@ pub(crate) use rollout::restarts::SEE_STEPS;
 pub(crate) use secrets::secret_in_environment::secret_name;
 pub(crate) use secrets::secret_path_as_value::depends_on_source_code;
 pub(crate) use security::insecure_admin_interface::admin_ports;
+pub(crate) use shared::overwritten::is_overwritten_placeholder;
 pub(crate) use storage::mounted_config_changed::{ConfigUptake, MountedFile};
 
 /// The IDs of the rules that code outside of the rules treats in a special way.
@@ -132,6 +133,7 @@ pub(crate) mod id {
     pub(crate) const SERVICE_NOT_RUNNING: &str = rollout::service_not_running::RULE.id;
     pub(crate) const COMPOSE_ONLY_KEY: &str = refusals::COMPOSE_ONLY_KEY.id;
     pub(crate) const LOCAL_VOLUME_UNPINNED: &str = storage::local_volume_unpinned::RULE.id;
+    pub(crate) const RELATIVE_BIND_MOUNT: &str = storage::relative_bind_mount::RULE.id;
     pub(crate) const COMPOSE_OUTPUT_REFUSED: &str = compose::compose_output_refused::RULE.id;
     pub(crate) const DATA_LEFT_BEHIND: &str = storage::data_left_behind::RULE.id;
     pub(crate) const DEPENDS_ON_LONG_FORM: &str = refusals::DEPENDS_ON_LONG_FORM.id;

@@ -175,7 +175,12 @@ fn depth_for(asked: &BTreeSet<&str>) -> PreparationDepth {
     let mut groups = asked.iter().filter_map(|it| rules::lookup(it)).map(|it| it.group);
     let needs_secrets =
         groups.any(|it| matches!(it, Group::Secrets | Group::Variables | Group::Suppressions));
-    if needs_secrets { PreparationDepth::Secrets } else { PreparationDepth::Surroundings }
+    // A mounted file is searched for secrets before it becomes a config.
+    if needs_secrets || asked.contains(rules::id::RELATIVE_BIND_MOUNT) {
+        PreparationDepth::Secrets
+    } else {
+        PreparationDepth::Surroundings
+    }
 }
 
 fn writable_files(inputs: &DeployInputs) -> impl Iterator<Item = SourceId> {

@@ -123,7 +123,6 @@ fn conversion_request(args: &Arguments) -> Result<ConversionRequest<'_>, Error> 
         directory: directory.clone(),
         variables: variables.collect(),
         disk: &Disk,
-        is_executable,
         // The converter is in a layer below the rules, so it gets its check of each draft as a function.
         check: rules::check,
     })
@@ -238,15 +237,4 @@ impl<'a> Backup<'a> {
         fs::write(self.path, bytes)?;
         fs::set_permissions(self.path, metadata.permissions())
     }
-}
-
-#[cfg(unix)]
-fn is_executable(path: &Path) -> bool {
-    use std::os::unix::fs::PermissionsExt;
-    fs::metadata(path).is_ok_and(|it| it.permissions().mode() & 0o111 != 0)
-}
-
-#[cfg(not(unix))]
-fn is_executable(_: &Path) -> bool {
-    false
 }

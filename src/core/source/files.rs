@@ -50,6 +50,12 @@ pub trait Files {
         false
     }
 
+    /// Whether the file can be executed, or `None` if that is unknown, as for the files of a commit.
+    #[doc(hidden)]
+    fn is_executable(&self, _path: &Path) -> Option<bool> {
+        None
+    }
+
     /// Whether the file is committed to a repository in its current form.
     fn is_tracked(&self, _path: &Path) -> bool {
         false

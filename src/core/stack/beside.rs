@@ -79,6 +79,8 @@ pub struct StackContext {
     pub marked_configs: Vec<String>,
     /// The absolute paths that a mount needs inside a read-only directory of the repository, which lacks them.
     pub missing_mount_points: Vec<PathBuf>,
+    /// The absolute paths of the mounted files that a config can replace, each with the `mode` that it then needs.
+    pub possible_configs: BTreeMap<String, Option<u32>>,
     /// Whether their source code reads the paths of secrets, if it was searched.
     pub reads_secret_paths: Option<bool>,
     /// The other stacks of the swarm. If it is not set, it follows from [`Stack::neighbors`].

@@ -14,6 +14,7 @@
 mod command;
 pub(crate) mod convert;
 mod merge;
+pub(crate) mod mounted_file;
 mod output;
 mod pipeline;
 mod project;

@@ -127,6 +127,10 @@ impl Files for Checkout {
         }
     }
 
+    fn is_executable(&self, path: &Path) -> Option<bool> {
+        Disk.is_executable(path)
+    }
+
     fn is_tracked(&self, path: &Path) -> bool {
         let Some(tree) = self.tree_around(path) else { return Disk.is_tracked(path) };
         tree.lists(path)

@@ -91,6 +91,10 @@ impl Files for ReadAhead {
         size.map_or_else(|| self.checkout.size(path), Ok)
     }
 
+    fn is_executable(&self, path: &Path) -> Option<bool> {
+        self.checkout.is_executable(path)
+    }
+
     fn is_tracked(&self, path: &Path) -> bool {
         self.checkout.is_tracked(path)
     }

@@ -115,6 +115,10 @@ impl Files for Remembered {
         found
     }
 
+    fn is_executable(&self, path: &Path) -> Option<bool> {
+        self.checkout.is_executable(path)
+    }
+
     fn is_tracked(&self, path: &Path) -> bool {
         self.checkout.is_tracked(path)
     }

@@ -117,6 +117,18 @@ impl Files for Disk {
         Ok(metadata.len())
     }
 
+    #[cfg(unix)]
+    fn is_executable(&self, path: &Path) -> Option<bool> {
+        use std::os::unix::fs::PermissionsExt;
+        Some(fs::metadata(path).ok()?.permissions().mode() & 0o111 != 0)
+    }
+
+    /// Without file modes, only its first line shows that a file is a script.
+    #[cfg(not(unix))]
+    fn is_executable(&self, path: &Path) -> Option<bool> {
+        Some(self.read(path).ok()?.starts_with(b"#!"))
+    }
+
     fn is_tracked(&self, path: &Path) -> bool {
         is_in_index(&normalize_path(path))
             && !git::may_be_encrypted(path)

@@ -156,6 +156,10 @@ impl<F: Deref<Target: Files>> Files for RecordingFiles<F> {
         self.files.hides_change(path)
     }
 
+    fn is_executable(&self, path: &Path) -> Option<bool> {
+        self.files.is_executable(path)
+    }
+
     fn is_tracked(&self, path: &Path) -> bool {
         self.ask(FileAccess::IsTracked, path) == Answer::Flag(true)
     }

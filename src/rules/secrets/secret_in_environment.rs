@@ -59,7 +59,7 @@
 //! The severity depends on the value:
 //!
 //! - A literal password is an error, even if it is easy to guess.
-//! - A placeholder such as `<password>` is a warning.
+//! - A placeholder such as `<password>` is a warning, unless the entrypoint or command overwrites its variable.
 //! - A sample default such as `${PASSWORD:-changeme}` is a warning, or info-level if your deployment might set
 //!   `PASSWORD`.
 //!

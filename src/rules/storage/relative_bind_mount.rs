@@ -17,8 +17,8 @@
 //!
 //! ## Fix
 //!
-//! For files that the service only reads, use configs, which Swarm delivers to the nodes for you. Each config holds one
-//! file. Here, run `docker config create page site/index.html`, and mount that config instead of the directory.
+//! For files that the service only reads, use configs, which Swarm delivers to the nodes. A config holds one file, and
+//! needs a new name after each edit. Here, run `docker config create page site/index.html`, and mount that config.
 //!
 //! ```yaml good
 //! services:
@@ -34,7 +34,8 @@
 //!
 //! ## Details
 //!
-//! This rule also covers `${PWD}`, `${HOME}` and relative defaults such as `${DATA:-./data}`.
+//! This rule also covers `${PWD}`, `${HOME}` and relative defaults such as `${DATA:-./data}`. `--fix --unsafe-fixes`
+//! converts a read-only mount of one file, if that is in Git, is smaller than 500 KiB, and holds no secret.
 //!
 //! The finding is a warning if the service is likely to run on a node that doesn't have the path:
 //!
@@ -57,9 +58,11 @@ use crate::models::mounts::{bound_directory, file_extension, path_contains};
 use crate::models::services::may_be_global;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::fixes::raise_version_hint;
+use crate::rules::shared::mount_as_config::{can_be_config, replace_with_config};
 
 /// The minor version of the file format 3 that added `configs`.
 const CONFIGS_SINCE: u8 = 3;
@@ -107,9 +110,10 @@ fn report(
     context: &mut RuleContext,
 ) {
     // The message has the path as it is written, because the absolute one depends on the machine that deploys.
+    let written = source_part(context.text(source.span()));
     let message = format!(
         "{} is a path on the machine that deploys, but every node must have it",
-        backticked_path(source_part(context.text(source.span())))
+        backticked_path(written)
     );
 
     // `./data` works as long as the task runs on the manager that deploys, so the level depends on how likely it is to
@@ -125,20 +129,23 @@ fn report(
     let may_stay = !must_leave
         && matches!(nodes, SwarmNodes::Assumed(it) if it.is_sign_elsewhere && it.is_complete);
     let help = help(service, mount, can_move, context);
+    let patch = replace_with_config(service, mount, written, context);
     let finding = context
         .draft_assuming_nodes(can_move)
         .mild_unless_added_if(may_stay)
         .downgrade_if(can_move == HoldsOnNodes::No, Severity::Info)
         .report(source, message);
     finding.note("Docker resolves the path on the machine that runs the deploy, not on the node.");
-    finding.help(help);
+    finding
+        .help(help)
+        .fix(Patch::risky(patch, "use a config, which needs a new name after each edit"));
 }
 
 /// Returns the help for a mount. `moves` says whether its service can change nodes.
 fn help(service: &Service, mount: &Mount, moves: HoldsOnNodes, context: &RuleContext) -> Help {
     let source = text(mount.source.as_ref());
     let kind = file_extension(source).filter(|it| *it != "d");
-    if is_settings(mount) {
+    if is_settings(mount) || context.stack().is_some_and(|it| can_be_config(mount, it)) {
         let section = match kind {
             Some("env" | "key" | "pem") => "`secrets` with the same `target`",
             Some("bash" | "py" | "sh") => "`configs` with `mode: 0555`",

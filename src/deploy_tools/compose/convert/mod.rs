@@ -28,7 +28,7 @@ mod variables;
 mod verify;
 
 use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 pub(crate) use keys::JOBS_AS_SERVICES;
 pub(crate) use services::{CPU_PERIOD, MOVED_KEYS};
@@ -55,7 +55,6 @@ pub(crate) struct ConversionRequest<'a> {
     /// The variables of the process.
     pub(crate) variables: BTreeMap<String, String>,
     pub(crate) disk: &'a dyn Files,
-    pub(crate) is_executable: fn(&Path) -> bool,
     /// Returns what the rules of `check` find.
     pub(crate) check: fn(&DraftStackFile) -> Vec<DraftFinding>,
 }

@@ -1,8 +1,6 @@
 //! Translates `volumes`, `tmpfs` and `shm_size`.
 
-use swarm_plan_core::secret::LeakSeverity;
-use swarm_plan_core::source::{SourceId, Span};
-use swarm_plan_core::stack::exposure::{self, Section};
+use swarm_plan_core::source::Span;
 use swarm_plan_core::value::keyword::MountType;
 use swarm_plan_core::value::{path, size};
 use swarm_plan_core::yaml::{Node, Value};
@@ -10,11 +8,9 @@ use swarm_plan_core::yaml::{Node, Value};
 use crate::deploy_tools::compose::convert::converter::{ComposeConverter, ConversionTopic};
 use crate::deploy_tools::compose::convert::steps::SetupStep;
 use crate::deploy_tools::compose::convert::{ConversionNoteKind, InvalidProject, nodes};
+use crate::deploy_tools::compose::mounted_file::{DistributableFile, object_name};
 use crate::deploy_tools::compose::variables::fields;
 use crate::deploy_tools::tree;
-
-/// The size in bytes from which older managers refuse a config or a secret.
-const MAX_CONFIG: u64 = 500 * 1024;
 
 /// The paths that every node has, with all that is below them.
 const ON_EVERY_NODE: [&str; 9] = [
@@ -66,20 +62,6 @@ struct Mount {
     source: String,
     target: String,
     is_read_only: bool,
-}
-
-impl Mount {
-    /// Suggests a name for the config or secret that replaces the mount.
-    fn object_name(&self) -> Option<String> {
-        // The name of the file could come from a variable, so the target gives the name.
-        let last = self.target.rsplit('/').next().unwrap_or_default();
-        let words = last.split(|it: char| !it.is_ascii_alphanumeric()).filter(|it| !it.is_empty());
-
-        let mut name = words.collect::<Vec<_>>().join("_").to_lowercase();
-        name.truncate(32);
-        let name = name.trim_end_matches('_');
-        (!name.is_empty()).then(|| name.to_owned())
-    }
 }
 
 impl ComposeConverter<'_, '_> {
@@ -239,10 +221,8 @@ impl ComposeConverter<'_, '_> {
         let file = self.resolve(&source);
         let is_relative = !path::is_absolute(&source) && !source.starts_with('~');
         let is_of_project = is_relative || file.starts_with(&self.project_directory);
-        // Swarm refuses a config or secret that is empty or too large. `MAX_CONFIG` is in bytes.
-        let is_small = self.request.disk.size(&file).is_ok_and(|it| (1..MAX_CONFIG).contains(&it));
         // A config can't be written to. A file outside the project, such as `/etc/localtime`, belongs to the node.
-        if !(mount.is_read_only && is_of_project && is_small) {
+        if !(mount.is_read_only && is_of_project) {
             return false;
         }
         // The first attempt replaced this mount, and `rule` objected to the result.
@@ -251,19 +231,16 @@ impl ComposeConverter<'_, '_> {
             return false;
         }
 
-        let Ok(content) = self.request.disk.read(&file) else { return false };
-        let leaks = exposure::in_file(
-            SourceId::default(),
-            &String::from_utf8_lossy(&content),
-            Section::Config,
-        );
-        // A mere placeholder for a password doesn't make the file a secret.
-        let has_secret = leaks.iter().any(|it| it.leak.gravity > LeakSeverity::Placeholder);
+        let Some(DistributableFile { has_secret, mode }) =
+            DistributableFile::read(&file, self.request.disk)
+        else {
+            return false;
+        };
         let (section, word) =
             if has_secret { ("secrets", "secret") } else { ("configs", "config") };
 
         // Declare the object. Mounts of the same file can share it.
-        let wanted = mount.object_name().unwrap_or_else(|| word.to_owned());
+        let wanted = object_name(&mount.target).unwrap_or_else(|| word.to_owned());
         let object = nodes::mapping([("file", nodes::text(&mount.source, span))], span);
         let name = nodes::free_name(&wanted, |name| {
             nodes::get(root, &[section, name]).is_some_and(|it| *it != object)
@@ -274,9 +251,8 @@ impl ComposeConverter<'_, '_> {
         let names =
             [("source", nodes::text(name, span)), ("target", nodes::text(&mount.target, span))];
         let mut reference = nodes::mapping(names, span);
-        // The default mode is 0444, with which a script could not run.
-        if (self.request.is_executable)(&file) {
-            nodes::set(&mut reference, &["mode"], nodes::new(Value::Int(0o555), span));
+        if let Some(mode) = mode {
+            nodes::set(&mut reference, &["mode"], nodes::new(Value::Int(mode.into()), span));
         }
         nodes::push(service, &[section], reference);
 

@@ -75,6 +75,20 @@ impl Patch {
         apart.then_some(self)
     }
 
+    /// Adds comment lines above the list item that this patch inserts. Returns `None` if they have no room, because
+    /// the item is in brackets.
+    pub(crate) fn with_comments_above_item(mut self, comments: &[&str]) -> Option<Self> {
+        let text = &mut self.edits.first_mut()?.replacement;
+        if comments.is_empty() {
+            return Some(self);
+        }
+
+        let dash = text.find("- ").filter(|it| layout::before(text, *it).trim().is_empty())?;
+        let separator = [layout::line_break(text), layout::before(text, dash)].concat();
+        text.insert_str(dash, &(comments.join(&separator) + &separator));
+        Some(self)
+    }
+
     pub(super) fn edit(span: Span, replacement: impl Into<String>) -> Self {
         let edit = Edit { span, replacement: replacement.into() };
         Self { edits: vec![edit], changes: Vec::new() }
@@ -96,8 +110,15 @@ impl Patch {
 /// Merges insertions of whole lines at the same offset, such as the end of the file. The more
 /// deeply indented one comes first, because it belongs to the preceding entry.
 fn join(edits: &mut [Edit], others: &mut Vec<Edit>) {
-    let depth = |it: &Edit| it.replacement.len() - it.replacement.trim_start_matches(' ').len();
-    let is_lines = |it: &Edit| it.span.start() == it.span.end() && it.replacement.ends_with('\n');
+    // At the end of a file without a final line break, the new lines start with one.
+    const BREAKS: [char; 2] = ['\r', '\n'];
+    let depth = |it: &Edit| {
+        it.replacement.trim_start_matches(BREAKS).bytes().take_while(|byte| *byte == b' ').count()
+    };
+    let is_lines = |it: &Edit| {
+        it.span.range().is_empty()
+            && (it.replacement.ends_with('\n') || it.replacement.starts_with(BREAKS))
+    };
     others.retain(|other| {
         let same = edits.iter_mut().find(|it| it.span == other.span && is_lines(it));
         let Some(it) = same.filter(|it| is_lines(other) && depth(it) != depth(other)) else {
