@@ -20,6 +20,7 @@ use crate::lsp::project::{CheckJob, ProjectCache};
 use crate::masking::mask::Mask;
 use crate::output::VOCABULARY;
 use crate::repository::disk::{AccessRecord, RecordingFiles};
+use crate::repository::phase::Phase;
 use crate::rules;
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::TrackedFinding;
@@ -62,6 +63,7 @@ pub(super) fn check(
     base: &Environment,
     disk: &EditorFiles,
 ) -> CheckSnapshot {
+    let _phase = Phase::start("checking a stack for the editor");
     let related = RelatedStacks::around(&job, projects, base, disk);
     // Prefer the copy that is linked to its neighbors, which the rules about several stacks need.
     let deploy = related.deploys.get(&job.key).unwrap_or(&job.deploy).clone();

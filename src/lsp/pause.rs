@@ -1,11 +1,12 @@
 //! Puts off work while the user types, and catches up after a pause.
 //!
 //! A key in a stack file checks only the stacks of that file, so that lenses follow and fixed problems disappear. A key
-//! in any other file checks nothing. Discovery and all other stacks wait for the pause.
+//! in any other file checks nothing. Discovery and the other open stacks wait for the pause. The stacks that only an
+//! open inventory or settings file needs wait for a save.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use gen_lsp_types::Diagnostic;
 use serde_json::Value;
@@ -18,6 +19,9 @@ use crate::lsp::files::OpenDocument;
 use crate::lsp::project::DocumentRole;
 use crate::lsp::pull;
 use crate::lsp::server::Server;
+
+/// The time after the last edit at which an unfinished word counts as a mistake.
+const UNFINISHED_DELAY: Duration = Duration::from_secs(5);
 
 impl Server {
     /// Whether a document was edited, and no pause or save has followed.
@@ -74,12 +78,27 @@ impl Server {
             self.pass_to_checks(path);
             self.projects.invalidate_after_edit(path);
             self.last_intact.retain(|key, _| key.files.iter().any(|it| it == path));
-            self.stale.extend(self.snapshots.keys().cloned());
+            self.mark_stale_after_edit(path);
         }
         self.reschedule_check();
 
-        self.last_edit = Some(Instant::now());
+        let now = Instant::now();
+        self.last_edit = Some(now);
+        self.reveal_deadline =
+            Some(now + UNFINISHED_DELAY.max(self.client.settings.diagnostic_delay));
         self.stop_typing_if_paused();
+    }
+
+    /// Shows the errors that were held back, if the user has not gone on typing.
+    pub(super) fn reveal_unfinished_if_due(&mut self) {
+        if self.reveal_deadline.take_if(|it| *it <= Instant::now()).is_none() {
+            return;
+        }
+        let bursts =
+            self.documents.values_mut().filter_map(|it| it.burst.take_if(|burst| burst.has_ended));
+        if bursts.count() > 0 {
+            self.publish_again();
+        }
     }
 
     pub(super) fn stop_typing_if_paused(&mut self) {
@@ -99,12 +118,13 @@ impl Server {
             affects_stacks |= self.end_burst(path);
         }
         if affects_stacks {
-            self.check_all_again();
+            self.discover_again();
         }
         self.publish_again();
     }
 
-    /// Passes what was typed in a document to the checks. Returns whether that can affect any stack.
+    /// Passes what was typed in a document to the checks, and marks the stacks that this can affect. Returns whether
+    /// there can be any.
     fn end_burst(&mut self, path: &Path) -> bool {
         if let Some(burst) = self.documents.get_mut(path).and_then(|it| it.burst.as_mut()) {
             burst.has_ended = true;
@@ -113,7 +133,10 @@ impl Server {
         let before = self.files();
         let has_changed = self.pass_to_checks(path);
         let affects_stacks = match self.role(path) {
-            DocumentRole::Stack | DocumentRole::Draft => return true,
+            DocumentRole::Stack | DocumentRole::Draft => {
+                self.mark_stale_after_edit(path);
+                return true;
+            }
             DocumentRole::Inventory | DocumentRole::Settings => has_changed,
             DocumentRole::Nothing => {
                 [before, self.files()].iter().any(|it| self.projects.depends_on(path, it))
@@ -121,6 +144,7 @@ impl Server {
         };
         if affects_stacks {
             self.last_intact.clear();
+            self.mark_all_stale();
         }
         affects_stacks
     }

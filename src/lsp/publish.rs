@@ -54,19 +54,24 @@ impl Server {
     /// Drops the outdated stacks that read no open file, since only those files have a use for them.
     fn drop_unused_stacks(&mut self) {
         let reads_open_file = |key: &CheckJobKey| {
-            self.snapshots
-                .get(key)
-                .is_some_and(|stack| stack.paths().any(|it| self.documents.contains_key(it)))
+            self.snapshots.get(key).is_some_and(|stack| {
+                stack
+                    .paths()
+                    .chain(stack.job.settings.as_deref())
+                    .any(|it| self.documents.contains_key(it))
+            })
         };
         let unused: BTreeSet<_> =
-            self.stale.iter().filter(|it| !reads_open_file(it)).cloned().collect();
+            self.stale.keys().filter(|it| !reads_open_file(it)).cloned().collect();
         self.retain_stacks(|it| !unused.contains(it));
     }
 
     /// Gives the worker the jobs that are due, unless it already has them.
     fn start_due_checks(&mut self, jobs: BTreeMap<CheckJobKey, CheckJob>, files: EditorFiles) {
-        let is_due =
-            |it: &CheckJob| self.is_due(&it.key) && !self.published.checking.contains(&it.key);
+        let is_due = |it: &CheckJob| {
+            self.documents.keys().any(|path| self.is_due_for(&it.key, path))
+                && !self.published.checking.contains(&it.key)
+        };
         let jobs: Vec<CheckJob> = jobs.into_values().filter(is_due).collect();
 
         if self.client.wants("diagnostics") && !jobs.is_empty() {

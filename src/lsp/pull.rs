@@ -48,6 +48,10 @@ pub(super) fn check_users(server: &mut Server, path: &Path) {
         );
     }
 
+    // The client can also ask about a stack file that is not open.
+    jobs.retain(|it| {
+        server.is_due_for(&it.key, path) || it.key.files.iter().any(|file| file == path)
+    });
     for job in jobs {
         server.current_snapshot(job, &files);
     }

@@ -17,6 +17,7 @@ use crate::lsp::files::OpenDocument;
 use crate::lsp::preview_requests::{PreviewKind, PreviewState};
 use crate::lsp::project::{CheckJobKey, ProjectCache};
 use crate::lsp::publish::PublishedDiagnostics;
+use crate::lsp::store::Staleness;
 use crate::lsp::tokens::SentTokens;
 use crate::lsp::transport::{self, IncomingFrame};
 use crate::lsp::trees::TreeCache;
@@ -51,13 +52,15 @@ pub(super) struct Server {
     pub deadline: Option<Instant>,
     /// The time of the last edit, unless a pause or a save has followed it.
     pub last_edit: Option<Instant>,
+    /// The time from which the errors about an unfinished word are shown too.
+    pub reveal_deadline: Option<Instant>,
     /// The time at which the last check started.
     pub check_started: Instant,
     /// The time from the start of the last check until its diagnostics were sent.
     pub check_duration: Duration,
     pub snapshots: BTreeMap<CheckJobKey, SharedSnapshot>,
     /// The stacks whose inputs have changed since their snapshot was taken.
-    pub stale: BTreeSet<CheckJobKey>,
+    pub stale: BTreeMap<CheckJobKey, Staleness>,
     /// The last snapshot of each stack in which no half-typed line hid a part of the stack.
     pub last_intact: BTreeMap<CheckJobKey, SharedSnapshot>,
     pub published: PublishedDiagnostics,
@@ -110,10 +113,11 @@ impl Server {
             round: 0,
             deadline: None,
             last_edit: None,
+            reveal_deadline: None,
             check_started: Instant::now(),
             check_duration: Duration::ZERO,
             snapshots: BTreeMap::new(),
-            stale: BTreeSet::new(),
+            stale: BTreeMap::new(),
             last_intact: BTreeMap::new(),
             published: PublishedDiagnostics::default(),
             watching: WatchedPaths::default(),
@@ -137,7 +141,10 @@ impl Server {
     /// Returns the time at which the main loop must wake up even if no event arrives.
     pub(super) fn deadline(&self) -> Option<Instant> {
         let own = if self.has_workspace_request() { Some(Instant::now()) } else { self.deadline };
-        own.into_iter().chain(self.preview_deadline()).chain(self.pause_deadline()).min()
+        [own, self.preview_deadline(), self.pause_deadline(), self.reveal_deadline]
+            .into_iter()
+            .flatten()
+            .min()
     }
 
     /// Handles a message from the client. Returns `Some` if the server should exit.
@@ -209,6 +216,7 @@ impl Server {
         self.stage = Lifecycle::ShutDown;
         self.deadline = None;
         self.last_edit = None;
+        self.reveal_deadline = None;
         self.worker.abandon(u64::MAX);
 
         self.cancel_workspace_requests(None)?;

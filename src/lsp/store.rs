@@ -18,6 +18,15 @@ use crate::lsp::typing::{ChangedLines, hides_change, hides_part, is_half_typed};
 use crate::lsp::{diagnostics, unfinished};
 use crate::repository::disk::discover::{self, Kind};
 
+/// Why the stored check of a stack is out of date.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Staleness {
+    /// Another stack has unsaved edits, which rarely change the findings of this one.
+    Neighbor,
+    /// Its own inputs can have changed, or those of a stack that it conflicts with.
+    Inputs,
+}
+
 impl Server {
     /// Returns a view of the file system with the current contents of the open documents.
     pub(super) fn files(&self) -> EditorFiles {
@@ -26,7 +35,37 @@ impl Server {
 
     /// Whether a stack has not been checked since the last change.
     pub(super) fn is_due(&self, key: &CheckJobKey) -> bool {
-        self.stale.contains(key) || !self.snapshots.contains_key(key)
+        self.stale.contains_key(key) || !self.snapshots.contains_key(key)
+    }
+
+    /// Whether a stack must be checked before it can give the diagnostics of the file at `path`. All stacks share the
+    /// inventory and the settings, so only an open stack file follows each edit of a neighbor.
+    pub(super) fn is_due_for(&self, key: &CheckJobKey, path: &Path) -> bool {
+        match self.stale.get(key) {
+            Some(Staleness::Neighbor) => {
+                self.documents.contains_key(path) && key.files.iter().any(|it| it == path)
+            }
+            _ => self.is_due(key),
+        }
+    }
+
+    pub(super) fn mark_all_stale(&mut self) {
+        self.stale.extend(self.snapshots.keys().map(|it| (it.clone(), Staleness::Inputs)));
+    }
+
+    /// Marks the stacks after an unsaved edit to the stack file at `path`.
+    pub(super) fn mark_stale_after_edit(&mut self, path: &Path) {
+        let edited = self.snapshots.values().filter(|it| it.source(path).is_some());
+        let conflicts: Vec<_> =
+            edited.flat_map(|it| it.all_findings()).filter_map(|it| it.conflict()).collect();
+
+        for (key, stack) in &self.snapshots {
+            let staleness = self.stale.entry(key.clone()).or_insert(Staleness::Neighbor);
+            let mut own_conflicts = stack.all_findings().filter_map(|it| it.conflict());
+            if stack.source(path).is_some() || own_conflicts.any(|it| conflicts.contains(&it)) {
+                *staleness = Staleness::Inputs;
+            }
+        }
     }
 
     /// Drops the cached results of all stacks for which `is_kept` returns false.
@@ -34,7 +73,7 @@ impl Server {
         self.snapshots.retain(|it, _| is_kept(it));
         self.last_intact.retain(|it, _| is_kept(it));
         self.previews.cache.retain(|it, _| is_kept(it));
-        self.stale.retain(is_kept);
+        self.stale.retain(|it, _| is_kept(it));
     }
 
     /// Whether a file of the stack has edits that are not saved.
@@ -149,7 +188,7 @@ impl Server {
 
     /// Returns the sorted diagnostics that the editor should show for a file.
     ///
-    /// While the user types, no file gets a new one. After a pause, only those about an unfinished line are held back.
+    /// While the user types, no file gets a new one. After a pause, only those about an unfinished word are held back.
     pub(super) fn diagnostics(&self, path: &Path) -> Vec<Diagnostic> {
         let document = self.documents.get(path);
         // Don't complain about a document that is still empty and has not been saved.
@@ -182,7 +221,7 @@ impl Server {
         let document = self.documents.get(path);
         let stacks = self.snapshots.values().map(|it| &**it);
         let stacks: Vec<_> = stacks
-            .filter(|it| it.source(path).is_some() && !self.stale.contains(&it.job.key))
+            .filter(|it| it.source(path).is_some() && !self.is_due_for(&it.job.key, path))
             .collect();
         let mut found = diagnostics::of(path, stacks.clone(), &self.client);
         self.restore_hidden_diagnostics(&mut found, path, &stacks);

@@ -205,13 +205,13 @@ impl Server {
         let is_edited = |it: &PathBuf| self.documents.get(it).is_some_and(|it| it.is_edited);
         self.last_intact.retain(|key, _| !key.files.iter().any(is_edited));
         self.dependencies_changed |= self.round > 0 || !self.snapshots.is_empty();
-        self.check_all_again();
+        self.mark_all_stale();
+        self.discover_again();
     }
 
-    /// Schedules a new discovery, and a check of all stacks.
-    pub(super) fn check_all_again(&mut self) {
+    /// Schedules a new discovery, and a check of the stale stacks.
+    pub(super) fn discover_again(&mut self) {
         self.projects.forget();
-        self.stale.extend(self.snapshots.keys().cloned());
         self.reschedule_check();
     }
 

@@ -1,8 +1,12 @@
 //! Holds back the diagnostics about the start of a valid key or choice, at which the user has paused.
 
+use std::ops::Range;
+
 use gen_lsp_types::{Code, Diagnostic, DiagnosticSeverity};
 use serde_json::Value;
+use swarm_plan_core::source::SourceId;
 use swarm_plan_core::stack::keys::{NEWEST, Shape, shapes};
+use swarm_plan_core::yaml;
 
 use crate::lsp::burst::{EditBurst, is_same_finding};
 use crate::lsp::complete::words;
@@ -16,8 +20,7 @@ use crate::rules::framework::diagnostic::Severity;
 /// What an editor inserts behind the cursor.
 const CLOSERS: [char; 4] = ['"', '\'', ']', '}'];
 
-/// Removes the new errors and warnings on the line that a `burst` has left unfinished, and the errors that this line
-/// causes around it.
+/// Removes the new errors and warnings that would go away if the user finished the word at which a `burst` has ended.
 pub(super) fn hold_back(
     mut found: Vec<Diagnostic>,
     document: &OpenDocument,
@@ -25,13 +28,14 @@ pub(super) fn hold_back(
     role: DocumentRole,
 ) -> Vec<Diagnostic> {
     let text = &document.text;
-    let Some(cursor) = burst.cursor.filter(|it| is_valid_start(text, *it, role)) else {
+    let Some(word) = burst.cursor.and_then(|it| valid_start(text, it, role)) else {
         return found;
     };
-    let lines: Vec<&str> = text[..cursor].split('\n').collect();
+    let lines: Vec<&str> = text[..word.place.typed.end].split('\n').collect();
     let earlier = burst.unedited(document);
     let is_held_back = |diagnostic: &Diagnostic| {
-        is_caused_by_last_line(diagnostic, &lines)
+        is_near_last_line(diagnostic, &lines)
+            && (role == DocumentRole::Settings || word.causes(diagnostic, document))
             && !earlier.iter().any(|it| is_same_finding(it, diagnostic))
     };
 
@@ -44,10 +48,10 @@ pub(super) fn hold_back(
     found
 }
 
-/// Whether more typing at `offset` can turn the word before it into a valid key or choice.
-fn is_valid_start(text: &str, offset: usize, role: DocumentRole) -> bool {
-    let Some(mut word) = WordAtCursor::at(text, offset, role) else { return false };
-    match role {
+/// Returns the word before `offset`, if more typing can turn it into a valid key or choice.
+fn valid_start(text: &str, offset: usize, role: DocumentRole) -> Option<WordAtCursor<'_>> {
+    let mut word = WordAtCursor::at(text, offset, role)?;
+    let is_valid = match role {
         DocumentRole::Stack | DocumentRole::Draft => {
             word.place.path = anchors::effective_path(text, offset, &word.place.path);
             word.fits_stack()
@@ -55,7 +59,8 @@ fn is_valid_start(text: &str, offset: usize, role: DocumentRole) -> bool {
         DocumentRole::Inventory => word.fits_schema(schema::nodes()),
         DocumentRole::Settings => word.fits_schema(schema::settings()),
         DocumentRole::Nothing => false,
-    }
+    };
+    is_valid.then_some(word)
 }
 
 /// A key or value that ends at the cursor.
@@ -89,6 +94,57 @@ impl<'a> WordAtCursor<'a> {
         })
     }
 
+    /// Whether finishing it would remove a diagnostic on or near its line of YAML.
+    fn causes(&self, diagnostic: &Diagnostic, document: &OpenDocument) -> bool {
+        let Some(Code::String(rule)) = &diagnostic.code else { return false };
+        let text = document.text.as_str();
+        let marked = document.lines.bytes(text, diagnostic.range);
+        if rule == rules::id::YAML_SYNTAX {
+            return self.is_unclosed || self.parses_when_finished(document);
+        }
+        if self.touches(&marked, text) {
+            return true;
+        }
+
+        // The key of an unfinished value has the wrong type, but finishing the value does not make it unique.
+        let name = text.get(marked.clone()).unwrap_or_default().trim_matches(['"', '\'']);
+        let is_own_key = self.place.path.iter().any(|it| it == name);
+        let is_on_other_line =
+            document.lines.line_of(marked.start) != document.lines.line_of(self.place.typed.end);
+        (is_own_key || is_on_other_line || self.is_unclosed)
+            && !rules::id::REPEATED_KEYS.contains(&rule.as_str())
+    }
+
+    /// Whether the `marked` bytes overlap it, or only punctuation is between them.
+    fn touches(&self, marked: &Range<usize>, text: &str) -> bool {
+        let typed = &self.place.typed;
+        let gap = text.get(marked.end..typed.start).or_else(|| text.get(typed.end..marked.start));
+        gap.is_none_or(|it| {
+            !it.contains(|sign: char| sign.is_alphanumeric() || ",:".contains(sign))
+        })
+    }
+
+    /// Whether its line and the next have no syntax error once it is a whole key or value.
+    fn parses_when_finished(&self, document: &OpenDocument) -> bool {
+        let cursor = self.place.typed.end;
+        let (before, after) = document.text.split_at(cursor);
+        let (quote, after) = after.split_at(usize::from(after.starts_with(['"', '\''])));
+        let line = document.lines.line_of(cursor);
+
+        ["", ": "].iter().any(|colon| {
+            let finished = format!("{before}x{quote}{colon}{after}");
+            let errors = yaml::parse(SourceId::default(), &finished).errors;
+            let mut starts = errors.iter().filter_map(|it| finished.get(..it.span.start()));
+            !starts.any(|above| (line..=line + 1).contains(&above.matches('\n').count()))
+        })
+    }
+
+    /// Whether it can become a key that the user chooses. `DEBUG=1` and `TZ:UTC` are whole entries in a wrong syntax.
+    fn starts_name(&self) -> bool {
+        "<<".starts_with(self.text)
+            || self.text.chars().all(|it| it.is_alphanumeric() || "_-./[]".contains(it))
+    }
+
     /// Whether it can become something that the JSON schema `root` allows here.
     fn fits_schema(&self, root: &Value) -> bool {
         schema::at(root, &self.place.path).into_iter().any(|shape| {
@@ -110,7 +166,8 @@ impl<'a> WordAtCursor<'a> {
         }
         let mut keys = object["properties"].as_object().into_iter().flat_map(|it| it.keys());
         // The names of nodes and labels are the user's choice.
-        keys.any(|it| it.starts_with(self.text)) || object["additionalProperties"].is_object()
+        keys.any(|it| it.starts_with(self.text))
+            || object["additionalProperties"].is_object() && self.starts_name()
     }
 
     /// Whether it can become something that a stack file allows here.
@@ -123,9 +180,9 @@ impl<'a> WordAtCursor<'a> {
             Shape::Record(record) if self.may_be_key() => {
                 let is_special = |it: &&str| word.starts_with(it) || it.starts_with(word);
                 record.known(NEWEST).any(|it| it.name.starts_with(word))
-                    || ["x-", "<<"].iter().any(is_special)
+                    || ["x-", "<<"].iter().any(is_special) && self.starts_name()
             }
-            Shape::Map(_) if self.place.slot == ExpectedElement::Key => true,
+            Shape::Map(_) if self.place.slot == ExpectedElement::Key => self.starts_name(),
             Shape::Enum(choices) => self.starts_choice(choices),
             // A number is a whole value, even if it starts like the suggestion `128M`.
             _ => {
@@ -148,8 +205,8 @@ impl<'a> WordAtCursor<'a> {
     }
 }
 
-/// Whether a diagnostic is about the last of `lines`, which is unfinished, or follows from it.
-fn is_caused_by_last_line(diagnostic: &Diagnostic, lines: &[&str]) -> bool {
+/// Whether a diagnostic is on the last of `lines`, or at another place where an unfinished line causes errors.
+fn is_near_last_line(diagnostic: &Diagnostic, lines: &[&str]) -> bool {
     let Some(Code::String(rule)) = &diagnostic.code else { return false };
     let line = diagnostic.range.start.line as usize;
     let last = lines.len() - 1;

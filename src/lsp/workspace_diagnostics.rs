@@ -81,6 +81,7 @@ impl Server {
             return self.answer_preview_requests();
         }
         self.stop_typing_if_paused();
+        self.reveal_unfinished_if_due();
         if self.deadline.is_some_and(|it| it <= Instant::now()) {
             return self.check();
         }

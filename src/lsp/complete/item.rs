@@ -114,8 +114,8 @@ impl CompletionWriter<'_> {
         // Remove what this client cannot insert, such as further lines.
         let new_text = self.adapt(new_text, keeps_snippet);
 
-        // A key, a list item or a choice replaces the whole word under the cursor. Any other value keeps the text
-        // after the cursor.
+        // A key, a list item or a choice replaces the whole word under the cursor. For any other value,
+        // `fit_into_yaml` decides how much of the text after the cursor stays.
         let is_choice =
             matches!(item.kind, CompletionItemKind::EnumMember | CompletionItemKind::Unit);
         let end = if replaces_key_name || is_choice || self.place.slot != ExpectedElement::Value {

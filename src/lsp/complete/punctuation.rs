@@ -1,4 +1,4 @@
-//! Adds the spaces and quotes that a completion needs to be valid YAML at the cursor.
+//! Joins a completion with the text around the cursor, and adds the spaces and quotes that YAML needs.
 
 use gen_lsp_types::CompletionItemKind;
 use swarm_plan_core::source::SourceId;
@@ -8,6 +8,9 @@ use crate::lsp::complete::item::plain;
 use crate::lsp::cursor::{self, CursorContext, ExpectedElement, NestingLevel};
 
 const QUOTES: [char; 2] = ['"', '\''];
+
+/// The signs between the fields of a value, as in `data:/data`, `TZ=UTC` and `login@file`.
+const SEPARATORS: [char; 3] = [':', '=', '@'];
 
 /// The text that replaces the word at the cursor.
 pub(super) struct Insertion {
@@ -28,6 +31,12 @@ impl Insertion {
         let is_key = self.kind == CompletionItemKind::Property;
         if !is_key && has_value_below(file, place) {
             return None;
+        }
+
+        if self.kind == CompletionItemKind::Variable && self.text.contains("${") {
+            self.replace_variable_name(file, place);
+        } else if !is_key {
+            self.replace_field(file, place);
         }
 
         match before.chars().next_back() {
@@ -58,6 +67,43 @@ impl Insertion {
             self.text.push(' ');
         }
         (!self.conflicts_with_rest(file, place)).then_some(self)
+    }
+
+    /// Replaces the name of the variable at the cursor, and nothing that follows it.
+    fn replace_variable_name(&mut self, file: &str, place: &CursorContext) {
+        let rest = rest_of_line(file, place.typed.end);
+        let letters = &rest[..name_length(rest)];
+        // Without a closing brace, the letters can also be text before which the variable is inserted.
+        let is_name =
+            self.has_open_variable() || self.text.trim_end_matches('}').ends_with(letters);
+        self.end = place.typed.end + if is_name { letters.len() } else { 0 };
+    }
+
+    /// Replaces the field at the cursor, and leaves the later ones to the file. In `da:/files`, `data:/data` becomes
+    /// `data`.
+    fn replace_field(&mut self, file: &str, place: &CursorContext) {
+        let rest = rest_of_line(file, self.end);
+        // A directory, or the start of a label, only replaces one step of its path.
+        let is_separator =
+            |it: char| SEPARATORS.contains(&it) || "/.".contains(it) && self.text.ends_with(it);
+        let ends_field =
+            |it: char| is_separator(it) || !(it.is_alphanumeric() || "_-./".contains(it));
+        let length = rest.find(ends_field).unwrap_or(rest.len());
+        let separator = rest[length..].chars().next().filter(|it| is_separator(*it));
+        self.end += length;
+
+        let Some(separator) = separator else { return };
+        let earlier = file[place.typed.start..self.end].matches(separator).count();
+        let is_in_placeholder =
+            |at: usize| self.text[..at].rfind("${") > self.text[..at].rfind('}');
+        let offsets = self.text.match_indices(separator).map(|(at, _)| at);
+        let mut offsets = offsets.filter(|it| !is_in_placeholder(*it));
+        let cut = if SEPARATORS.contains(&separator) {
+            offsets.nth(earlier)
+        } else {
+            offsets.next_back()
+        };
+        self.text.truncate(cut.unwrap_or(self.text.len()));
     }
 
     /// Closes the `quote` that the user has opened. Returns `None` if the text cannot be in quotes.
@@ -94,7 +140,8 @@ impl Insertion {
 
     /// Quotes the text, together with the rest of the value that it is a part of.
     fn add_quotes(&mut self, file: &str, place: &CursorContext) {
-        let end = scalar_end(file, place, place.end + usize::from(self.has_open_variable()));
+        let brace = closing_brace(&file[self.end..]).filter(|_| self.has_open_variable());
+        let end = scalar_end(file, place, self.end + brace.map_or(0, |it| it + 1));
         let value = format!("{}{}", self.text, &file[self.end..end]);
         // A JSON string is also a YAML string.
         self.text = serde_json::Value::from(value).to_string();
@@ -131,6 +178,24 @@ impl Insertion {
         let text = if self.is_snippet { plain(&self.text) } else { self.text.clone() };
         !is_valid(&text) && is_valid(&file[place.typed.start..self.end])
     }
+}
+
+/// Returns the offset of the brace that closes a variable. `rest` starts within its name, as `AG:-1.4}` does.
+pub(super) fn closing_brace(rest: &str) -> Option<usize> {
+    let rest = rest_of_line(rest, 0);
+    let after_name = &rest[name_length(rest)..];
+    if !after_name.trim_start_matches(':').starts_with(['}', '-', '?', '+']) {
+        return None;
+    }
+
+    // A default can have variables of its own.
+    let mut braces = rest.match_indices('}').map(|(at, _)| at).enumerate();
+    braces.find(|(closed, at)| rest[..*at].matches('{').count() == *closed).map(|(_, at)| at)
+}
+
+/// Returns how many bytes at the start of a text can belong to the name of a variable.
+fn name_length(text: &str) -> usize {
+    text.bytes().take_while(|it| it.is_ascii_alphanumeric() || *it == b'_').count()
 }
 
 /// Returns the offset at which the value at `place` ends on its line, searching from `offset`.

@@ -10,6 +10,7 @@ use swarm_plan_core::yaml::{Node, Value};
 
 use crate::lsp::complete::CompletionInputs;
 use crate::lsp::complete::item::CompletionCandidate;
+use crate::lsp::complete::punctuation::closing_brace;
 use crate::lsp::cursor::ExpectedElement;
 use crate::lsp::files::EditorFiles;
 use crate::lsp::server::Server;
@@ -54,9 +55,9 @@ fn variable_item(context: &CompletionInputs, before: &str, name: &str) -> Comple
         "used in this stack"
     };
 
-    let rest = context.document.text.get(context.place.end..).unwrap_or_default();
+    let rest = context.document.text.get(context.place.typed.end..).unwrap_or_default();
     // After a bare `$`, a brace closes a flow mapping and not the variable.
-    let is_closed = rest.starts_with('}') && context.typed()[before.len()..].contains('{');
+    let is_closed = closing_brace(rest).is_some() && context.typed()[before.len()..].contains('{');
     let end = if is_closed { "" } else { "}" };
     let item = CompletionCandidate::word(name).of_kind(CompletionItemKind::Variable).detail(source);
     item.inserting(format!("{before}${{{name}{end}"))
