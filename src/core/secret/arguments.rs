@@ -8,7 +8,7 @@ use crate::secret::purpose;
 use crate::secret::reference::has_shell_variable;
 use crate::secret::shell::UnquotedWord;
 use crate::secret::strength::looks_random;
-use crate::secret::value::{classify_credential, is_number};
+use crate::secret::value::{classify_credential, describes_test, is_number};
 
 /// Options that take a credential although their names do not suggest one.
 const OPTIONS: &[(&str, NameSensitivity)] = &[
@@ -148,7 +148,9 @@ fn by_name(word: &UnquotedWord, hits: &mut Vec<LeakInItem>) {
     if let Some((name, value)) = text.split_once(": ")
         && is_name(name)
     {
-        report(name, word, text.len() - value.len()..text.len(), name_sensitivity(name), hits);
+        if name != "PASS" || !describes_test(value) {
+            report(name, word, text.len() - value.len()..text.len(), name_sensitivity(name), hits);
+        }
         return;
     }
     // Some words have a password at a fixed position, such as `pass:hunter2` and `ann:hunter2:1001`.

@@ -12,7 +12,7 @@ use crate::secret::name::{NameSensitivity, name_sensitivity};
 use crate::secret::named;
 use crate::secret::strength::looks_random;
 use crate::secret::text::Context;
-use crate::secret::unmistakable::looks_like_password;
+use crate::secret::value::describes_test;
 use crate::secret::words::words;
 use crate::secret::written::InterpolatedText;
 use std::ops::Range;
@@ -282,7 +282,7 @@ fn is_test_result(name: &str, text: &str, value: &Range<usize>) -> bool {
     let first_word = message.split([' ', '"', '\'']).next().unwrap_or_default();
     let rest = message[first_word.len()..].trim_start_matches([' ', '"', '\'']);
     let is_saved = rest.starts_with('>') && !rest.starts_with(">&");
-    is_label && !is_saved && !looks_like_password(first_word) && !looks_random(first_word)
+    is_label && !is_saved && describes_test(message)
 }
 
 /// Whether an apparent setting is a directive of nginx that names an upstream server, as in

@@ -235,6 +235,16 @@ pub(super) fn is_sentence(value: &str) -> bool {
     value.split_whitespace().count() >= 2 && !value.bytes().any(|it| it.is_ascii_digit())
 }
 
+/// Whether the text after `PASS:` says which test has passed, and does not start with a password.
+pub(super) fn describes_test(text: &str) -> bool {
+    let first_word = text.split([' ', '"', '\'']).next().unwrap_or_default();
+    let is_numbered_word = first_word.starts_with(char::is_alphabetic)
+        && first_word.ends_with(|it: char| it.is_ascii_digit())
+        && first_word.chars().all(char::is_alphanumeric);
+    let is_alone = !text[first_word.len()..].starts_with(' ');
+    !(looks_like_password(first_word) || looks_random(first_word) || is_numbered_word && is_alone)
+}
+
 /// Whether the value is a prompt or a note, such as `A challenge password`.
 fn is_about_password(value: &str) -> bool {
     let mut words = value.split_whitespace();
