@@ -8,6 +8,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use swarm_plan_core::parallel::in_parallel;
+use swarm_plan_core::stack::neighbors::SameSwarmEvidence;
 
 use crate::analysis::swarm::StackInSwarm;
 use crate::deploy::footprint::{CreatedObjects, Footprint, LoadPurpose, LoadedStack};
@@ -91,6 +92,23 @@ pub(crate) fn swarms(
         count @ ..2 => vec![(0..count).collect()],
         _ => assign_neighbors(deploys, others, NeighborGoal::ListSwarms, workspace).swarms,
     }
+}
+
+/// Returns a number for each of some deploys without an inventory. Those that runs of scripts connect, directly or
+/// not, have the same.
+pub(crate) fn number_runs(deploys: &[StackDeploy], workspace: &Workspace) -> Vec<usize> {
+    let is_live = false;
+    let candidates = describe_candidates(&Vec::from_iter(deploys), is_live, workspace);
+    let mut runs: Vec<usize> = (0..deploys.len()).collect();
+    for (at, candidate) in candidates.iter().enumerate() {
+        for (earlier, other) in candidates[..at].iter().enumerate() {
+            let (own, joined) = (runs[at], runs[earlier]);
+            if own != joined && candidate.tie(other) == Some(SameSwarmEvidence::Deployed) {
+                runs.iter_mut().filter(|it| **it == own).for_each(|it| *it = joined);
+            }
+        }
+    }
+    runs
 }
 
 /// The result of loading the stacks that may share a swarm. Indexes are those of the chosen deploys,

@@ -8,7 +8,9 @@ use std::sync::{Arc, Mutex};
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::assumed_nodes::AssumedNodes;
+use swarm_plan_core::stack::nodes::NodeSigns;
 
 use crate::analysis::PreparationDepth;
 use crate::analysis::inventory::{Inventory, assume, keep_on_managers};
@@ -168,6 +170,23 @@ pub(crate) fn assumed_nodes<'a>(
     deploys: impl IntoIterator<Item = &'a StackDeploy>,
     workspace: &Workspace,
 ) -> AssumedNodes {
+    assume(load_with_signs(deploys, workspace).iter().map(|(stack, signs)| (stack, *signs)))
+}
+
+/// Like [`assumed_nodes`], for a user to confirm. It has no invented manager if a host that a constraint names can be one.
+pub(crate) fn proposed_nodes(deploys: &[StackDeploy], workspace: &Workspace) -> AssumedNodes {
+    let stacks = load_with_signs(deploys, workspace);
+    let mut nodes = assume(stacks.iter().map(|(stack, signs)| (stack, *signs)));
+    let services: Vec<_> =
+        stacks.iter().flat_map(|(stack, _)| &stack.services).map(|it| &it.value).collect();
+    nodes.prefer_named_manager(&services);
+    nodes
+}
+
+fn load_with_signs<'a>(
+    deploys: impl IntoIterator<Item = &'a StackDeploy>,
+    workspace: &Workspace,
+) -> Vec<(Stack, NodeSigns)> {
     let deploys: Vec<_> = deploys.into_iter().filter(|it| it.is_repeatable()).collect();
     let load = |it: &StackDeploy| {
         let inputs = it
@@ -178,6 +197,5 @@ pub(crate) fn assumed_nodes<'a>(
         let (_, stack) = workspace.parse_cache.load(&inputs);
         Some((stack, it.source.node_signs))
     };
-    let stacks: Vec<_> = in_parallel(deploys, load).into_iter().flatten().collect();
-    assume(stacks.iter().map(|(stack, signs)| (stack, *signs)))
+    in_parallel(deploys, load).into_iter().flatten().collect()
 }

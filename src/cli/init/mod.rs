@@ -2,15 +2,18 @@
 //! kept.
 //!
 //! Start at `run`. `proposal` chooses the list of stacks for the settings: `stack_list` writes each candidate as
-//! TOML, and `trial` checks the repository with it.
+//! TOML, and `trial` checks the repository with it. `inventories` proposes the nodes, and `conflicts` finds the stacks
+//! that cannot share them.
 
+mod conflicts;
+mod inventories;
 mod proposal;
 mod stack_list;
 mod trial;
 
 use clap::Args;
 use std::collections::BTreeSet;
-use std::io::{self, ErrorKind, Write};
+use std::io::{ErrorKind, Write};
 use std::path::{Path, PathBuf};
 use swarm_plan_core::source::Files;
 use swarm_plan_core::value::interpolation::{Operator, substitute};
@@ -20,15 +23,15 @@ use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::error::path_for_display;
 use crate::cli::history_tip;
+use crate::cli::init::inventories::ProposedInventories;
+use crate::cli::init::trial::SettingsTrial;
 use crate::cli::outcome::Outcome;
 use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::terminal::Terminal;
 use crate::cli::write;
-use crate::deploy::shared_simulation::assumed_nodes;
-use crate::deploy::{self, StackDeploy, Workspace, neighbors};
+use crate::deploy::{self, StackDeploy};
 use crate::deploy_tools::shell_file;
-use crate::output::{escape_control_chars, join_abbreviated};
-use crate::repository::discovery::{Project, mark_as_assumed};
+use crate::repository::discovery::Project;
 use crate::repository::disk::Disk;
 
 #[derive(Debug, Args)]
@@ -39,11 +42,6 @@ pub(super) struct Arguments {
 }
 
 const SETTINGS: &str = include_str!("swarm-plan.toml");
-
-const NODES: &str = include_str!("nodes.yml");
-
-/// The most swarms that the output names.
-const MAX_SWARMS: usize = 8;
 
 /// Runs `init`: creates `swarm-plan.toml` and `nodes.yml` unless they exist, and says what to do next.
 ///
@@ -57,9 +55,7 @@ pub(super) fn run(
     // `directory_of` takes the path of a file, so any name in the folder serves.
     let folder = deploy::directory_of(Some(&args.folder.join("-")))?;
     let mut projects = OpenProjects::new(global)?;
-    let mut deploys = choose::below_directory(&folder, None, &mut projects).unwrap_or_default();
-    let workspace = Workspace::disk();
-    let swarms = swarms_without_inventory(&mut deploys, &workspace);
+    let deploys = choose::below_directory(&folder, None, &mut projects).unwrap_or_default();
 
     let project = projects.project_containing(&folder, SearchDepth::Whole)?;
     let list = proposal::propose(project, &folder, global)?;
@@ -80,8 +76,8 @@ pub(super) fn run(
     };
     // The stacks come last, because a setting below `[[stacks]]` would belong to that stack.
     let settings = format!("{SETTINGS}{stacks}");
-    let nodes = assumed_nodes(&deploys, &workspace).inventory();
-    let nodes = mark_as_assumed(&NODES.replace("nodes: {}\n", &nodes));
+    let confirmed = SettingsTrial::run(&list.settings(), &folder, global)?.into_deploys();
+    let inventories = ProposedInventories::of(deploys, confirmed, &folder);
 
     let out = terminal.out();
     let has_new_settings = create_or_keep(&args.folder.join("swarm-plan.toml"), &settings, out)?;
@@ -92,7 +88,13 @@ pub(super) fn run(
             "to correct the inferred stacks, add these lines below the top-level settings of that file:\n\n{stacks}"
         )?;
     }
-    let has_assumed_nodes = create_or_keep(&args.folder.join("nodes.yml"), &nodes, out)?;
+    let has_assumed_nodes = match &inventories.common {
+        Some(text) => create_or_keep(&args.folder.join("nodes.yml"), text, out)?,
+        None => false,
+    };
+    for inventory in &inventories.separate {
+        create_or_keep(&args.folder.join(&inventory.name), &inventory.text, out)?;
+    }
 
     if has_guesses {
         writeln!(
@@ -110,8 +112,7 @@ pub(super) fn run(
              first line of the file to confirm them."
         )?;
     }
-    // `nodes.yml` describes one swarm. If the stacks seem to run on several, suggest an inventory for each.
-    suggest_inventories(&swarms, out)?;
+    inventories.explain(out)?;
     if let Some(tip) = history_tip::suggestion(&folder) {
         writeln!(out, "{tip}")?;
     }
@@ -129,68 +130,6 @@ fn create_or_keep(path: &Path, text: &str, out: &mut dyn Write) -> Result<bool, 
     let verb = if is_new { "wrote" } else { "kept" };
     writeln!(out, "{verb} {}", path_for_display(path))?;
     Ok(is_new)
-}
-
-fn suggest_inventories(swarms: &[Swarm], out: &mut dyn Write) -> io::Result<()> {
-    if !swarms.is_empty() {
-        writeln!(
-            out,
-            "nodes.yml describes one swarm. If you have several, set `nodes` for each stack:"
-        )?;
-    }
-    for Swarm { inventory, labels } in swarms.iter().take(MAX_SWARMS) {
-        writeln!(
-            out,
-            "  nodes = \"{inventory}\" for {}",
-            escape_control_chars(&join_abbreviated(labels))
-        )?;
-    }
-    if swarms.len() > MAX_SWARMS {
-        writeln!(out, "  and {} more", swarms.len() - MAX_SWARMS)?;
-    }
-    Ok(())
-}
-
-/// One of several swarms.
-struct Swarm {
-    /// The name that is suggested for its inventory.
-    inventory: String,
-    labels: Vec<String>,
-}
-
-/// Returns the swarms that have no inventory, unless the deploys all run on one.
-fn swarms_without_inventory(deploys: &mut [StackDeploy], workspace: &Workspace) -> Vec<Swarm> {
-    let mut groups = neighbors::swarms(deploys, &[], workspace);
-    if groups.len() < 2 {
-        return Vec::new();
-    }
-    groups.retain(|group| group.iter().all(|index| deploys[*index].swarm.nodes.is_none()));
-
-    let mut taken_names = BTreeSet::new();
-    let mut swarms = Vec::new();
-    for group in &groups {
-        let members = || group.iter().map(|index| &deploys[*index]);
-        let qualifier = members().find_map(|it| Some(it.source.qualifier.clone()?.text));
-        let title = qualifier.or_else(|| members().next().map(StackDeploy::stack_name));
-        let name = unique_file_name(&title.unwrap_or_default(), &mut taken_names);
-
-        swarms.push(Swarm {
-            inventory: format!("{name}-nodes.yml"),
-            labels: members().map(StackDeploy::label).collect(),
-        });
-    }
-    swarms
-}
-
-/// Joins the words of `title` with `-`, and appends a number if that name is `taken`.
-fn unique_file_name(title: &str, taken: &mut BTreeSet<String>) -> String {
-    let words: Vec<_> =
-        title.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty()).collect();
-    let mut name = words.join("-");
-    while !taken.insert(name.clone()) {
-        name = format!("{name}-{}", taken.len() + 1);
-    }
-    name
 }
 
 /// Returns the `given` setting for the variables that the stacks need and that no env file sets, if there are any.

@@ -54,6 +54,11 @@ impl SettingsTrial {
         Ok(trial)
     }
 
+    /// Returns the deploys that the settings result in.
+    pub(super) fn into_deploys(self) -> Vec<StackDeploy> {
+        self.deploys.into_iter().map(|(_, it)| it).collect()
+    }
+
     fn check(&mut self, workspace: Workspace) {
         let chosen = self.deploys.iter().map(|(_, it)| it.clone()).collect();
         let mut stacks =

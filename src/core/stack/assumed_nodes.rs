@@ -141,6 +141,23 @@ impl Node {
         }
     }
 
+    fn is_named(&self) -> bool {
+        [Key::Hostname, Key::Id, Key::Ip].iter().any(|it| self.value(it).is_some())
+    }
+
+    /// Returns the node with the role and the values of a `manager`, unless the two must be different nodes.
+    fn in_place_of(&self, manager: &Self) -> Option<Self> {
+        let mut node = Self { is_manager: true, ..self.clone() };
+        node.excluded.extend_from_slice(&manager.excluded);
+        for pair @ (key, _) in manager.values.iter().filter(|it| !self.values.contains(it)) {
+            if self.value(key).is_some() || self.has_rival_label(key, &[]) {
+                return None;
+            }
+            node.values.push(pair.clone());
+        }
+        node.values.iter().all(|it| !node.excluded.contains(it)).then_some(node)
+    }
+
     fn meets(&self, constraints: &[&Constraint]) -> bool {
         constraints.iter().all(|constraint| {
             let is_equal = self
@@ -282,6 +299,28 @@ impl AssumedNodes {
             }
         }
         missing
+    }
+
+    /// Lets a host that a constraint names take the place of the first manager, if all `services` still fit.
+    pub fn prefer_named_manager(&mut self, services: &[&Service]) {
+        let Some((manager, others)) = self.nodes.split_first() else { return };
+        if manager.is_named() {
+            return;
+        }
+
+        let mut hosts: Vec<_> = others.iter().enumerate().filter(|(_, it)| it.is_named()).collect();
+        hosts.sort_by_key(|(_, it)| !it.is_manager);
+        let smaller = hosts.into_iter().find_map(|(at, host)| {
+            let mut smaller = Self { nodes: others.to_vec(), ..*self };
+            smaller.nodes[at] = host.in_place_of(manager)?;
+            let room = |swarm: &Self, it: &Service| {
+                self.nodes_needed(it).min(swarm.eligible(it).len() as u64)
+            };
+            services.iter().all(|it| room(&smaller, it) >= room(self, it)).then_some(smaller)
+        });
+        if let Some(smaller) = smaller {
+            *self = smaller;
+        }
     }
 
     /// Adds a worker about which nothing is known.
