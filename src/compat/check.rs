@@ -73,6 +73,8 @@ impl<'a> From<CheckView<'a>> for CheckReport<'a> {
             width,
             least: if show.info { Severity::Hint } else { least },
             shows_all: whole,
+            shows_each_remedy: whole,
+            counts_unsafe_fixes: true,
             shows_stacks: show.stacks,
             again,
         };

@@ -167,6 +167,8 @@ impl Arguments {
 /// A part of the output that is shown on request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum CheckSection {
+    /// All errors and warnings
+    Problems,
     /// Info-level findings
     Info,
     /// The number of findings in each stack

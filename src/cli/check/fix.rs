@@ -59,8 +59,11 @@ pub(super) struct FixApplier {
     files: BTreeSet<PathBuf>,
     /// With `--diff`, the changes to these files.
     patch: FixPatch,
-    /// The number of remaining findings that `--unsafe-fixes` would fix.
-    unsafe_count: usize,
+    /// The file, the offset and the rule of each remaining finding that `--unsafe-fixes` would fix. Stacks that share a
+    /// file have the same ones.
+    unsafe_left: BTreeSet<(String, usize, &'static str)>,
+    /// Whether a fix has replaced a bind mount with a config.
+    has_new_configs: bool,
     /// The highest severity of the findings that the fixes leave.
     worst_left: Option<Severity>,
     /// The messages about the passwords that the fixes remove, and the secrets that the user must create.
@@ -94,7 +97,8 @@ impl FixApplier {
             count: 0,
             files: BTreeSet::new(),
             patch: FixPatch::default(),
-            unsafe_count: 0,
+            unsafe_left: BTreeSet::new(),
+            has_new_configs: false,
             worst_left: None,
             reminders: BTreeSet::new(),
             // A fix can turn a password into an external secret, and the suggested `docker secret create` must reach
@@ -311,11 +315,14 @@ impl FixApplier {
     fn count_fixes(&mut self, before: &Sources, fixed: &Fixed) {
         self.count +=
             fixed.applied.iter().filter(|it| is_changed(it.source, before, fixed)).count();
+        self.has_new_configs |=
+            fixed.applied.iter().any(|it| it.rule == rules::id::RELATIVE_BIND_MOUNT);
 
         for (index, finding) in fixed.analysis.diagnostics.iter().enumerate() {
             let is_unsafe = finding.fix.as_ref().is_some_and(|it| it.safety == Safety::Unsafe);
             if is_unsafe && !fixed.refused.contains(&index) {
-                self.unsafe_count += 1;
+                let file = fixed.sources.get(finding.span.source).name.clone();
+                self.unsafe_left.insert((file, finding.span.start(), finding.rule));
             }
             self.worst_left = self.worst_left.max(Some(finding.severity));
         }
@@ -406,6 +413,11 @@ impl FixApplier {
         if !self.quiet {
             terminal::tell(&self.summary());
         }
+        if self.has_new_configs {
+            terminal::tell(
+                "unlike a bind mount, a config needs a new name after each edit of its file",
+            );
+        }
         if is_masked {
             terminal::tell(
                 "the patch has masked secrets, so it does not apply; use `--fix`, or add `--show-secrets`",
@@ -421,7 +433,7 @@ impl FixApplier {
     /// Returns a line with the numbers of applied fixes and of available unsafe fixes.
     fn summary(&self) -> String {
         let verb = if self.diff { "would fix" } else { "fixed" };
-        let more = match self.unsafe_count {
+        let more = match self.unsafe_left.len() {
             0 => String::new(),
             unsafe_count => format!("; {unsafe_count} more with `--fix --unsafe-fixes`"),
         };

@@ -49,7 +49,7 @@ pub(super) fn run(
 ) -> Result<Outcome, Error> {
     let mut selected = select(args, global)?;
     let levels = SeverityThresholds::new(args, global, selected.fail_on);
-    let printer = CheckPrinter::new(args, global, levels, hook::report_width(terminal.room()))?;
+    let mut printer = CheckPrinter::new(args, global, levels, hook::report_width(terminal.room()))?;
 
     let mut fixer = FixApplier::from_args(args, global, levels.fixed);
     let mut findings = judge(&mut selected, fixer.as_mut(), levels, args, global, terminal);
@@ -59,7 +59,12 @@ pub(super) fn run(
     }
 
     if fixer.is_none() {
-        offered_fixes::keep_sound(&mut findings.stacks, &selected.stacks, args, printer.options());
+        printer.counts_unsafe_fixes = offered_fixes::keep_sound(
+            &mut findings.stacks,
+            &selected.stacks,
+            args,
+            printer.options(),
+        );
     }
     let verdict = findings.verdict();
     printer.print(&findings, &verdict, fixer, terminal)?;

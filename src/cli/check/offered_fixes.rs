@@ -1,5 +1,6 @@
 //! Tries the fixes that a report offers, so that `--fix` makes each of them. A fix that is not tried is not offered.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -22,12 +23,12 @@ use crate::rules::framework::rule::{Group, Subjects};
 /// The rule and the bytes of a finding. A trial can number env files differently than the report.
 type Key = (&'static str, usize, usize);
 
-/// With findings in more stacks than this, a report does not offer the fixes that need a review. Trying a fix takes
-/// as long as checking its stack.
+/// With unsafe fixes in more stacks than this, the text report only makes sure that one works, and does not count
+/// them. Trying a fix takes as long as checking its stack.
 const MAX_STACKS_TO_REVIEW: usize = 3;
 
 /// Removes the fixes that the report does not offer or that `--fix` would not make, and corrects the safety of the
-/// others.
+/// others. Returns `false` if it has also removed untried unsafe fixes, so that their number is unknown.
 ///
 /// A rule only proposes a fix, and `--fix` verifies it before writing. Without the same trial here, a report could
 /// recommend a `--fix` that changes nothing.
@@ -36,24 +37,18 @@ pub(super) fn keep_sound(
     stacks: &StacksToCheck,
     args: &Arguments,
     options: CheckOptions,
-) {
+) -> bool {
     let _phase = Phase::start("trying the fixes");
     let format = ReportFormat::from(args.format);
 
     // A trial takes as long as a check, so first drop the fixes that the report would not mention.
-    let is_printed = |it: &Diagnostic| it.severity >= options.least;
-    let with_findings = checked.iter().filter(|it| it.diagnostics.iter().any(is_printed));
-    // If many stacks have findings, the text report offers only the safe fixes, unless the user asks for everything.
-    let offers_unsafe = options.shows_all || with_findings.count() <= MAX_STACKS_TO_REVIEW;
     for stack in &mut *checked {
-        keep_fixes(&mut stack.diagnostics, |it| is_offered(it, format, options, offers_unsafe));
+        keep_fixes(&mut stack.diagnostics, |it| is_offered(it, format, options));
     }
 
     let guard =
         FixSafetyGuard::new(stacks.chosen.iter().chain(&stacks.others), stacks.workspace.clone());
-    let fixable =
-        checked.iter_mut().filter(|stack| stack.diagnostics.iter().any(|it| it.fix.is_some()));
-    in_parallel(fixable.collect(), |stack: &mut CheckedStack| {
+    let try_fixes = |stack: &mut CheckedStack| {
         // A fix that is not among these has failed its trial or was not tried, and is removed.
         let sound = try_offered_fixes(stack, stacks, &guard).unwrap_or_default();
         for finding in &mut stack.diagnostics {
@@ -61,25 +56,44 @@ pub(super) fn keep_sound(
             finding.fix =
                 finding.fix.take().zip(safety).map(|(fix, &safety)| Fix { safety, ..fix });
         }
-    });
+    };
+
+    let unsafe_fixes =
+        |stack: &CheckedStack| stack.diagnostics.iter().filter(|it| has_unsafe_fix(it)).count();
+    let (mut to_review, mut to_try): (Vec<_>, Vec<_>) =
+        checked.iter_mut().partition(|it| unsafe_fixes(it) > 0);
+    let tries_all = format != ReportFormat::Human
+        || options.shows_all
+        || to_review.len() <= MAX_STACKS_TO_REVIEW;
+    if !tries_all {
+        // The stack with the fewest fixes is the fastest to try.
+        to_review.sort_by_key(|it| Reverse(unsafe_fixes(it)));
+        while let Some(stack) = to_review.pop() {
+            try_fixes(stack);
+            if unsafe_fixes(stack) > 0 {
+                break;
+            }
+        }
+        for stack in &mut to_review {
+            keep_fixes(&mut stack.diagnostics, |it| !has_unsafe_fix(it));
+        }
+    }
+
+    to_try.append(&mut to_review);
+    to_try.retain(|stack| stack.diagnostics.iter().any(|it| it.fix.is_some()));
+    in_parallel(to_try, try_fixes);
+    tries_all
+}
+
+fn has_unsafe_fix(finding: &Diagnostic) -> bool {
+    finding.fix.as_ref().is_some_and(|it| it.safety == Safety::Unsafe)
 }
 
 /// Whether a report in this format offers the fix of a finding.
-fn is_offered(
-    finding: &Diagnostic,
-    format: ReportFormat,
-    options: CheckOptions,
-    offers_unsafe: bool,
-) -> bool {
-    let Some(fix) = &finding.fix else { return false };
-
+fn is_offered(finding: &Diagnostic, format: ReportFormat, options: CheckOptions) -> bool {
     match format {
         ReportFormat::Json | ReportFormat::Sarif => true,
-        ReportFormat::Human => {
-            options.again.is_some()
-                && finding.severity >= options.least
-                && (fix.safety == Safety::Safe || offers_unsafe)
-        }
+        ReportFormat::Human => options.again.is_some() && finding.severity >= options.least,
         _ => false,
     }
 }

@@ -38,6 +38,8 @@ pub(super) struct CheckPrinter<'a> {
     width: usize,
     /// The arguments that suggested commands repeat; `None` if the report suggests no command.
     again: Option<RerunArgs>,
+    /// See [`CheckOptions::counts_unsafe_fixes`].
+    pub counts_unsafe_fixes: bool,
     /// The start of the time that `--verbose` reports.
     started: Instant,
 }
@@ -63,6 +65,7 @@ impl<'a> CheckPrinter<'a> {
             directory,
             width,
             again: suggests_commands.then(|| repeated_options::collect(args, global)),
+            counts_unsafe_fixes: true,
             started: Instant::now(),
         })
     }
@@ -76,6 +79,8 @@ impl<'a> CheckPrinter<'a> {
             width: self.width,
             least: if shows(CheckSection::Info) { Severity::Hint } else { self.levels.shown },
             shows_all: shows(CheckSection::All),
+            shows_each_remedy: shows(CheckSection::Problems),
+            counts_unsafe_fixes: self.counts_unsafe_fixes,
             shows_stacks: shows(CheckSection::Stacks),
             again: self.again.as_ref(),
         }

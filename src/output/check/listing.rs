@@ -11,7 +11,9 @@ use swarm_plan_core::source::Span;
 use termcolor::WriteColor;
 
 use crate::output::check::{CheckReport, CheckScope, ListedFinding};
-use crate::output::finding::{FindingBlock, OwnNames, Remedy, Snippet, drop_repeated_notes, group};
+use crate::output::finding::{
+    FindingBlock, HelpLine, OwnNames, Remedy, Snippet, drop_repeated_notes, group,
+};
 use crate::output::summary::finding_counts;
 use crate::output::text::join_abbreviated;
 use crate::rules::framework::assumption::Assumption;
@@ -50,8 +52,9 @@ impl<'a> Listing<'a> {
     ) -> Self {
         let options = report.options;
         let wanted = report.ranked().into_iter().filter(|it| is_wanted(it.severity)).enumerate();
-        let groups =
-            group(wanted.map(|(index, it)| ((options.shows_all.then_some(index), key(it)), it)));
+        let groups = group(wanted.map(|(index, it)| {
+            ((options.shows_all.then_some(index), key(it, options.shows_each_remedy)), it)
+        }));
 
         let (shown, omitted) = split_shown_from_counted(groups, report);
 
@@ -73,7 +76,7 @@ impl<'a> Listing<'a> {
         let counts = finding_counts(self.omitted.iter().map(|it| it.severity));
         (!rules.is_empty()).then(|| {
             format!(
-                "Not shown: {counts} from {} (use -v).",
+                "Not shown: {counts} from {} (add --show problems).",
                 join_abbreviated(&Vec::from_iter(rules))
             )
         })
@@ -117,7 +120,7 @@ fn split_shown_from_counted<'a>(
 ) -> (Vec<FindingGroup<'a>>, Vec<FindingGroup<'a>>) {
     // Leave findings out only if the report can suggest a command that shows them. `again` has its arguments.
     let options = report.options;
-    if options.again.is_none() || options.shows_all {
+    if options.again.is_none() || options.shows_each_remedy {
         return (groups, Vec::new());
     }
 
@@ -146,7 +149,7 @@ fn split_shown_from_counted<'a>(
 
 /// Returns what the findings in one block have in common. Only the first shows its notes and its ignore comment, so
 /// these must fit the others too.
-fn key(finding: ListedFinding<'_>) -> impl std::hash::Hash + Eq {
+fn key(finding: ListedFinding<'_>, needs_same_help: bool) -> impl std::hash::Hash + Eq {
     let (mark, facts) = (finding.mark, &finding.mark.facts);
     let diagnostic = finding.unmasked();
     let names = OwnNames::of(diagnostic, facts, diagnostic.span, &finding.stack.unmasked());
@@ -160,7 +163,8 @@ fn key(finding: ListedFinding<'_>) -> impl std::hash::Hash + Eq {
     } else {
         (None, Some(facts.intentional_name()))
     };
-    (remedy, context, facts.essential_notes().count(), removal, comment)
+    let own_help = needs_same_help.then(|| help.to_owned());
+    (remedy, own_help, context, facts.essential_notes().count(), removal, comment)
 }
 
 /// Returns the block that shows the `first` finding, and names the other places of all.
@@ -190,8 +194,24 @@ fn block_of_group<'a>(
             with_keys(it.mention_at(span), it, span)
         }
     });
-    block.name_others(mentions, shows_all);
+    block.name_others(mentions, report.options.shows_each_remedy);
+    if has_help_for_one_image(first, rest) {
+        block.help.push(HelpLine::new(
+            "other images can differ; add `--show problems` for the help of each",
+        ));
+    }
     block
+}
+
+/// Whether the help of the `first` finding names a `_FILE` variable of its image, and another service has another help.
+fn has_help_for_one_image(first: ListedFinding, rest: &[ListedFinding]) -> bool {
+    let own = first.unmasked();
+    let differs = |other: &ListedFinding| {
+        let is_same_service =
+            other.unmasked().service == own.service && other.file() == first.file();
+        !is_same_service && other.unmasked().help != own.help
+    };
+    own.help.as_deref().is_some_and(|it| it.contains("_FILE")) && rest.iter().any(differs)
 }
 
 /// Returns the place of a finding, and those of its repetitions with the same cause.

@@ -55,6 +55,10 @@ pub(crate) struct CheckOptions<'a> {
     pub least: Severity,
     /// Whether nothing is grouped or left out, as with `-v`.
     pub shows_all: bool,
+    /// Whether each different help gets a block, which names all its findings, as with `--show problems`.
+    pub shows_each_remedy: bool,
+    /// Whether all unsafe fixes were tried, so that their number is known.
+    pub counts_unsafe_fixes: bool,
     /// Whether the findings of each stack are counted.
     pub shows_stacks: bool,
     /// The arguments of the running command. `None` if the report suggests no command.
@@ -145,6 +149,8 @@ impl Default for CheckOptions<'_> {
             width: WIDTH,
             least: Severity::Hint,
             shows_all: false,
+            shows_each_remedy: false,
+            counts_unsafe_fixes: true,
             shows_stacks: false,
             again: None,
         }

@@ -15,8 +15,8 @@ use crate::rules::{self, id};
 /// From this number of errors on, a report offers a way to leave the old ones for later.
 const MANY_ERRORS: usize = 3;
 
-/// Returns the closing advice of `check`, such as "Run `swarm-plan check --fix` to fix 2 problems." It has the most
-/// helpful command, or with `-v` all that help.
+/// Returns the closing advice of `check`, such as "Run `swarm-plan check --fix` to fix 2 problems." It always has
+/// the commands that apply fixes.
 ///
 /// The commands repeat the user's own arguments, which `options.again` has. Without those, there is no advice.
 pub(in crate::output) fn suggested_commands(report: &CheckReport) -> Vec<String> {
@@ -29,7 +29,9 @@ pub(in crate::output) fn suggested_commands(report: &CheckReport) -> Vec<String>
     // A second command could not read standard input again.
     let reads_stdin = user_args.paths.iter().chain(&user_args.options).any(|it| it == "-");
     if !reads_stdin {
-        if let Some(files) = compose_project(report) {
+        let compose_files = compose_project(report);
+        let needs_conversion = compose_files.is_some();
+        if let Some(files) = compose_files {
             let command =
                 SuggestedCommand::local("swarm-plan convert").arguments(files).to_string();
             suggest(command, "to write a stack file for Swarm");
@@ -47,23 +49,25 @@ pub(in crate::output) fn suggested_commands(report: &CheckReport) -> Vec<String>
 
         let errors = report.findings().filter(|it| it.severity == Severity::Error).count();
         // With many errors in a whole repository, offer a way to leave the old ones for later.
-        if errors >= MANY_ERRORS && user_args.is_of_whole_repository() {
+        let has_room = report.options.shows_all || !needs_conversion && safe_fixes == 0;
+        if errors >= MANY_ERRORS && user_args.is_of_whole_repository() && has_room {
             suggest(user_args.with(&["--new"]), "to see only problems added since the last commit");
         }
 
         if fixes_to_review > 0 {
-            let purpose = format!(
-                "to fix {}, then review the changes",
+            let problems = if report.options.counts_unsafe_fixes {
                 plural::format_count(safe_fixes + fixes_to_review, "problem")
-            );
+            } else {
+                format!("{} of these problems", if safe_fixes > 0 { "more" } else { "some" })
+            };
+            let purpose = format!("to fix {problems}, then review the changes");
             suggest(args_for_fixes.with(&["--fix", "--unsafe-fixes"]), &purpose);
         }
     }
 
-    if !report.options.shows_all {
-        // The commands were added with the most helpful one first.
-        commands.truncate(1);
-    } else if let Some(worst) = report.ranked().iter().find(|it| rules::lookup(it.rule).is_some()) {
+    if report.options.shows_all
+        && let Some(worst) = report.ranked().iter().find(|it| rules::lookup(it.rule).is_some())
+    {
         suggest(format!("swarm-plan rules {}", worst.rule), "for an explanation");
     }
     commands

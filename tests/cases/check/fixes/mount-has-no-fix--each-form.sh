@@ -27,7 +27,7 @@ END
 truncate -s -1 stack.yml
 commit
 run check --fix; git diff --quiet || fail "the fix counts as safe"
-run check --fix --unsafe-fixes; says 'fixed 4 problems'; lacks relative-bind-mount
+run check --fix --unsafe-fixes; says 'fixed 4 problems'; says 'new name after each edit'; lacks relative-bind-mount
 [ "$(grep -cE 'The theme|Runs first|localtime|mode: 0555' stack.yml)" = 4 ] || fail "$(cat stack.yml)"
 run config --format json
 holds 'len(report["configs"]) == 3'

@@ -12,6 +12,6 @@ services:
     stop_grace_period: 3 days
     deploy: {replica: 2}
 END
-run check; exits 1; says 'Not shown: 1 warning from key-ignored \(use -v\)'; lacks 'warning:'
+run check; exits 1; says 'Not shown: 1 warning from key-ignored \(add --show problems\)'; lacks 'warning:'
 [ "$(grep -c '^error: ' <<< "$out")" = 7 ] || fail 'a rule with errors has no block'
 run check --show info; says 'warning: Swarm ignores `privileged`'
