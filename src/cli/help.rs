@@ -151,7 +151,7 @@ const GROUPS: &[(&str, &[&str])] = &[
     ("Options of docker stack deploy", &["prune", "resolve-image", "with-registry-auth"]),
     ("Compare with", &["git", "snapshot", "check"]),
     ("Swarm", &["nodes", "live", "host", "context", "images", "engine"]),
-    ("Simulation", &["down", "drain", "maintenance", "add", "assume"]),
+    ("Simulation", &["down", "drain", "maintenance", "add", "scale", "assume"]),
     ("Rules", &["new", "select", "ignore", "preset", "fail-on", "baseline"]),
     ("Fixes", &["fix", "unsafe-fixes", "diff"]),
     ("Firewall", &["as", "clients"]),
@@ -162,7 +162,8 @@ const GROUPS: &[(&str, &[&str])] = &[
 type Common = (&'static str, Option<&'static str>);
 
 /// The commands whose `-h` shows only the common arguments, so that it fits on one screen.
-const SHORT_HELP: &[(&str, &[Common])] = &[("check", COMMON_IN_CHECK), ("diff", COMMON_IN_DIFF)];
+const SHORT_HELP: &[(&str, &[Common])] =
+    &[("check", COMMON_IN_CHECK), ("diff", COMMON_IN_DIFF), ("plan", COMMON_IN_PLAN)];
 
 const COMMON_IN_CHECK: &[Common] = &[
     ("paths", Some("Stack files, directories or stack names [default: all stacks]")),
@@ -170,7 +171,7 @@ const COMMON_IN_CHECK: &[Common] = &[
     ("env_files", Some("Read variables from an env file")),
     ("nodes", None),
     ("live", Some("Read the nodes and services from the running swarm")),
-    ("show", Some("Extra sections")),
+    ("show", Some("Sections")),
     ("format", None),
     ("fix", Some("Apply safe fixes")),
     ("diff", None),
@@ -187,6 +188,20 @@ const COMMON_IN_DIFF: &[Common] = &[
     ("resolve_image", Some("When to query digests")),
     ("fail_on", Some("Fail on new findings of this severity")),
     ("exit_code", None),
+    ("format", None),
+];
+
+const COMMON_IN_PLAN: &[Common] = &[
+    ("words", Some("Stack files, directories or stack names [default: all stacks]")),
+    ("files", Some("Stack file; repeat to merge several files")),
+    ("nodes", None),
+    ("live", Some("Read the nodes and services from the running swarm")),
+    ("down", Some("Simulate the failure of a node or a zone")),
+    ("drain", Some("Simulate draining a node")),
+    ("maintenance", Some("Show how to reboot the nodes one at a time")),
+    ("add", Some("Simulate more nodes, such as `2x4cpu8GiB`")),
+    ("scale", Some("Simulate another number of replicas")),
+    ("show", Some("Sections")),
     ("format", None),
 ];
 

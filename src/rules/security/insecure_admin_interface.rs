@@ -88,6 +88,21 @@ const VARIABLES: &[(&str, &[&str], &str)] = &[
 /// Variables that set the address of an unauthenticated API, each with the API's ports.
 const APIS: &[(&str, &[u32])] = &[("KONG_ADMIN_LISTEN", &[8001, 8444])];
 
+/// How to turn on a login, by one of the options or variables that the table of programs lists under `open`.
+const LOGINS: &[(&str, &str)] = &[
+    (
+        "DOZZLE_AUTH_",
+        "set `DOZZLE_AUTH_PROVIDER=simple`\n\
+         mount the output of Dozzle's `generate` command as a secret at `/data/users.yml`",
+    ),
+    (
+        "REGISTRY_AUTH",
+        "set `REGISTRY_AUTH=htpasswd` and `REGISTRY_AUTH_HTPASSWD_REALM=registry`\n\
+         point `REGISTRY_AUTH_HTPASSWD_PATH` to a secret from `htpasswd -B`",
+    ),
+    ("web.config.file", "pass a file with `basic_auth_users` to `--web.config.file`"),
+];
+
 /// The port on which Traefik serves its dashboard without authentication.
 const TRAEFIK: u32 = 8080;
 
@@ -290,7 +305,7 @@ fn is_routed_to(service: &Named<Service>, port: u32, stack: &Stack) -> bool {
 
 /// Reports a published port that leads to a web page or an API for which the image asks for no login, such as that of
 /// Prometheus. `page_port` has the page's port in the container for the images that we know.
-fn check_published_page(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
+fn check_published_page(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     if service.ports.is_empty() {
         return;
     }
@@ -312,7 +327,7 @@ fn check_published_page(service: &Named<Service>, _: &Stack, context: &mut RuleC
     let reads_node = false;
     let is_metrics = is_node_agent(&image.value, reads_node) || has_role(image, Role::Metrics);
     let help = SuggestedAction::ClosePort(port, context)
-        .help_with_caveats("require authentication for all its clients\nor remove the port");
+        .help_with_caveats(page_help(image, service, stack));
     let message = format!(
         "anyone who can reach a node can use {} without authentication",
         backticked_name(service)
@@ -323,6 +338,29 @@ fn check_published_page(service: &Named<Service>, _: &Stack, context: &mut RuleC
         .report(published_port_location(port), message)
         .note("Published ports bypass `ufw` and `firewalld` rules.")
         .help(help);
+}
+
+/// Returns the ways to protect the published page of an `image`.
+fn page_help(image: &str, service: &Named<Service>, stack: &Stack) -> String {
+    // Without the port, a route would still lead to the page.
+    let close = if labels_of(service, stack).is_some_and(|it| it.leads_to_tasks()) {
+        "remove the port, and make sure that its Traefik route requires authentication"
+    } else {
+        "remove the port"
+    };
+
+    let login = program_for_image(image).and_then(|it| it.open.as_ref());
+    let mut settings = login.into_iter().flat_map(|it| it.variables.iter().chain(&it.options));
+    let Some(setting) = settings.next() else {
+        return format!(
+            "{close}\nif you need access from outside, use a proxy that requires authentication"
+        );
+    };
+    let steps = match LOGINS.iter().find(|(known, _)| known == setting) {
+        Some((_, steps)) => (*steps).to_owned(),
+        None => format!("require authentication with its {} settings", backticked(setting)),
+    };
+    format!("{steps}; all its clients then need credentials\nor {close}")
 }
 
 /// Whether a port of the container is published.
