@@ -253,12 +253,31 @@ pub(super) fn out_of_git(exposure: &Exposure, stack: &Stack, context: &RuleConte
         "or at least keep this env file out of Git".to_owned()
     } else if exposure.leak.in_default {
         "or replace the default with `:?`, and set the variable for the deploy".to_owned()
+    } else if precedes_variable(exposure, stack) {
+        // Docker enforces `:?` only for the last variable of a value.
+        let name = variable_for(exposure, stack, context);
+        format!(
+            "or write `${{{name}}}`, and set it for the deploy; a top-level `x-required: [\"${{{name}:?}}\"]` \
+             makes Docker check that"
+        )
     } else {
         format!(
             "or write `${{{}:?}}`, and set it for the deploy",
             variable_for(exposure, stack, context)
         )
     }
+}
+
+/// Whether a variable follows the secret in the same value of an environment.
+fn precedes_variable(exposure: &Exposure, stack: &Stack) -> bool {
+    let service = exposure.service.as_ref().and_then(|it| stack.service(it));
+    let mut values = service.into_iter().flat_map(|it| &it.environment).map(|it| it.place.span);
+    values.find(|it| it.contains(exposure.span)).is_some_and(|value| {
+        stack
+            .variables
+            .iter()
+            .any(|it| value.contains(it.span) && it.span.start() >= exposure.span.end())
+    })
 }
 
 /// Whether several services get a variable from the line that exposes the secret.
