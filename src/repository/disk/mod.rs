@@ -18,7 +18,7 @@ pub mod decode;
 pub mod discover;
 pub mod env_file;
 mod file_cache;
-mod git;
+pub(crate) mod git;
 mod git_process;
 mod head;
 pub(crate) mod history;
