@@ -29,8 +29,7 @@ commit
 run check --fix; git diff --quiet || fail "the fix counts as safe"
 run check --fix --unsafe-fixes; says 'fixed 4 problems'; says 'new name after each edit'; lacks relative-bind-mount
 [ "$(grep -cE 'The theme|Runs first|localtime|mode: 0555' stack.yml)" = 4 ] || fail "$(cat stack.yml)"
-run config --format json
-holds 'len(report["configs"]) == 3'
-for pair in api:api admin:web web:web; do
-    holds "report['configs'][report['services']['${pair%:*}']['configs'][0]['source']]['file'].endswith('${pair#*:}/site.ini')"
-done
+run config
+[ "$(grep -c ' file: ' <<< "$out")" = 3 ] || fail "there is not one config for each file"
+says 'api: configs: - source: site_ini target'; says 'site_ini: file: [^ ]*api/site.ini'
+says 'admin: configs: - source: site_ini-2 '; says 'site_ini-2: file: [^ ]*web/site.ini'

@@ -5,9 +5,9 @@ services:
   charts:
     image: grafana/grafana:12.1.0
     environment: {GF_SECURITY_ADMIN_PASSWORD: Hq4-zLm82TxB}
-  db:
-    image: postgres:17
-    environment: {POSTGRES_PASSWORD: Vq7mZ2xLp9Rt}
+  web:
+    image: example/web:1.4
+    environment: {MAIL_PASSWORD: Vq7mZ2xLp9Rt}
 END
 run check; says PASSWORD__FILE; says 'other images can differ; add .--show problems'
-run check --show problems; says PASSWORD__FILE; says POSTGRES_PASSWORD_FILE; lacks 'other images|info:'
+run check --show problems; says PASSWORD__FILE; says 'use a Docker secret'; lacks 'other images|info:'
