@@ -34,11 +34,11 @@ pub mod shell;
 /// Knowledge about popular images, such as where they store data and which files they read.
 pub mod image;
 
-/// Detection of secrets, such as tokens, passwords in URLs and credential variables.
-pub mod secret;
-
 /// A YAML parser that records source locations. It knows nothing about stacks.
 pub mod yaml;
+
+/// Detection of secrets, such as tokens, passwords in URLs and credential variables.
+pub mod secret;
 
 /// Runs work on all CPUs.
 #[doc(hidden)]
