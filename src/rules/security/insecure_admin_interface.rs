@@ -326,8 +326,17 @@ fn check_published_page(service: &Named<Service>, stack: &Stack, context: &mut R
     // off, `is_node_agent` goes by the image alone, and leaves out collectors that merely mount files of the node.
     let reads_node = false;
     let is_metrics = is_node_agent(&image.value, reads_node) || has_role(image, Role::Metrics);
-    let help = SuggestedAction::ClosePort(port, context)
-        .help_with_caveats(page_help(image, service, stack));
+    // Without the port, a route would still lead to the page.
+    let is_routed = labels_of(service, stack).is_some_and(|it| it.leads_to_tasks());
+    let route = if is_routed {
+        ", and make sure that its Traefik route requires authentication"
+    } else {
+        ""
+    };
+    let help = SuggestedAction::ClosePort(port, context).help_with_caveats(match login_steps(image) {
+        Some(steps) => format!("{steps}; all its clients then need credentials\nor remove the port{route}"),
+        None => format!("remove the port{route}\nif you need access from outside, use a proxy that requires authentication"),
+    });
     let message = format!(
         "anyone who can reach a node can use {} without authentication",
         backticked_name(service)
@@ -340,27 +349,14 @@ fn check_published_page(service: &Named<Service>, stack: &Stack, context: &mut R
         .help(help);
 }
 
-/// Returns the ways to protect the published page of an `image`.
-fn page_help(image: &str, service: &Named<Service>, stack: &Stack) -> String {
-    // Without the port, a route would still lead to the page.
-    let close = if labels_of(service, stack).is_some_and(|it| it.leads_to_tasks()) {
-        "remove the port, and make sure that its Traefik route requires authentication"
-    } else {
-        "remove the port"
-    };
-
-    let login = program_for_image(image).and_then(|it| it.open.as_ref());
-    let mut settings = login.into_iter().flat_map(|it| it.variables.iter().chain(&it.options));
-    let Some(setting) = settings.next() else {
-        return format!(
-            "{close}\nif you need access from outside, use a proxy that requires authentication"
-        );
-    };
-    let steps = match LOGINS.iter().find(|(known, _)| known == setting) {
+/// Says how to turn on the login of an `image`, if it has one.
+fn login_steps(image: &str) -> Option<String> {
+    let login = program_for_image(image)?.open.as_ref()?;
+    let setting = login.variables.first().or(login.options.first())?;
+    Some(match LOGINS.iter().find(|(known, _)| known == setting) {
         Some((_, steps)) => (*steps).to_owned(),
         None => format!("require authentication with its {} settings", backticked(setting)),
-    };
-    format!("{steps}; all its clients then need credentials\nor {close}")
+    })
 }
 
 /// Whether a port of the container is published.
