@@ -195,6 +195,9 @@ fn block_of_group<'a>(
         }
     });
     block.name_others(mentions, report.options.shows_each_remedy);
+    if report.options.again.is_some() {
+        block.option_for_all = "--show problems";
+    }
     if has_help_for_one_image(first, rest) {
         block.help.push(HelpLine::new(
             "other images can differ; add `--show problems` for the help of each",

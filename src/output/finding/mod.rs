@@ -73,6 +73,8 @@ pub(crate) struct FindingBlock {
     pub others: Vec<OtherPlace>,
     /// The number of further such findings, which are only counted.
     pub omitted_others: usize,
+    /// The option with which the command names those too.
+    pub option_for_all: &'static str,
 }
 
 /// A finding that the block of another one names.
@@ -186,6 +188,7 @@ impl FindingBlock {
             ignore_comments: Vec::new(),
             others: Vec::new(),
             omitted_others: 0,
+            option_for_all: "-v",
         }
     }
 
@@ -230,7 +233,8 @@ impl FindingBlock {
         } else {
             format!("and {omitted} more")
         };
-        let omitted = (omitted > 0).then(|| format!("{count} (-v lists them all)"));
+        let omitted =
+            (omitted > 0).then(|| format!("{count} ({} lists them all)", self.option_for_all));
         let mut lines = self.others.iter().map(ToString::to_string).chain(omitted);
         Some(RemarkLine { label: ALSO, text: lines.next()?, commands: lines.collect() })
     }
