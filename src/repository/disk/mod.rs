@@ -18,7 +18,7 @@ pub mod decode;
 pub mod discover;
 pub mod env_file;
 mod file_cache;
-mod git;
+pub(crate) mod git;
 mod git_process;
 mod head;
 pub(crate) mod history;
@@ -115,6 +115,18 @@ impl Files for Disk {
             return Err(io::Error::new(ErrorKind::Unsupported, "not a regular file"));
         }
         Ok(metadata.len())
+    }
+
+    #[cfg(unix)]
+    fn is_executable(&self, path: &Path) -> Option<bool> {
+        use std::os::unix::fs::PermissionsExt;
+        Some(fs::metadata(path).ok()?.permissions().mode() & 0o111 != 0)
+    }
+
+    /// Without file modes, only its first line shows that a file is a script.
+    #[cfg(not(unix))]
+    fn is_executable(&self, path: &Path) -> Option<bool> {
+        Some(self.read(path).ok()?.starts_with(b"#!"))
     }
 
     fn is_tracked(&self, path: &Path) -> bool {

@@ -88,6 +88,21 @@ const VARIABLES: &[(&str, &[&str], &str)] = &[
 /// Variables that set the address of an unauthenticated API, each with the API's ports.
 const APIS: &[(&str, &[u32])] = &[("KONG_ADMIN_LISTEN", &[8001, 8444])];
 
+/// How to turn on a login, by one of the options or variables that the table of programs lists under `open`.
+const LOGINS: &[(&str, &str)] = &[
+    (
+        "DOZZLE_AUTH_",
+        "set `DOZZLE_AUTH_PROVIDER=simple`\n\
+         mount the output of Dozzle's `generate` command as a secret at `/data/users.yml`",
+    ),
+    (
+        "REGISTRY_AUTH",
+        "set `REGISTRY_AUTH=htpasswd` and `REGISTRY_AUTH_HTPASSWD_REALM=registry`\n\
+         point `REGISTRY_AUTH_HTPASSWD_PATH` to a secret from `htpasswd -B`",
+    ),
+    ("web.config.file", "pass a file with `basic_auth_users` to `--web.config.file`"),
+];
+
 /// The port on which Traefik serves its dashboard without authentication.
 const TRAEFIK: u32 = 8080;
 
@@ -290,7 +305,7 @@ fn is_routed_to(service: &Named<Service>, port: u32, stack: &Stack) -> bool {
 
 /// Reports a published port that leads to a web page or an API for which the image asks for no login, such as that of
 /// Prometheus. `page_port` has the page's port in the container for the images that we know.
-fn check_published_page(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
+fn check_published_page(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     if service.ports.is_empty() {
         return;
     }
@@ -311,8 +326,17 @@ fn check_published_page(service: &Named<Service>, _: &Stack, context: &mut RuleC
     // off, `is_node_agent` goes by the image alone, and leaves out collectors that merely mount files of the node.
     let reads_node = false;
     let is_metrics = is_node_agent(&image.value, reads_node) || has_role(image, Role::Metrics);
-    let help = SuggestedAction::ClosePort(port, context)
-        .help_with_caveats("require authentication for all its clients\nor remove the port");
+    // Without the port, a route would still lead to the page.
+    let is_routed = labels_of(service, stack).is_some_and(|it| it.leads_to_tasks());
+    let route = if is_routed {
+        ", and make sure that its Traefik route requires authentication"
+    } else {
+        ""
+    };
+    let help = SuggestedAction::ClosePort(port, context).help_with_caveats(match login_steps(image) {
+        Some(steps) => format!("{steps}; all its clients then need credentials\nor remove the port{route}"),
+        None => format!("remove the port{route}\nif you need access from outside, use a proxy that requires authentication"),
+    });
     let message = format!(
         "anyone who can reach a node can use {} without authentication",
         backticked_name(service)
@@ -323,6 +347,16 @@ fn check_published_page(service: &Named<Service>, _: &Stack, context: &mut RuleC
         .report(published_port_location(port), message)
         .note("Published ports bypass `ufw` and `firewalld` rules.")
         .help(help);
+}
+
+/// Says how to turn on the login of an `image`, if it has one.
+fn login_steps(image: &str) -> Option<String> {
+    let login = program_for_image(image)?.open.as_ref()?;
+    let setting = login.variables.first().or(login.options.first())?;
+    Some(match LOGINS.iter().find(|(known, _)| known == setting) {
+        Some((_, steps)) => (*steps).to_owned(),
+        None => format!("require authentication with its {} settings", backticked(setting)),
+    })
 }
 
 /// Whether a port of the container is published.
