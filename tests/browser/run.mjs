@@ -3,7 +3,7 @@
 //     node tests/browser/run.mjs PROGRAM TOOLS
 //
 // PROGRAM is swarm-plan. TOOLS is a directory in which the packages of package.json are installed.
-// If SCREENSHOTS names a directory, screenshots of the narrow pages are saved there. If ONLY is a pattern, only the tests whose
+// If SCREENSHOTS names a directory, screenshots of maps and narrow pages are saved there. If ONLY is a pattern, only the tests whose
 // names match it run.
 
 import assert from "node:assert/strict";
@@ -113,6 +113,60 @@ function fiftyStacks() {
   return spawnSync(program, ["plan", "--format", "html"], { cwd: folder, encoding: "utf8", maxBuffer: 1 << 28 }).stdout;
 }
 const fifty = fiftyStacks();
+
+/** Returns the page of a stack. `calls` has the services that each one calls, and those in `routed` get a route. */
+function pageOfCalls(calls, routed) {
+  const folder = mkdtempSync(join(work, "calls-"));
+  const services = [...new Set(Object.entries(calls).flat(2))].map((name) => [name, {
+    image: "app:1",
+    environment: (calls[name] ?? []).map((it, at) => `S${at}_URL=http://${it}:80`),
+    deploy: { labels: routed.includes(name) ? { [`traefik.http.routers.${name}.rule`]: `Host(\`${name}.example.org\`)` } : {} },
+  }]);
+  writeFileSync(join(folder, "nodes.yml"), "nodes: {m1: {role: manager}, w1: {}}\n");
+  writeFileSync(join(folder, "stack.yml"), JSON.stringify({ services: Object.fromEntries(services) }));
+  return plan(folder, "html");
+}
+
+/** Returns the pages of 3, 6, 12 and 40 services. All but the first have a chain of calls that is too long for columns. */
+function pagesBySize() {
+  const chain = { web: ["gateway"], gateway: ["orders"], orders: ["billing"], billing: ["ledger"], ledger: ["db"] };
+  const shop = { ...chain, admin: ["gateway", "db"], gateway: ["orders", "catalog", "auth"], orders: ["billing", "queue", "db"],
+    billing: ["ledger", "orders"], catalog: ["cache", "db"], auth: ["cache", "db"], mailer: ["queue"] };
+  const apps = Array.from({ length: 14 }, (_, at) => `app${at}`);
+  const platform = { ...shop, ...Object.fromEntries(apps.map((it) => [it, ["auth", `${it}-store`]])) };
+  return {
+    3: pageOfCalls({ web: ["api"], api: ["db"] }, ["web"]),
+    6: pageOfCalls(chain, ["web"]),
+    12: pageOfCalls(shop, ["web", "admin"]),
+    40: pageOfCalls(platform, ["web", "admin", ...apps]),
+  };
+}
+const bySize = pagesBySize();
+
+const layouts = (page) => page.locator(".drawing").evaluateAll((them) => [...new Set(them.map((it) => it.dataset.layout))]);
+
+/** Returns the boxes of the map that are cut off or covered, and the arrows that cross a box or miss their own. */
+const flawsOfMap = (page) => page.locator(".drawing").evaluateAll((drawings) => drawings.flatMap((drawing) => {
+  const frame = drawing.getBoundingClientRect();
+  const boxes = [...drawing.querySelectorAll(".box")].map((it) => ({ it, name: it.dataset.name, area: it.getBoundingClientRect() }));
+  const meet = (a, b, reach = 1) => a.left <= b.right + reach && b.left <= a.right + reach && a.top <= b.bottom + reach && b.top <= a.bottom + reach;
+  const sticksOut = (area) => Math.max(frame.left - area.left, area.right - frame.right, frame.top - area.top, area.bottom - frame.bottom) > 1;
+  const flaws = [];
+  for (const { it, name, area } of boxes) {
+    if (sticksOut(area) || it.scrollWidth > it.clientWidth) flaws.push(`${name} is cut off`);
+    if (boxes.some((other) => other.it !== it && meet(area, other.area))) flaws.push(`${name} is covered`);
+  }
+  for (const { children: [shaft, head], dataset: { from, to } } of drawing.querySelectorAll("g")) {
+    const length = shaft.getTotalLength();
+    const steps = Math.ceil(length / 4);
+    const points = Array.from({ length: steps + 1 }, (_, at) => shaft.getPointAtLength((length * at) / steps)).map(({ x, y }) => new DOMRect(frame.x + x, frame.y + y));
+    const starts = boxes.some(({ name, area }) => name === from && (meet(area, points[0]) || meet(area, points.at(-1))));
+    const ends = boxes.some(({ it, name, area }) => name === to && !it.matches(".route, .port") && meet(area, head.getBoundingClientRect()));
+    if (!starts || !ends) flaws.push(`${from} → ${to} misses its box`);
+    for (const { name, area } of boxes) if (points.some((it) => meet(area, it, -1))) flaws.push(`${from} → ${to} crosses ${name}`);
+  }
+  return flaws;
+}));
 
 const tests = {
   async "every page shows its plan, wide and narrow, light, dark and printed"() {
@@ -374,19 +428,45 @@ const tests = {
     const { page, done } = await open("thirty", plan(work, "html"));
     assert.equal(await page.locator(".box.service").count(), 30);
     assert.equal(await page.locator("#map g").count(), 4 + services.flatMap((it) => it[1].environment).length);
-    for (const width of [1280, 390, 1200]) {
+    for (const width of [1280, 390, 700, 1200]) {
       await resize(page, width);
-      assert.equal(await page.locator(".part.column").count() > 0, width === 390, `${width}`);
-      const problems = await page.evaluate(() => {
-        const boxes = [...document.querySelectorAll(".box")].map((it) => ({ it, area: it.getBoundingClientRect() }));
-        const meet = (a, b) => a.left <= b.right + 1 && b.left <= a.right + 1 && a.top <= b.bottom && b.top <= a.bottom;
-        const cut = boxes.filter(({ it, area }) => area.left < 0 || area.right > innerWidth || it.scrollWidth > it.clientWidth);
-        const covered = boxes.filter((one) => boxes.some((other) => other !== one && meet(one.area, other.area)));
-        const astray = [...document.querySelectorAll("#map g")].filter((arrow) =>
-          !boxes.some(({ it, area }) => it.dataset.name === arrow.dataset.to && it.dataset.box === "service" && meet(area, arrow.lastChild.getBoundingClientRect())));
-        return [...cut.map(({ it }) => `cut off: ${it.dataset.name}`), ...covered.map(({ it }) => `covered: ${it.dataset.name}`), ...astray.map((it) => `astray: ${it.dataset.to}`)];
-      });
-      assert.deepEqual(problems, [], `${width}`);
+      assert.equal((await layouts(page)).includes("one-column"), width === 390, `${width}`);
+      assert.deepEqual(await flawsOfMap(page), [], `${width}`);
+    }
+    await done();
+  },
+
+  async "a long chain is drawn in rows except on a phone, and no arrow crosses a box"() {
+    for (const [size, text] of Object.entries(bySize)) {
+      const { page, done } = await open("rows", text);
+      assert.equal(await page.locator(".drawing .box.service").count(), Number(size));
+      for (const [width, layout] of [[1280, size === "3" ? "columns" : "rows"], [500, "one-column"], [680, "rows"]]) {
+        await resize(page, width);
+        // The marks of a failure give the boxes of a row different heights.
+        for (const label of ["without w1", "this deploy"]) {
+          await page.locator("#map select").selectOption({ label });
+          assert.deepEqual([await layouts(page), await flawsOfMap(page)], [[layout], []], `${size} services at ${width} pixels, ${label}`);
+        }
+        const tops = await page.locator(".box.service").evaluateAll((them) => Object.fromEntries(them.map((it) => [it.dataset.name, it.offsetTop])));
+        assert.equal(tops.shop_web < tops.shop_db, layout !== "columns");
+        if (process.env.SCREENSHOTS) await page.screenshot({ path: join(process.env.SCREENSHOTS, `map-${size}-${width}.png`), fullPage: true });
+      }
+      await done();
+    }
+  },
+
+  async "the two tables are above a map that is taller than the window"() {
+    const [mapFirst, tablesFirst] = [["map", "services", "nodes", "load"], ["services", "load", "map", "nodes"]];
+    const order = (page) => page.locator("#map, #services, #nodes, #load").evaluateAll((them) => them.map((it) => it.id));
+    for (const [size, height, expected] of [[3, 500, mapFirst], [12, 500, tablesFirst], [12, 1200, mapFirst], [40, 900, tablesFirst]]) {
+      const { page, done } = await open("tall", bySize[size], { viewport: { width: 1280, height } });
+      assert.deepEqual(await order(page), expected, `${size} services in ${height} pixels`);
+      await done();
+    }
+    const { page, done } = await open("tall", plan(join(stories, "connected"), "html"));
+    for (const [width, expected] of [[390, tablesFirst], [1280, mapFirst]]) {
+      await resize(page, width);
+      assert.deepEqual(await order(page), expected, `${width}`);
     }
     await done();
   },
@@ -399,6 +479,7 @@ const tests = {
     assert.ok((await page.locator(".map").boundingBox()).height < 900);
     await page.locator("#map input").fill("web42");
     assert.deepEqual(await page.locator(".box:visible b").allInnerTexts(), ["port 8042", "web42"]);
+    assert.equal(await page.locator("#services ~ #map input:focus").count(), 1, "the map stays below the tables");
     await done();
   },
 
@@ -429,7 +510,7 @@ const tests = {
     await done();
   },
 
-  async "the page opens with the verdict and the problems, followed by the map"() {
+  async "the page opens with the verdict and the problems, followed by the tables and the map"() {
     const folder = mkdtempSync(join(work, "order-"));
     const db = { image: "postgres:16", environment: { POSTGRES_HOST_AUTH_METHOD: "trust" }, volumes: ["data:/var/lib/postgresql/data"], deploy: { update_config: { order: "start-first" } } };
     const others = Array.from({ length: 20 }, (_, at) => [`web${at}`, { image: "web:1", environment: { DB_HOST: "db" } }]);
@@ -437,7 +518,7 @@ const tests = {
     writeFileSync(join(folder, "stack.yml"), JSON.stringify({ services: { db, ...Object.fromEntries(others) }, volumes: { data: {} } }));
     const { page, done } = await open("order", plan(folder, "html"));
     const order = await page.locator("main > *").evaluateAll((them) => them.map((it) => it.id || it.localName));
-    assert.deepEqual(order.slice(0, 5), ["result", "div", "problems", "map", "services"]);
+    assert.deepEqual(order.slice(0, 6), ["result", "div", "problems", "services", "load", "map"]);
     assert.ok((await page.locator("#problems").boundingBox()).y < 400);
     assert.match(await page.locator("#services").innerText(), /shop_db\s+\S+\s+\w+\s+1\s[^]*shop_web0\s+\S+\s+\w+\s+2\s[^]*deploy them by ORDER/);
     assert.equal(await page.locator("#together .lane").count(), 21);

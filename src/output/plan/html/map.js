@@ -25,17 +25,16 @@ function drawnGraph({ answer: { map: { boxes, arrows } }, includes }, proxies) {
 }
 
 /**
- * Builds the map of routes, ports, services, networks and calls. `choose` makes a failure the scenario.
+ * Builds the map of routes, ports, services, networks and calls. `choose` makes a failure the scenario. `onNewWidth` is told whether
+ * the map is taller than the window, each time that it has been laid out for another width.
  * Returns the `element`, and `show`, which draws it for a failure or `null` once it is in the document.
  */
-function buildMap(view, choose) {
+function buildMap(view, choose, onNewWidth) {
   const { plan, answer, onlyStack, short, failures, FAULT } = view;
   const { boxes } = answer.map;
   const proxies = new Map((plan.routes || []).map((it) => [it.service, it.proxy]));
   const routesThrough = grouped(plan.routes || [], (it) => it.proxy);
   const { arrows, shown, bypasses } = drawnGraph(view, proxies);
-  /** The widths of a box and of the gap between two columns, in pixels. */
-  const [NARROWEST, WIDEST, GAP] = [128, 250, 44];
   /** A map with more boxes than this scrolls, and has a search field. Only the networks with the most services get buttons. */
   const [MANY_BOXES, NETWORK_BUTTONS] = [80, 8];
   const isLarge = shown.length > MANY_BOXES;
@@ -87,64 +86,20 @@ function buildMap(view, choose) {
   const canvas = make("div", { class: `card map${isLarge ? " large" : ""}` }, drawings.map((it) => it.element),
     alone.length ? make("div", { class: "part" }, make("p", { class: "soft" }, "No route, port or call between services was found for these:"), make("div", { class: "alone" }, alone.map((it) => elements[it]))) : null, details);
 
-  const position = (box, left, width) => Object.assign(elements[box].style, { left: `${left}px`, width: `${width}px` });
-  function trace(arrow, path, [x, y], direction) {
-    const [line, head] = lines.get(arrow).children;
-    line.setAttribute("d", path);
-    head.setAttribute("d", `M${x} ${y}l${-7 * direction} -4v8z`);
-  }
-  function drawColumns(part, column, width, step) {
-    for (const box of part.boxes) position(box, column.get(box) * step, width);
-    const { top, height, stops } = inColumns(part, column, (box) => elements[box].offsetHeight);
-    for (const box of part.boxes) elements[box].style.top = `${top(box)}px`;
-    for (const [arrow, slots] of stops) {
-      // The arrow back in a cycle runs below the arrow forward.
-      const isBack = column.get(arrow.from) > column.get(arrow.to);
-      const y = (slot) => slot.y + (isBack && slot.height ? 10 : 0);
-      const start = [slots[0].column * step + width, y(slots[0])];
-      const path = slots.slice(1).map((slot, at) => {
-        const [x, bend] = [slot.column * step, (step - width) / 2];
-        return `C${x - bend} ${y(slots[at])} ${x - bend} ${y(slot)} ${x - 6} ${y(slot)}H${slot.height ? x : x + width}`;
-      });
-      trace(arrow, `M${start.join(" ")}${path.join("")}`, isBack ? start : [slots.at(-1).column * step, y(slots.at(-1))], isBack ? -1 : 1);
-    }
-    return height;
-  }
-  function drawOneColumn(part, room) {
-    const { order, lane, lanes } = inOneColumn(part, isEntrance);
-    const step = Math.min(9, room / 3 / lanes);
-    const left = Math.round(lanes * step + 12);
-    for (const box of order) position(box, left, Math.min(room - left, 520));
-    const heights = order.map((box) => elements[box].offsetHeight);
-    const tops = new Map();
-    const height = order.reduce((top, box, at) => { tops.set(box, top); return top + heights[at] + 8; }, 0) - 8;
-    for (const box of order) elements[box].style.top = `${tops.get(box)}px`;
-    for (const arrow of part.arrows) {
-      const [from, to] = [tops.get(arrow.from) + heights[order.indexOf(arrow.from)] - 11, tops.get(arrow.to) + 12];
-      const [x, turn] = [left - 18 - lane.get(arrow.from) * step, to > from ? 6 : -6];
-      trace(arrow, `M${left} ${from}H${x + 6}Q${x} ${from} ${x} ${from + turn}V${to - turn}Q${x} ${to} ${x + 6} ${to}H${left}`, [left, to], 1);
-    }
-    return height;
-  }
-  /** Draws each part in columns if they fit, and else as one column with the arrows beside it. */
+  /** The widths at the last layout. That of the canvas also changes when it gets a scroll bar. */
+  let [sectionWidth, canvasWidth] = [null, null];
+  /** Lays out the visible parts for the current width. */
   function arrange() {
-    if (!whole.open) return;
+    if (!whole.open || !whole.isConnected) return;
+    canvasWidth = canvas.clientWidth;
     const visible = drawings.filter((it) => !it.element.hidden);
     // A box must be as wide as its longest word.
     for (const box of visible.flatMap((it) => it.part.boxes)) elements[box].style.width = "min-content";
-    const least = elements.map((it) => it.offsetWidth + 1);
-    for (const { part, element } of visible) {
-      const room = element.clientWidth;
-      const column = columnsOf(part, isEntrance);
-      const first = Math.min(...column.values());
-      for (const [box, at] of column) column.set(box, at - first);
-      const count = Math.max(...column.values()) + 1;
-      const narrowest = Math.max(NARROWEST, ...part.boxes.map((box) => least[box]));
-      const width = Math.min(Math.max(WIDEST, narrowest), Math.floor((room - (count - 1) * GAP) / count));
-      const fits = width >= narrowest;
-      element.classList.toggle("column", !fits);
-      element.firstChild.style.height = `${fits ? drawColumns(part, column, width, Math.min(width + 110, (room - width) / (count - 1))) : drawOneColumn(part, room)}px`;
-    }
+    const leastWidths = elements.map((it) => it.offsetWidth + 1);
+    for (const { part, element } of visible) drawPart(element.firstChild, { part, isEntrance, elements, leastWidths, lines, room: element.clientWidth });
+    // A scenario or a search changes the height too, but the map must not move away while the reader uses it.
+    if (sectionWidth !== whole.clientWidth) onNewWidth(canvas.scrollHeight > innerHeight);
+    sectionWidth = whole.clientWidth;
   }
 
   /** Hides the parts in which no name, route or network contains the text. */
@@ -226,11 +181,9 @@ function buildMap(view, choose) {
         from.map(entry(() => "calls ")), to.map(entry((call) => `${short(call.caller)} calls it as `))),
       make("p", null, it.kind === "service" ? prose(consequence(box)) : "")];
   }
-  let room = 0;
   new ResizeObserver(() => {
     // Changing the height inside the observer would trigger it again.
-    if (room !== canvas.clientWidth) requestAnimationFrame(arrange);
-    room = canvas.clientWidth;
+    if (canvasWidth !== canvas.clientWidth) requestAnimationFrame(arrange);
   }).observe(canvas);
   const noScenario = make("button", { class: "link", type: "button", onclick: () => reveal(document.getElementById("nodes")) }, "No failure scenario on one assumed node");
   const whole = section({ id: "map", title: "Map", hint: view.isOverview && "the routes, ports and calls of all stacks", isOpen: !view.isOverview },

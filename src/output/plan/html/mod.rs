@@ -41,6 +41,7 @@ impl SwarmPage {
         include_str!("elements.js"),
         include_str!("view.js"),
         include_str!("layout.js"),
+        include_str!("drawing.js"),
         include_str!("map.js"),
         include_str!("failures.js"),
         include_str!("nodes.js"),

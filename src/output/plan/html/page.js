@@ -5,14 +5,22 @@
  * `show`, which draws them for a failure or `null`, and `showUpdate`, which opens a timeline.
  */
 function buildSections(view, choose, select) {
-  const map = view.answer.map && buildMap(view, choose);
+  const map = view.answer.map && buildMap(view, choose, placeTables);
   const nodes = view.plan.nodes.length ? buildNodes(view, choose) : null;
   const updates = buildUpdates(view);
-  const [figures, services] = [tiles(view, null), servicesSection(view, null)];
+  const [figures, services, load] = [tiles(view, null), servicesSection(view, null), loadSection(view)];
   const first = view.isOverview ? [figures, problemsSection(view), stacksSection(view, select), nodes?.element, map?.element, services]
     : [figures, problemsSection(view), map?.element, services, nodes?.element];
+  let areTablesFirst = false;
+  /** Moves the two tables above a tall map, where the reader finds them, or back below it. In an overview, the map starts closed. */
+  function placeTables(isMapTall) {
+    if (view.isOverview || areTablesFirst === isMapTall) return;
+    if (isMapTall) map.element.before(...[services, load].filter(Boolean));
+    else map.element.after(...[services, nodes?.element, load].filter(Boolean));
+    areTablesFirst = isMapTall;
+  }
   return {
-    elements: [...first, loadSection(view), pendingSection(view), failuresSection(view, (it) => { choose(it); reveal(nodes.element); }),
+    elements: [...first, load, pendingSection(view), failuresSection(view, (it) => { choose(it); reveal(nodes.element); }),
       updates.element, placementSection(view), addressesSection(view), capacitySection(view), quorumSection(view)].filter(Boolean),
     show(lost) {
       figures?.replaceChildren(...tiles(view, lost).children);
