@@ -628,7 +628,7 @@ const tests = {
     assert.deepEqual(await texts("#services tbody th"), ["app_47_db", "app_47_web"]);
     await page.keyboard.press("End");
     await page.reload();
-    assert.match(await page.locator("[data-lost]").innerText(), /^✓ Without w1, for proxy[^]*no task is affected/);
+    assert.match(await page.locator("[data-lost]").innerText(), /^Without w1, for proxy[^]*no task is affected/);
     await page.getByText("Show all stacks").click();
     assert.equal(await page.locator("[data-stack]").count(), 50);
     await done();
@@ -660,6 +660,25 @@ const tests = {
     const there = await open("swarms", text, {}, "#swarm=1&without=blog2");
     assert.match(await there.page.locator("[data-lost]").innerText(), /Without blog2/);
     await there.done();
+  },
+
+  async "no card has a tick under a cross"() {
+    const cwd = mkdtempSync(join(work, "signs-"));
+    writeFileSync(join(cwd, "nodes.yml"), "nodes: {m1: {role: manager}, w1: {}}\n");
+    writeFileSync(join(cwd, "deploy.sh"), "docker stack deploy -c blog.yml blog\ndocker stack deploy -c shop.yml shop\n");
+    writeFileSync(join(cwd, "blog.yml"), "services: {web: {image: 'web:1', deploy: {replicas: 2}}}\n");
+    const on = (node) => `deploy: {placement: {constraints: [node.hostname == ${node}]}}`;
+    // In turn, shop works, is rejected, is pending, and stays down without w1. The tasks of blog always recover.
+    for (const [setting, deployed, withoutNode] of [[on("m1"), "✓", "✓"], ["replica: 1", "✗", "✗"], [on("none"), "✗", "✗"], [on("w1"), "✓", "✗✗✗"]]) {
+      writeFileSync(join(cwd, "shop.yml"), `services: {web: {image: 'web:1', ${setting}}}\n`);
+      const { page, done } = await open("signs", spawnSync(program, ["plan", "--format", "html"], { cwd, encoding: "utf8" }).stdout);
+      const signs = async () => (await page.locator(".verdict, .tile, [data-lost]").allInnerTexts()).join("").replace(/[^✓✗]/g, "");
+      assert.equal(await signs(), deployed, setting);
+      await page.locator('[data-node="w1"]').click();
+      assert.match(await page.locator("[data-lost]").innerText(), /blog_web\.\d w1 → m1/);
+      assert.equal(await signs(), withoutNode, setting);
+      await done();
+    }
   },
 
   async "Mermaid renders every diagram in the Markdown reports"() {

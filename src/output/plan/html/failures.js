@@ -21,7 +21,10 @@ function resultOf({ stack, isLarge, ownAndNeeded, short }, failure) {
   };
 }
 
-/** Describes the chosen failure, with a row for each service that it hits. `restore` ends the scenario. */
+/**
+ * Describes the chosen failure, with a row for each service that it hits. `restore` ends the scenario.
+ * Only problems get a sign, because the page's verdict can be a ✗ even if these tasks recover.
+ */
 function failureCard(view, failure, restore) {
   const { ownAndNeeded, named, sign, FAULT } = view;
   const [MOST_SERVICES, MOST_TASKS] = [200, 20];
@@ -33,7 +36,7 @@ function failureCard(view, failure, restore) {
     gone: () => "will stop with the node",
     "not-moved": (it) => `will not be replaced until ${it.from} returns, because jobs do not move`,
   };
-  const task = (it) => make("p", null, breakable(it.slot === null ? it.service : `${it.service}.${it.slot}`), " ", sign(recovers(it)), " ", outcomes[it.outcome](it),
+  const task = (it) => make("p", null, breakable(it.slot === null ? it.service : `${it.service}.${it.slot}`), " ", recovers(it) ? null : [sign(false), " "], outcomes[it.outcome](it),
     it.left_behind.length ? breakable(`; its data stays on ${it.from}: ${it.left_behind.join(", ")}`) : null);
   const hits = new Map(failure.services.map((it) => [it.service, it]));
   const counts = (it) => (it ? [String(it.before), make("span", { class: it.at_once < it.before && "doubtful" }, String(it.at_once)),
@@ -43,10 +46,10 @@ function failureCard(view, failure, restore) {
     [named(name), ...counts(hits.get(name)), [moves.slice(0, MOST_TASKS).map(task), andMore(moves.length - MOST_TASKS)]]);
   const list = rows.length ? [table(["service", "running before", "after the failure", "after the recovery", "tasks"], rows), andMore(services.length - rows.length)] : null;
   const { survived, text } = resultOf(view, failure);
-  const verdict = survived ? "good" : "bad";
+  const verdict = survived ? "" : "bad";
   return make("div", { class: `card told ${verdict}`, "data-lost": failure.lost },
     make("header", null,
-      make("h3", { class: verdict }, `${survived ? "✓" : FAULT} ${failure.kind === "asked" ? "If" : "Without"} ${failure.lost}`, view.stack && prose(`, for ${view.stack} and what it needs`)),
+      make("h3", { class: verdict }, survived ? null : `${FAULT} `, `${failure.kind === "asked" ? "If" : "Without"} ${failure.lost}`, view.stack && prose(`, for ${view.stack} and what it needs`)),
       make("button", { class: "small", type: "button", onclick: restore }, "bring it back (Esc)")),
     make("p", null, withCode(text)),
     view.stack === null ? make("p", { class: "effect" }, withCode(`Effect: ${view.answer.effects[failure.lost].text}`)) : null,

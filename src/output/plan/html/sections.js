@@ -1,8 +1,8 @@
 // The parts of the page that need no state of their own. A section is `null` if it has nothing to show.
 
-/** A card with the sign of a `verdict` and its content. */
-const verdictCard = (verdict, ...children) => make("header", { class: `card verdict certain ${verdict}` },
-  make("span", { class: "sign", "aria-hidden": "true" }, SIGNS[verdict]), make("div", null, children));
+/** A card with the sign of a `verdict`, unless that is `null`, and its content. */
+const verdictCard = (verdict, ...children) => make("header", { class: `card verdict certain ${verdict ?? ""}` },
+  verdict && make("span", { class: "sign", "aria-hidden": "true" }, SIGNS[verdict]), make("div", null, children));
 
 /** A finding, with the same text as in the terminal. */
 function findingCard(it) {
@@ -32,7 +32,8 @@ function headline(view, lost, heading) {
       text: `${text} without ${lost.lost}${remains ? `. With all nodes, ${summary.text}` : ""}`,
     };
   }
-  const header = verdictCard(summary.verdict,
+  // Only the heading of the page says that all is well. A ✓ below it could contradict a ✗ there.
+  const header = verdictCard(heading !== "h1" && summary.verdict === "good" ? null : summary.verdict,
     make(heading, null, `${plan.labels?.length === 1 ? plan.labels[0] : plan.stack}: `, make("span", { class: "said" }, withCode(summary.text))),
     answer.assumed_nodes ? make("p", { class: "soft" }, answer.assumed_nodes) : null,
     answer.after_deploy ? make("p", null, answer.after_deploy) : null);
