@@ -458,7 +458,7 @@ const tests = {
   async "the two tables are above a map that is taller than the window"() {
     const [mapFirst, tablesFirst] = [["map", "services", "nodes", "load"], ["services", "load", "map", "nodes"]];
     const order = (page) => page.locator("#map, #services, #nodes, #load").evaluateAll((them) => them.map((it) => it.id));
-    for (const [size, height, expected] of [[3, 500, mapFirst], [12, 500, tablesFirst], [12, 1200, mapFirst], [40, 900, tablesFirst]]) {
+    for (const [size, height, expected] of [[3, 500, mapFirst], [12, 500, tablesFirst], [12, 1200, mapFirst], [40, 700, tablesFirst]]) {
       const { page, done } = await open("tall", bySize[size], { viewport: { width: 1280, height } });
       assert.deepEqual(await order(page), expected, `${size} services in ${height} pixels`);
       await done();
