@@ -81,8 +81,13 @@ pub(super) fn run(
     if let Some(diff) = diff.or(partial_diff.as_ref()) {
         // The Git history shows which running values were changed by hand.
         let histories = manual_changes::search(prepared, diff, scope);
-        found.change =
-            Some(ChangeFacts { histories, ..change_facts(diff, stack, observer) }.into());
+        let facts = ChangeFacts {
+            histories,
+            mounted_files: super::mounted_files::read(diff, stack, context.request.disk),
+            earlier_stack: context.earlier.stack.clone(),
+            ..change_facts(diff, stack, observer)
+        };
+        found.change = Some(facts.into());
         let deployment = StackOnCluster { diff: Some(diff), ..deployment };
         runner.run(rules::checking(Subjects::CHANGES), deployment, view.as_ref(), found);
     }

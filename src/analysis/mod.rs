@@ -32,6 +32,7 @@ pub(crate) mod judge;
 pub(crate) mod manual_changes;
 pub(crate) mod match_findings;
 pub(crate) mod merge_by_cause;
+mod mounted_files;
 pub(crate) mod not_checked;
 pub(crate) mod outcome;
 pub(crate) mod partial;

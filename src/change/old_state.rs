@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
-use std::sync::{LazyLock, OnceLock};
+use std::sync::{Arc, LazyLock, OnceLock};
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::running::{DeployedState, belongs_to_stack};
@@ -29,6 +29,7 @@ use crate::change::history::FixedRejection;
 use crate::deploy::DeployInputs;
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::rejected_files::RejectedFiles;
+use crate::models::calls;
 use crate::models::traefik::route_change::OtherStacks;
 
 /// What a deploy is compared with: a real swarm, or the result of deploying earlier stack files.
@@ -198,7 +199,7 @@ impl OldState {
         // A network with an invalid subnet never existed, so fixing the subnet must not look like an update.
         remove_uncreatable_objects(&mut prepared.specs, &prepared.stack);
         let specs = std::mem::take(&mut prepared.specs);
-        let facts = std::mem::take(&mut prepared.facts);
+        let mut facts = std::mem::take(&mut prepared.facts);
 
         let object_names_by_file = inputs.object_names(&prepared.stack);
         let is_missing =
@@ -211,7 +212,13 @@ impl OldState {
             || prepared.stack.problems.iter().any(is_doubtful_size);
 
         // `is_refused` is narrower: Docker cannot even load the files. The state is returned in that case too.
-        let load_error = RejectedFiles::require_loadable(prepared, &sources).err();
+        let load_error = match RejectedFiles::require_loadable(prepared, &sources) {
+            Ok(loaded) => {
+                facts.stack = Some(with_config_contents(loaded.stack, inputs, depth));
+                None
+            }
+            Err(rejected) => Some(rejected),
+        };
         let stack = OldStack {
             sources,
             hidden: secrets_to_mask,
@@ -358,6 +365,18 @@ impl OldState {
             }
         }
     }
+}
+
+/// Reads the configuration files of a stack, unless preparing it to this `depth` has done so. They have its ports.
+fn with_config_contents(
+    mut stack: Stack,
+    inputs: &DeployInputs,
+    depth: PreparationDepth,
+) -> Arc<Stack> {
+    if depth < PreparationDepth::Surroundings {
+        (stack.context.config_contents, ..) = calls::config::contents(&stack, inputs.tree());
+    }
+    Arc::new(stack)
 }
 
 /// Locates the secrets of a stack, if it was prepared to that depth.

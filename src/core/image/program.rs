@@ -36,6 +36,13 @@ pub struct Program {
     /// The TCP ports that it listens on by default.
     #[serde(default)]
     pub ports: Vec<Port>,
+    /// The port of each image's stock configuration, if that is replaced too often to be in `ports`. Only comparisons
+    /// use it.
+    #[serde(default)]
+    pub usual_port: BTreeMap<String, u32>,
+    /// The variables that replace the first of its `ports`.
+    #[serde(default)]
+    pub port_variables: Vec<String>,
     /// What can make it serve another port. `None` if `ports` may be incomplete.
     pub other_ports: Option<Settings>,
     /// The directories of persistent data, the oldest first. Of those with the same `since`, any will do.

@@ -1,7 +1,9 @@
 //! What is known about the services of a deploy, but has no field in their specs.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
+use crate::stack::Stack;
 use crate::swarm::spec::{HealthConfig, ServiceSpec};
 use crate::swarm::unknown::ServiceUnknowns;
 use crate::value::shared_paths::SharedPaths;
@@ -13,6 +15,8 @@ pub struct SpecFacts {
     services: BTreeMap<String, ServiceFacts>,
     /// The directories that a task finds on every node.
     pub shared_paths: SharedPaths,
+    /// For the earlier side of a comparison, its stack with the contents of its configuration files.
+    pub stack: Option<Arc<Stack>>,
 }
 
 /// The facts about one service. With the default, its spec says everything.
@@ -57,7 +61,8 @@ impl ServiceFacts {
 
 impl SpecFacts {
     /// No facts about any service.
-    pub const NONE: &Self = &Self { services: BTreeMap::new(), shared_paths: SharedPaths::NONE };
+    pub const NONE: &Self =
+        &Self { services: BTreeMap::new(), shared_paths: SharedPaths::NONE, stack: None };
 
     /// Returns the facts about a service.
     pub fn of(&self, spec: &ServiceSpec) -> &ServiceFacts {

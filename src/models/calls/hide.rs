@@ -44,6 +44,11 @@ impl<'a> HiddenPlaces<'a> {
         self.contains(span) || self.strings.iter().any(|it| it.contains(span))
     }
 
+    /// Whether a configuration file with this name is hidden.
+    pub(crate) fn has_config(&self, name: &str) -> bool {
+        self.configs.iter().any(|path| path.ends_with(name))
+    }
+
     /// Removes the parts of an unresolved call that may come from a hidden value.
     pub(super) fn apply(&self, call: &mut ServiceCall) {
         let span = call.place.span;

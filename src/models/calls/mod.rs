@@ -33,8 +33,8 @@ pub(crate) use settings::command_line;
 use std::ops::Range;
 
 use rustc_hash::FxHashMap;
-use swarm_plan_core::source::Sources;
-use swarm_plan_core::stack::Stack;
+use swarm_plan_core::source::{Named, Sources};
+use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::dns::{Dns, DnsMember};
 use crate::models::calls::hide::HiddenPlaces;
@@ -106,4 +106,17 @@ impl ServiceCalls {
     pub(crate) fn connections(&self) -> impl Iterator<Item = &ServiceCall> {
         self.calls.iter().filter(|it| it.is_connection())
     }
+}
+
+/// Returns the addresses in the settings of `service`, and in the files that `mounting` gets from `stack`, without
+/// resolving them. The two differ for an earlier version, whose settings come from a spec.
+pub(crate) fn unresolved(
+    service: &Named<Service>,
+    mounting: &Named<Service>,
+    stack: &Stack,
+) -> Vec<ServiceCall> {
+    let mut calls = Vec::new();
+    settings::read(DnsMember::own(service, stack), None, &mut calls);
+    config::read(DnsMember::own(mounting, stack), stack, &mut calls);
+    calls
 }

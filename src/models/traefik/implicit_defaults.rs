@@ -1,9 +1,9 @@
 //! What Traefik adds to the labels of a service, and what it cannot add: ports, services of routers, and rules.
 
-use swarm_plan_core::image::facts::ImageConfig;
 use swarm_plan_core::stack::Stack;
 
 use crate::models::calls::config::traefik::tree::{TraefikNode, has_unknown_part};
+use crate::models::listening::declared_ports;
 use crate::models::message_format::{backticked, backticked_sorted_list};
 use crate::models::proxy_networks::known_name;
 use crate::models::services::{known_replica_count, may_have_one_per_node};
@@ -139,17 +139,8 @@ fn port_help(
     entry: &ProviderEntry,
     stack: &Stack,
 ) -> String {
-    let config = stack.service(&entry.service).and_then(|it| stack.images.config(it));
-    let mut ports: Vec<u32> = config.into_iter().flat_map(ImageConfig::tcp_ports).collect();
-    if ports.is_empty() {
-        let published = stack.service(&entry.service).into_iter().flat_map(|it| &it.ports);
-        ports.extend(
-            published
-                .filter_map(|it| it.target.as_ref())
-                .filter(|it| !it.place.is_unset())
-                .map(|it| it.value),
-        );
-    }
+    let ports =
+        stack.service(&entry.service).map(|it| declared_ports(it, stack)).unwrap_or_default();
 
     // Traefik needs the label even if no router sends requests to the tasks.
     let is_unused = name.is_none() && !entry.labels.leads_to_tasks();

@@ -7,8 +7,9 @@ use swarm_plan_core::scheduler::TaskDisposition;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
 use crate::analysis::requests::InboundRoutes;
+use crate::models::listening::switches_routed_port;
 use crate::output::diff::ReviewedComparison;
-use crate::output::forecast::{UpdateForecast, UpdatedTasks};
+use crate::output::forecast::{Downtime, UpdateEffect, UpdateForecast, UpdatedTasks};
 
 /// What the callers of a service notice of its restart.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -68,10 +69,10 @@ impl ReviewedComparison<'_> {
             return None;
         }
 
-        let losing = self
-            .diff
-            .changes()
-            .filter(|it| self.forecast(it).is_some_and(|it| it.downtime().is_some()));
+        // No setting of the update helps if the port changes.
+        let is_avoidable =
+            |it: UpdateForecast| it.downtime().is_some_and(|it| *it != Downtime::RoutedPortChanges);
+        let losing = self.diff.changes().filter(|it| self.forecast(it).is_some_and(is_avoidable));
         self.entrances().advice(losing.filter_map(|it| self.spec(it)))
     }
 
@@ -129,12 +130,20 @@ impl ReviewedComparison<'_> {
         };
         let tasks = UpdatedTasks { replaced: change.replaced(), all: remaining };
         // Without a simulation, the forecast comes from the service's own settings.
-        RestartImpact::Proceeds(match self.simulation(change) {
+        let mut forecast = match self.simulation(change) {
             Some((plan, update)) => UpdateForecast::simulated(plan, update, self.entrances()),
             // No task is replaced, so there is no update to forecast.
             None if tasks.replaced == Some(0) => return RestartImpact::Unknown,
             None => UpdateForecast::configured(spec, tasks, one_shot, self.entrances()),
-        })
+        };
+
+        let old = self.diff.running.services.get(&change.name);
+        if matches!(forecast.effect, UpdateEffect::Seamless | UpdateEffect::Rolling)
+            && old.is_some_and(|it| switches_routed_port(&it.spec, spec))
+        {
+            forecast.effect = UpdateEffect::Loses(Downtime::RoutedPortChanges);
+        }
+        RestartImpact::Proceeds(forecast)
     }
 
     /// Whether a finding says that the new tasks of a service get a node, but do not work.

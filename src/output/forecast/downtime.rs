@@ -18,6 +18,8 @@ pub(crate) enum Downtime {
     Unready,
     /// Traefik sends requests to stopped tasks until its next `refresh`.
     StaleRoutes { refresh: u64, length: Option<u64> },
+    /// Traefik uses the new port of the service for its old tasks too.
+    RoutedPortChanges,
     /// Some requests fail for this long, for another reason.
     Partial(u64),
     /// A port in host mode closes on one node after the other.
@@ -74,6 +76,9 @@ impl fmt::Display for Downtime {
             ),
             Self::StaleRoutes { length: None, .. } => {
                 f.write_str("requests can fail while Traefik switches tasks")
+            }
+            Self::RoutedPortChanges => {
+                f.write_str("requests can fail while Traefik switches ports")
             }
             Self::Partial(length) => {
                 write!(f, "requests can fail for {}", format_duration(*length))

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use swarm_plan_core::source::Span;
-use swarm_plan_core::stack::VariableUse;
+use swarm_plan_core::stack::{Stack, VariableUse};
 use swarm_plan_core::swarm::spec::Specs;
 
 use crate::models::calls::route::RouteChange;
@@ -22,6 +22,10 @@ pub(crate) struct ChangeFacts {
     pub unfollowed: Vec<UncheckedFile>,
     /// The paths of the changed configs that a service mounts and does not read again, by the key of that service.
     pub stale_configs: BTreeMap<String, Vec<String>>,
+    /// The texts of the settings files that each service mounts, by its key. Empty unless a port may have changed.
+    pub mounted_files: BTreeMap<String, Vec<String>>,
+    /// The earlier stack with its configuration files. `None` if the old side is a swarm.
+    pub earlier_stack: Option<Arc<Stack>>,
     /// A use of each variable whose edit has no effect here, because the caller sets it.
     pub overridden: Vec<VariableUse>,
     pub destination: Option<NewDestination>,

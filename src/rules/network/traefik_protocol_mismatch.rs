@@ -44,12 +44,13 @@ use swarm_plan_core::image::{program_for_image, serving};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::listening::may_name_port;
 use crate::models::services::backticked_name;
 use crate::models::traefik::{self, TraefikSection, labels_of};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::built::known_or_base;
-use crate::rules::shared::listening::{may_name_port, may_use_tls};
+use crate::rules::shared::listening::may_use_tls;
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-protocol-mismatch",

@@ -2,9 +2,8 @@
 //!
 //! ## Why
 //!
-//! A program can only see paths inside its container. If you give it the path on the node, it won't
-//! find its data, or will write data that is lost when the task is replaced. Similarly, if a path
-//! differs slightly from a config's `target`, the program never reads that config.
+//! A program only sees paths inside its container. It won't find a file by its path on the node, by a path that differs
+//! slightly from a config's `target`, or after a change that moves or removes the mount but not the setting.
 //!
 //! ## Example
 //!
@@ -38,17 +37,23 @@
 //!
 //! Docker's manual, "Bind mounts".
 
+use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::{has_unknown, known_items};
 use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::files::{config_path, may_exist};
-use crate::models::message_format::backticked_path;
+use crate::models::message_format::{backticked, backticked_path};
 use crate::models::mounts::{bind_source, file_extension, path_contains};
+use crate::models::program_settings::name_words;
+use crate::models::service_update::ServiceUpdate;
 use crate::models::services::{backticked_name, command_line};
+use crate::models::unmounted_paths::UnmountedPath;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::shared::built::is_built;
+use crate::rules::shared::data::data_mounts;
 
 pub(crate) const RULE: Rule = Rule {
     id: "path-misses-mount",
@@ -56,7 +61,8 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::References,
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
-    check: Check::Service(check),
+    check: Check::Several(&[Check::Service(check), Check::Change(check_change)]),
+    cuts_service_off: true,
     covered_by: &[super::secret_file_path_mismatch::RULE.id],
     needs_all_files: true,
     ..Rule::DEFAULT
@@ -124,6 +130,59 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
             context.report(written, message).help("use the same path in both places");
         }
     }
+}
+
+/// Reports a file that a setting found on a mount before the change, and no longer does.
+fn check_change(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
+    let stack = deployment.stack;
+    for update in ServiceUpdate::all(diff, stack) {
+        let service = update.service;
+        let mut lost = UnmountedPath::all(update, stack);
+        lost.retain(|it| {
+            !is_lost_data(it, update) && !is_near_miss(it, service) && !is_file_of_routes(it)
+        });
+        // The next build of the image may contain the file.
+        let Some(path) = lost.first().filter(|_| !is_built(service, stack)) else { continue };
+
+        let setting = backticked(&path.setting.name);
+        let name = backticked_name(service);
+        let [old, new] = [&path.old_path, &path.setting.value].map(|it| backticked_path(it));
+        let (message, help) = if path.old_path == path.setting.value {
+            (
+                format!("{setting} still names {new}, which {name} will no longer mount"),
+                format!("keep the mount\nor change {setting} too"),
+            )
+        } else {
+            (
+                format!("{setting} will name {new}, which {name} does not mount"),
+                format!("keep {old}\nor change the target of the mount to match"),
+            )
+        };
+        let finding = context.report(path.setting.place, message);
+        finding.service = Some(service.name.value.clone());
+        finding.help(help);
+    }
+}
+
+/// Whether `data-left-behind` reports the path, or the removal of its mount.
+fn is_lost_data(path: &UnmountedPath, update: ServiceUpdate) -> bool {
+    let mounts = &update.new.task_template.container_spec.mounts;
+    let mut removed =
+        data_mounts(update.old).filter(|old| mounts.iter().all(|it| it.source != old.source));
+    path.is_writable_directory() || removed.any(|it| Some(it) == path.old_mount)
+}
+
+/// Whether the path is that of Traefik's file provider, which `traefik-reference-unknown` reports.
+fn is_file_of_routes(path: &UnmountedPath) -> bool {
+    name_words(&path.setting.name).join("_").ends_with("PROVIDERS_FILE_FILENAME")
+}
+
+/// Whether [`check`] reports the path.
+fn is_near_miss(UnmountedPath { setting, .. }: &UnmountedPath, service: &Service) -> bool {
+    let is_read = !setting.is_from_env_file && !setting.place.is_interpolated();
+    is_read
+        && (of_node(service, &setting.value).is_some()
+            || near_file(service, &setting.value).is_some())
 }
 
 /// Returns the absolute paths in a value, an option or a script, unless a shell writes to one of its files.

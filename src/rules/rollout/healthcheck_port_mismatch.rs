@@ -38,6 +38,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::CallSource;
+use crate::models::listening::published_targets;
 use crate::models::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
@@ -55,8 +56,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let targets: Vec<u32> =
-        service.ports.iter().filter_map(|it| it.target.as_ref()).map(|it| it.value).collect();
+    let targets: Vec<u32> = published_targets(service).map(|it| it.value).collect();
     if targets.is_empty() {
         return;
     }

@@ -97,7 +97,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     {
         let mut variables = service.environment.iter().map(|it| &it.name.value);
         match variables.find(|it| known.program().moved_by.contains(it)) {
-            Some(variable) => check_moved_directory(service, variable, stack, context),
+            Some(variable) => check_moved_directory(service, &known, variable, stack, context),
             None => check_directories(service, &known, path, stack, context),
         }
     }
@@ -128,11 +128,16 @@ fn declares_other_version(
 
 /// Whether a command, a variable or a config file may put the data elsewhere than in `path`.
 fn may_keep_data_elsewhere(service: &Service, known: &RecognizedImage, path: &str) -> bool {
+    // The variables that the table lists are followed instead.
+    let is_followed = |name: &String| known.program().moved_by.contains(name);
     let moved = has_unknown_option(service)
         || has_unknown_variable(service)
         || service.command.iter().flatten().any(|it| may_move(&it.value, path))
         || service.entrypoint.as_deref().is_some_and(|it| !ends_as_usual(it))
-        || service.environment.iter().any(|it| is_about_data(&it.name.value));
+        || service
+            .environment
+            .iter()
+            .any(|it| is_about_data(&it.name) && !is_followed(&it.name.value));
 
     // An application with a database server keeps its data there.
     moved || known.product.single_writer && !has_one_writer(service, known)
@@ -150,6 +155,7 @@ fn uses_other_storage(service: &Service, known: &RecognizedImage) -> bool {
 /// Reports the directory to which a `variable` moves the data, if no mount keeps it.
 fn check_moved_directory(
     service: &Named<Service>,
+    known: &RecognizedImage,
     variable: &str,
     stack: &Stack,
     context: &mut RuleContext,
@@ -157,14 +163,24 @@ fn check_moved_directory(
     let Some(path) = known_env_value(service, variable) else { return };
     // MinIO also takes URLs, lists and patterns such as `/disk{1...4}`.
     let is_one_directory = path.starts_with('/') && !path.contains([' ', '{']);
-    let may_be_kept = mount_above(service, path).is_some()
+    // The image's own `VOLUME` hides a mount further up, also for a directory below it.
+    let data = known.program().data.iter().find(|it| known.data() == Some(it.path.as_str()));
+    let own_volume = data.filter(|it| !it.is_plain && path_contains(&it.path, path));
+    let is_visible = |target: &&Text| own_volume.is_none_or(|it| path_contains(&it.path, target));
+    let may_be_kept = mount_targets(service)
+        .filter(is_visible)
+        .any(|it| path_contains(it, path) || path_contains(path, it))
         || could_mount(service, path)
         || has_unknown_target(service);
     if is_one_directory && !may_be_kept {
-        context.report(path, not_on_volume(path)).help(
-            SuggestedAction::AddVolume(service, stack)
-                .help_with_caveats(format!("mount a named volume at {}", backticked(path))),
-        );
+        context
+            .draft()
+            .assuming_if(is_provisioned(service, known), Assumption::Possible)
+            .report(path, not_on_volume(path))
+            .help(
+                SuggestedAction::AddVolume(service, stack)
+                    .help_with_caveats(format!("mount a named volume at {}", backticked(path))),
+            );
     }
 }
 

@@ -35,6 +35,8 @@ pub(super) struct MountedConfig {
     pub program: ConfiguredProgram,
     /// The absolute path in the repository.
     pub path: String,
+    /// The target of the config or the mount that has it.
+    pub mount_target: String,
     /// Whether its name in the container says that it is TOML.
     pub is_toml: bool,
     /// The location of the config or the mount in the service.
@@ -66,7 +68,8 @@ fn find_config_files(
             && found.iter().all(|it| it.path != path)
         {
             let is_toml = target.rsplit('.').next() == Some("toml");
-            found.push(MountedConfig { program, path, is_toml, place: mount.place });
+            let mount_target = mount.target.clone();
+            found.push(MountedConfig { program, path, mount_target, is_toml, place: mount.place });
         }
     };
 

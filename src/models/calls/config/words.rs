@@ -12,6 +12,8 @@ pub(crate) struct ProxyConfigFile<'a> {
     pub program: ConfiguredProgram,
     /// The location of the config or the mount in the service.
     pub place: ValueLocation,
+    /// The path in the container at which the file, or a directory above it, is mounted.
+    pub mount_target: String,
     /// The name of the file in the repository.
     pub name: &'a str,
     pub directives: Vec<Directive<'a>>,
@@ -38,6 +40,7 @@ pub(crate) fn config_files<'a>(service: &Service, stack: &'a Stack) -> Vec<Proxy
         program: file.program,
         place: file.place,
         name: name(&file.path),
+        mount_target: file.mount_target,
         directives: directives(content, file.program),
     });
     files.collect()

@@ -13,6 +13,7 @@ use crate::output::diff::{ReviewedComparison, words};
 use crate::output::forecast::{Downtime, UpdateEffect, UpdateForecast};
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::text::join_abbreviated_with_or;
+use crate::rules;
 use crate::rules::framework::rule::FailureScope;
 
 /// The kinds of effects, in the order of the rows.
@@ -297,6 +298,7 @@ impl ReviewedComparison<'_> {
             RestartImpact::Proceeds(forecast) => match &forecast.effect {
                 UpdateEffect::Reruns(_) => Effect::new(EffectKind::RunsAgain, "{will} run again"),
                 UpdateEffect::Loses(downtime) => effect_of_downtime(downtime),
+                _ if self.is_cut_off(change) => restart_with(", and might stop working"),
                 UpdateEffect::Seamless => restart_with(" without downtime"),
                 // No loss of requests is known. With `start-first`, that depends on when a new task counts as ready.
                 UpdateEffect::Rolling if forecast.starts_first => {
@@ -325,6 +327,12 @@ impl ReviewedComparison<'_> {
             return Some(Effect::new(kind, "{will} restart, and might fail"));
         }
         self.plan.is_none().then(|| stalled_update(finding.fails_deploy))
+    }
+
+    /// Whether a new finding says that the tasks of a service will lack their clients or their files.
+    fn is_cut_off(&self, change: &Change) -> bool {
+        let mut findings = self.review.status_findings.iter().filter(|it| it.is_new());
+        findings.any(|it| it.service == change.key && rules::definition(it.rule).cuts_service_off)
     }
 
     /// Returns the words for an update that starts each new task before it stops the old one.
@@ -357,6 +365,9 @@ fn effect_of_downtime(downtime: &Downtime) -> Effect {
         Downtime::PortMoves => "because a port in host mode moves to another node".to_owned(),
         Downtime::StaleRoutes { refresh, .. } => {
             format!("because Traefik refreshes only every {}", format_duration(refresh))
+        }
+        Downtime::RoutedPortChanges => {
+            "because Traefik uses the new port for the old tasks too".to_owned()
         }
         Downtime::Unready => "because {it} {has} no health check".to_owned(),
         Downtime::Partial(length) => format!("for {}", format_duration(length)),

@@ -69,6 +69,8 @@ pub(crate) struct Rule {
     pub needs_registry: bool,
     /// Whether a change can have the effect on purpose, so that the findings name the comment that accepts them.
     pub can_be_planned: bool,
+    /// Whether the new tasks run, but without their clients or their files, so that no update is "without downtime".
+    pub cuts_service_off: bool,
     /// Whether the impact recurs each time that the tasks of the service are replaced.
     pub is_of_restart: bool,
     /// Whether the findings compare two versions of the repository, and hold whatever runs.
@@ -108,6 +110,7 @@ impl Rule {
         depends_on_capacity: false,
         needs_registry: false,
         can_be_planned: false,
+        cuts_service_off: false,
         is_of_restart: false,
         is_of_repository: false,
         reports_unchecked_edits: false,

@@ -39,13 +39,12 @@
 //!
 //! ## Details
 //!
-//! If the port is merely missing from the image's `EXPOSE` list, as it is here, the finding is info-level, because an
-//! application can listen on other ports too. swarm-plan reads that list from your Dockerfile, or from the registry if
-//! you pass `--images`.
+//! A port that is merely missing from `EXPOSE`, in your Dockerfile or with `--images`, is info-level, because an
+//! application can listen on other ports too. The finding is a warning if swarm-plan knows all of its ports.
 //!
-//! The finding is a warning if swarm-plan knows which ports the application uses. You also get a warning if you change
-//! the port in the service's command, variables or health check, but forget to update its route, or if you change only
-//! the route.
+//! A change also gets a warning if a published port, a Traefik or Caddy label, a health check or a caller matched the
+//! application's port, and no longer does. That port comes from a variable such as `PORT`, an option, `listen` in a
+//! mounted nginx config, or the image's default. If there is none, the health check stands in for it.
 //!
 //! ## Source
 //!
@@ -53,13 +52,9 @@
 
 mod exposed;
 mod moved;
-mod rerouted;
 mod served;
+mod wording;
 
-use swarm_plan_core::source::{Named, ValueLocation};
-use swarm_plan_core::stack::{Service, Stack};
-
-use crate::models::traefik::{TraefikLabels, TraefikProtocol, is_traefik, labels_of};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
 
@@ -75,27 +70,9 @@ pub(crate) const RULE: Rule = Rule {
         Check::Service(served::check_calls),
         Check::Service(served::check_dashboard),
         Check::Change(moved::check),
-        Check::Change(rerouted::check),
     ]),
     can_rise_to: Some(Severity::Warning),
+    cuts_service_off: true,
     needs_registry: true,
     ..Rule::DEFAULT
 };
-
-/// Returns the places of the TCP ports to which Traefik sends requests, and those ports.
-fn routed_ports(service: &Named<Service>, stack: &Stack) -> Vec<(ValueLocation, u32)> {
-    if is_traefik(service) {
-        return Vec::new();
-    }
-
-    labels_of(service, stack).map(ports_in_labels).unwrap_or_default()
-}
-
-/// Like [`routed_ports`], for any set of labels.
-fn ports_in_labels(labels: &TraefikLabels) -> Vec<(ValueLocation, u32)> {
-    let balancers = labels.balancers().filter(|it| it.protocol != TraefikProtocol::Udp);
-    let ports = balancers.filter_map(|it| it.node.get("loadbalancer.server.port"));
-    ports
-        .filter_map(|it| Some((it.value_at.place, it.text()?.parse::<u16>().ok()?.into())))
-        .collect()
-}

@@ -1,85 +1,244 @@
-//! A change moves the port of a program, but not the route or the published port.
+//! A change moves a program or something that connects to it to another port, but not both.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use swarm_plan_core::plan::diff::Diff;
-use swarm_plan_core::stack::field::known_items;
-use swarm_plan_core::swarm::spec::ServiceSpec;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::backticked_name;
-use crate::rules::framework::diagnostic::Severity;
+use crate::models::calls::config::config_files;
+use crate::models::calls::config::mounts::ContainerMounts;
+use crate::models::calls::hide::HiddenPlaces;
+use crate::models::calls::{self, ServiceCall, ServiceId, incoming};
+use crate::models::listening::{
+    ListenerSource, MovedSide, PortChange, PortMismatch, PortUse, ServicePorts, UseKind, has_number,
+};
+use crate::models::program_settings::ProgramSetting;
+use crate::models::service_update::ServiceUpdate;
+use crate::models::services::{has_unknown_variable, known_replica_count};
+use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
-use crate::rules::image::image_port_not_exposed::routed_ports;
-use crate::rules::shared::listening::may_name_port;
+use crate::rules::image::image_port_not_exposed::served;
+use crate::rules::image::image_port_not_exposed::wording::{LostConnection, report};
+use crate::rules::shared::built::is_built;
 
-/// The texts, in lowercase, that precede the port on which a program itself listens.
-const BEFORE_PORT: &[&str] = &[
-    " --http-port ",
-    " --listen ",
-    " --port ",
-    " --server.port ",
-    " -p ",
-    " -port ",
-    " :",
-    " app_port ",
-    " http_port ",
-    " listen_port ",
-    " port ",
-    " server_port ",
-    "0.0.0.0:",
-    "127.0.0.1:",
-    "[::]:",
-    "localhost:",
-];
-
-/// Reports a change that makes a program listen on another port, while a Traefik label or the target of a published
-/// port still has the old one.
+/// Reports each service that the change cuts off from a published port, a proxy, its health check or a caller.
 pub(super) fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
-    for change in diff.changes().filter(|it| !it.fields.is_empty()) {
-        let Some(service) = change.key.as_ref().and_then(|it| deployment.stack.service(it)) else {
-            continue;
-        };
-        let old = diff.running.services.get(&change.name);
-        let Some((old, new)) = old.zip(deployment.spec(service)) else { continue };
-        let old_ports = own_ports(&old.spec);
-        let new_ports = own_ports(new);
-        // Only a move counts, so there must be a new port. With several, the message names the first.
-        let Some(added_port) = new_ports.difference(&old_ports).next() else { continue };
+    let stack = deployment.stack;
+    let facts = context.change_facts();
+    let comparison = StackComparison::new(diff, stack, &facts);
+    if comparison.edited.is_empty() {
+        return;
+    }
 
-        let routed = routed_ports(service, deployment.stack)
-            .into_iter()
-            .map(|(place, port)| ("Traefik still uses", place, port));
-        let published = known_items(service.ports.iter().flat_map(|it| &it.target));
-        let published =
-            published.map(|it| ("the published port still leads to", it.place, it.value));
-
-        for (usage_clause, place, port) in routed.chain(published) {
-            let is_given_up = old_ports.contains(&port) && !new_ports.contains(&port);
-            // If the command or a variable may still name the old port, the program may listen on both.
-            if !is_given_up || may_name_port(service, port) {
-                continue;
-            }
-
-            let message = format!(
-                "{} moves from port {port} to {added_port}, but {usage_clause} {port}",
-                backticked_name(service)
-            );
-            let finding = context.report(place, message);
-            finding.service = Some(service.name.value.clone());
-            // The rule's usual level is info, but here the service's own settings show its ports.
-            finding.help(format!("use port {added_port} here too")).at_least(Severity::Warning);
-        }
+    let hidden = HiddenPlaces::new(stack, context.sources());
+    for (id, calls) in comparison.affected_servers(context.calls()) {
+        let Some(server) = id.find(stack) else { continue };
+        let mut lost = comparison.lost_connections(&id, server, &calls);
+        lost.retain(|it| !it.is_hidden(&hidden));
+        report(&lost, server, context);
     }
 }
 
-/// Returns the ports that the command, the variables and the health check name as those of the program.
-pub(super) fn own_ports(spec: &ServiceSpec) -> BTreeSet<u32> {
-    let container = &spec.task_template.container_spec;
-    let test = container.healthcheck.iter().flat_map(|it| &it.test);
-    let variables = container.env.iter().filter(|it| !it.contains("://") || it.contains("0.0.0.0"));
-    let words = container.command.iter().chain(&container.args).chain(variables).chain(test);
-    let line: String = words.flat_map(|it| [" ", it.as_str()]).collect();
-    let line = line.to_ascii_lowercase().replace('=', " ");
-    let rests = BEFORE_PORT.iter().flat_map(|it| line.split(it).skip(1));
-    rests.filter_map(|it| it.split(|it: char| !it.is_ascii_digit()).next()?.parse().ok()).collect()
+/// Both versions of a stack.
+struct StackComparison<'a> {
+    stack: &'a Stack,
+    facts: &'a ChangeFacts,
+    /// The services that both have, by their keys.
+    updates: BTreeMap<&'a str, ServiceUpdate<'a>>,
+    /// The earlier versions of those whose settings or configuration files may differ.
+    edited: BTreeMap<&'a str, Named<Service>>,
+}
+
+impl<'a> StackComparison<'a> {
+    fn new(diff: &'a Diff, stack: &'a Stack, facts: &'a ChangeFacts) -> Self {
+        let updates = ServiceUpdate::all(diff, stack).into_iter();
+        let updates: BTreeMap<_, _> = updates.map(|it| (it.service.name.as_str(), it)).collect();
+
+        let earlier_files = facts.earlier_stack.as_ref().map(|it| &it.context.config_contents);
+        let has_edited_file = earlier_files.is_some_and(|it| *it != stack.context.config_contents);
+        let edited = updates.iter().filter(|(_, it)| it.is_edited() || has_edited_file);
+        let edited = edited.map(|(key, it)| (*key, it.earlier_service())).collect();
+        Self { stack, facts, updates, edited }
+    }
+
+    fn is_own(&self, id: &ServiceId) -> bool {
+        id.stack == self.stack.context.stack_name
+    }
+
+    /// Returns the services that are edited or have an edited caller, each with the `calls` that this concerns.
+    fn affected_servers<'c>(
+        &self,
+        calls: &'c [ServiceCall],
+    ) -> BTreeMap<ServiceId, Vec<&'c ServiceCall>> {
+        let stack = &self.stack.context.stack_name;
+        let id = |key: &str| ServiceId { stack: stack.clone(), service: key.to_owned() };
+        let mut servers: BTreeMap<_, _> =
+            self.edited.keys().map(|it| (id(it), Vec::new())).collect();
+
+        let is_edited = |it: &ServiceId| self.is_own(it) && self.edited.contains_key(&*it.service);
+        for call in calls {
+            if let Some(server) = only_server(call)
+                && (is_edited(server) || is_edited(&call.caller))
+            {
+                servers.entry(server.clone()).or_default().push(call);
+            }
+        }
+        servers
+    }
+
+    /// Returns what no longer reaches a server. `calls` are those from this stack.
+    fn lost_connections(
+        &self,
+        id: &ServiceId,
+        server: &Named<Service>,
+        calls: &[&ServiceCall],
+    ) -> Vec<LostConnection> {
+        let update = self.updates.get(&*id.service).copied().filter(|_| self.is_own(id));
+        let is_new = self.is_own(id) && update.is_none();
+        if is_new || known_replica_count(server) == Some(0) {
+            return Vec::new();
+        }
+
+        let ports = self.ports_of(server, update);
+        let connection = |mismatch, caller: Option<&ServiceId>| LostConnection {
+            mismatch,
+            caller: caller.cloned(),
+            is_caller_in_stack: caller.is_none_or(|it| self.is_own(it)),
+            is_server_in_stack: update.is_some(),
+        };
+        let mut lost: Vec<_> =
+            ports.own_mismatches().into_iter().map(|it| connection(it, None)).collect();
+
+        // The earlier versions of other stacks are not known, so their calls count as unchanged.
+        let from_outside =
+            update.into_iter().flat_map(|it| incoming::to_service(self.stack, it.service));
+        let from_outside: Vec<_> = from_outside.filter(|it| only_server(it) == Some(id)).collect();
+        let calls: Vec<_> = calls.iter().copied().chain(&from_outside).collect();
+        for calls in calls.chunk_by(|one, other| one.caller == other.caller) {
+            let mismatches = self.mismatches_of_caller(calls, &ports);
+            lost.extend(mismatches.into_iter().map(|it| connection(it, Some(&calls[0].caller))));
+        }
+
+        lost.retain(|it| {
+            let is_reported = it.is_caller_in_stack
+                && it.is_server_in_stack
+                && served::warns_of(&it.mismatch.port_use, server, self.stack);
+            !is_reported && !self.may_answer(&it.mismatch, server, update)
+        });
+        lost
+    }
+
+    /// Reads both versions of a server. Without an `update`, it is in another stack, and counts as unchanged.
+    fn ports_of(&self, server: &Named<Service>, update: Option<ServiceUpdate>) -> PortChange {
+        let stack = self.stack;
+        let earlier = update.and_then(|_| self.edited.get(server.name.as_str())).unwrap_or(server);
+        let earlier_mounts = update.and_then(|_| self.earlier_mounts(&server.name));
+        let earlier_files = earlier_mounts.map(|(service, stack)| config_files(service, stack));
+        let files = update.map(|_| config_files(server, stack));
+        PortChange {
+            before: ServicePorts::of(earlier, &earlier_files.unwrap_or_default(), stack),
+            after: ServicePorts::of(server, &files.unwrap_or_default(), stack),
+        }
+    }
+
+    /// Returns a version of a service that mounts the files which it had before the change, and the stack with their
+    /// contents. A swarm has no files, but a config that keeps its name keeps its content.
+    fn earlier_mounts(&self, key: &str) -> Option<(&'a Named<Service>, &'a Stack)> {
+        if let Some(stack) = self.facts.earlier_stack.as_deref() {
+            return Some((stack.service(key)?, stack));
+        }
+        let update = self.updates.get(key).filter(|it| !changes_files(**it))?;
+        Some((update.service, self.stack))
+    }
+
+    /// Returns the mismatches among the `calls` of one service to a server with these ports.
+    fn mismatches_of_caller(
+        &self,
+        calls: &[&ServiceCall],
+        ports: &PortChange,
+    ) -> Vec<PortMismatch> {
+        let id = &calls[0].caller;
+        let Some(caller) = id.find(self.stack) else { return Vec::new() };
+        let after: Vec<_> =
+            calls.iter().filter_map(|it| PortUse::of_call(it, caller, self.stack)).collect();
+        let Some(earlier) = self.edited.get(&*id.service).filter(|_| self.is_own(id)) else {
+            return ports.mismatches(&after, &after);
+        };
+
+        let (mounting, stack) = self.earlier_mounts(&id.service).unwrap_or((earlier, self.stack));
+        let mut earlier_calls = calls::unresolved(earlier, mounting, stack);
+        earlier_calls.retain(|old| calls.iter().any(|it| it.host == old.host));
+        let before = earlier_calls.iter().filter_map(|it| PortUse::of_call(it, earlier, stack));
+        ports.mismatches(&before.collect::<Vec<_>>(), &after)
+    }
+
+    /// Whether the server may listen on the port of a mismatch in a way that the model does not see.
+    fn may_answer(
+        &self,
+        mismatch: &PortMismatch,
+        server: &Named<Service>,
+        update: Option<ServiceUpdate>,
+    ) -> bool {
+        let PortMismatch { port_use, listener, old_port } = mismatch;
+        let is_stated =
+            matches!(listener.source, ListenerSource::Setting(_) | ListenerSource::Config { .. });
+        let Some(update) = update else {
+            // The files of another stack are not read.
+            let has_mounts = !server.configs.is_empty() || !server.volumes.is_empty();
+            return settings_mention(server, port_use.port) || has_mounts && !is_stated;
+        };
+
+        let mut files = self.facts.mounted_files.get(&server.name.value).into_iter().flatten();
+        let is_mentioned = settings_mention(server, port_use.port)
+            || files.any(|it| has_number(it, port_use.port));
+        let exposes = |port: u32| {
+            self.stack.images.config(server).is_some_and(|it| it.tcp_ports().any(|it| it == port))
+        };
+        let is_default_doubtful = listener.source == ListenerSource::Default
+            && (is_built(server, self.stack) || has_unknown_variable(server));
+        let may_be_set_elsewhere =
+            is_mentioned || is_default_doubtful || self.gets_unread_file(update);
+        if !is_stated && may_be_set_elsewhere {
+            return true;
+        }
+
+        if mismatch.moved_side() == MovedSide::Listener {
+            return is_outside_port(mismatch);
+        }
+        is_mentioned
+            || update.replaces_image()
+            || exposes(port_use.port) && (!is_stated || exposes(*old_port))
+    }
+
+    /// Whether a change may give a service settings from a file that the repository lacks.
+    fn gets_unread_file(&self, update: ServiceUpdate) -> bool {
+        let mounts = ContainerMounts::of(update.service, self.stack).all;
+        changes_files(update) && mounts.iter().any(|it| it.source.is_none())
+    }
+}
+
+/// Returns the service to which a call connects, if it can only be one.
+fn only_server(call: &ServiceCall) -> Option<&ServiceId> {
+    call.target().filter(|it| call.is_connection() && it.others.is_empty()).map(|it| &it.service)
+}
+
+fn changes_files(update: ServiceUpdate) -> bool {
+    let mut fields = update.change.fields.iter();
+    fields
+        .any(|field| ["configs", "secrets", "volumes"].iter().any(|it| field.name.starts_with(it)))
+}
+
+/// Whether a variable or the command has a number. A URL is the address of something else.
+fn settings_mention(service: &Service, port: u32) -> bool {
+    let settings = ProgramSetting::all(service);
+    settings.iter().any(|it| !it.value.contains("://") && has_number(&it.value, port))
+}
+
+/// Whether a variable has followed the published port, as `SSH_PORT=2222` does with `2222:22`. Unless its name says
+/// otherwise, it then tells the program which port to show in its links.
+fn is_outside_port(PortMismatch { port_use, listener, .. }: &PortMismatch) -> bool {
+    !listener.is_main
+        && port_use.kind == UseKind::Published
+        && port_use.name == listener.port.to_string()
 }

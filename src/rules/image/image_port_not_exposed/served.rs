@@ -2,25 +2,27 @@
 
 use swarm_plan_core::image::RecognizedImage;
 use swarm_plan_core::image::program::{Program, Protocol};
-use swarm_plan_core::source::{Named, ValueLocation};
+use swarm_plan_core::source::{Named, Spanned, ValueLocation};
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::listening::{
+    PortUse, UseKind, lacks_port, may_name_port, published_targets, routed_ports,
+};
 use crate::models::services::{backticked_name, recognized_image};
 use crate::models::traefik::{TraefikSection, proxy_of, traefik_routing_table};
 use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::RuleContext;
-use crate::rules::image::image_port_not_exposed::routed_ports;
 use crate::rules::shared::built::is_built;
-use crate::rules::shared::listening::{lacks_port, may_name_port, may_use_tls};
+use crate::rules::shared::listening::may_use_tls;
 
 /// The port on which Traefik serves its dashboard with `api.insecure`.
 const DASHBOARD: u32 = 8080;
 
 /// Returns the program of a service if it runs a public image.
-pub(super) fn stock<'a>(service: &'a Service, stack: &Stack) -> Option<RecognizedImage<'a>> {
+fn stock<'a>(service: &'a Service, stack: &Stack) -> Option<RecognizedImage<'a>> {
     recognized_image(service)
         .filter(|it| !it.is_copy() && !it.program().ports.is_empty() && !is_built(service, stack))
 }
@@ -37,24 +39,46 @@ pub(super) fn check_own(service: &Named<Service>, stack: &Stack, context: &mut R
     let Some(program) = stock(service, stack).map(|it| it.program()) else { return };
     let name = backticked_name(service);
     let routed = routed_ports(service, stack);
-    for (label, port) in routed.iter().filter(|(_, port)| lacks_port(service, program, *port)) {
+    for PortUse { place: label, port, .. } in
+        routed.iter().filter(|it| lacks_port(service, program, it.port))
+    {
         context
             .report(*label, format!("Traefik uses port {port}, on which {name} does not listen"))
             .help(advice(program))
             .at_least(Severity::Warning);
     }
 
-    // A spare port does no harm if another one works.
-    let over_tcp = service.ports.iter().filter(|it| text(it.protocol.as_ref()) != "udp");
-    let targets: Vec<_> = over_tcp.filter_map(|it| it.target.as_ref()).collect();
-    let is_dead = routed.is_empty()
-        && targets.iter().all(|it| !it.place.is_unset() && lacks_port(service, program, it.value));
-    if is_dead && let Some(target) = targets.first() {
+    if routed.is_empty()
+        && let Some(target) = dead_target(service, program)
+    {
         let port = target.value;
         let message =
             format!("the published port leads to port {port}, on which {name} does not listen");
         context.report(target.place, message).help(advice(program)).at_least(Severity::Warning);
     }
+}
+
+/// Returns the first published target if the program serves none of them. A spare port does no harm.
+fn dead_target<'a>(service: &'a Service, program: &Program) -> Option<&'a Spanned<u32>> {
+    let over_tcp = service.ports.iter().filter(|it| text(it.protocol.as_ref()) != "udp");
+    let mut targets = over_tcp.filter_map(|it| it.target.as_ref());
+    let is_dead =
+        targets.clone().all(|it| !it.place.is_unset() && lacks_port(service, program, it.value));
+    targets.next().filter(|_| is_dead)
+}
+
+/// Whether the checks of this file warn about a use of a server, so that a change needs no second warning.
+pub(super) fn warns_of(port_use: &PortUse, server: &Named<Service>, stack: &Stack) -> bool {
+    let Some(program) = stock(server, stack).map(|it| it.program()) else { return false };
+    let is_checked = match port_use.kind {
+        UseKind::Traefik => true,
+        UseKind::Call => !port_use.place.is_interpolated(),
+        UseKind::Published => {
+            routed_ports(server, stack).is_empty() && dead_target(server, program).is_some()
+        }
+        UseKind::Caddy | UseKind::HealthCheck => false,
+    };
+    is_checked && lacks_port(server, program, port_use.port)
 }
 
 /// Reports calls to a well-known image in this stack that use a port on which it doesn't listen, or the wrong one
@@ -124,7 +148,7 @@ pub(super) fn check_dashboard(service: &Named<Service>, stack: &Stack, context: 
             .at_least(Severity::Warning);
     }
 
-    let mut targets = known_items(service.ports.iter().flat_map(|it| &it.target));
+    let mut targets = known_items(published_targets(service));
     let Some(target) = targets.find(|it| it.value == DASHBOARD) else { return };
     // Only with `api` is there a dashboard that the published port can be meant for.
     if proxy.options.has("api") {

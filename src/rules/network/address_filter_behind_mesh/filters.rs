@@ -9,6 +9,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::ConfiguredProgram;
 use crate::models::calls::config::{ProxyConfigFile, config_files};
+use crate::models::listening::listen_port;
 use crate::models::traefik::{ProxyView, TraefikDefinition, TraefikNode, traefik_routing_table};
 use crate::rules::shared::caddy;
 
@@ -102,9 +103,7 @@ fn of_file<'a>(file: &ProxyConfigFile<'a>, reads_header: bool) -> Vec<AddressFil
         .chunk_by(|_, next| file.program != ConfiguredProgram::Nginx || next.words != ["server"]);
     for server in servers {
         let listens = server.iter().filter(|it| it.words[0] == "listen");
-        // Both `listen 80` and `listen [::]:80` end with the port.
-        let ports: Vec<u32> =
-            listens.filter_map(|it| it.words.get(1)?.rsplit(':').next()?.parse().ok()).collect();
+        let ports: Vec<u32> = listens.filter_map(|it| listen_port(it.words.get(1)?)).collect();
 
         for directive in server {
             let words = &directive.words[..];

@@ -13,6 +13,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::calls::TASKS;
+use crate::models::listening::has_number;
 use crate::models::message_format::{backticked, backticked_short_list};
 use crate::models::services::{backticked_name, known_env_value};
 use crate::rules::framework::assumption::Assumption;
@@ -20,7 +21,7 @@ use crate::rules::framework::rule::RuleContext;
 use crate::rules::rollout::healthcheck_misread::names::NAMES_NOTE;
 use crate::rules::shared::built::known_or_base;
 use crate::rules::shared::health::HealthCommand;
-use crate::rules::shared::listening::{has_number, kafka_setting};
+use crate::rules::shared::listening::kafka_setting;
 
 const WORKER_HOST: &str = "CONNECT_REST_ADVERTISED_HOST_NAME";
 

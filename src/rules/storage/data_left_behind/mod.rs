@@ -93,6 +93,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Breaks,
     check: Check::Several(&[Check::Change(check), Check::Placement(restart::of_listed_tasks)]),
     can_be_info: true,
+    cuts_service_off: true,
     can_be_planned: true,
     in_table: Some("might start without its data"),
     ..Rule::DEFAULT

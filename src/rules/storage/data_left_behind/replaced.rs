@@ -4,14 +4,16 @@ use swarm_plan_core::cluster::running::RunningService;
 use swarm_plan_core::image;
 use swarm_plan_core::plan::diff::{Change, Diff};
 use swarm_plan_core::source::{Named, Span};
-use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::has_unknown;
 use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
 
 use crate::models::message_format::{backticked, backticked_path};
 use crate::models::mounts::path_contains;
+use crate::models::service_update::ServiceUpdate;
+use crate::models::unmounted_paths::UnmountedPath;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::data::{
@@ -62,7 +64,10 @@ pub(super) fn check(
         field.path.contains(".Mounts[") && old.is_some_and(|it| it.contains("${"))
     });
     if losses.is_empty() && !has_unknown_mount && !is_old_incomplete {
-        losses.extend(moved_directory(old, new));
+        let update = ServiceUpdate { change, service, old, new };
+        losses.extend(
+            moved_directory(old, new).or_else(|| unmounted_directory(update, context.stack()?)),
+        );
     }
 
     // If `old` is in another stack, it is only a guess that this service succeeds it, so the message has an "if".
@@ -282,6 +287,24 @@ fn moved_directory<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Option<Loss<'
         destination: new_directory.location(),
         reason,
         help,
+    })
+}
+
+/// Finds a directory that a variable or an option of any program names, and that is no longer on a mount.
+fn unmounted_directory<'a>(update: ServiceUpdate, stack: &Stack) -> Option<Loss<'a>> {
+    let path =
+        UnmountedPath::all(update, stack).into_iter().find(UnmountedPath::is_writable_directory)?;
+    let source = &path.old_mount?.source;
+    let setting = backticked(&path.setting.name);
+    Some(Loss {
+        storage: source.clone(),
+        after: None,
+        destination: None,
+        reason: format!(
+            ": {setting} names {}, which will not be on a mount",
+            backticked_path(&path.setting.value)
+        ),
+        help: format!("point {setting} to where {} is mounted", backticked_path(source)),
     })
 }
 

@@ -17,7 +17,7 @@ commit()
 
 put("stack.yml", STACK.replace("port=3000", "port=80"))
 for command in ("diff HEAD", "check --new --changed"):
-    run(command).verdict("!").says("port 80, but `app` is still set up for port 3000")
+    run(command).verdict("!").says("port 80, but `app` still listens on 3000")
 
 for harmless in (STACK.replace("3000", "80"), STACK.replace("port=3000", "port=3001")):
     put("stack.yml", harmless)

@@ -1,0 +1,118 @@
+//! Finds the variables and options that named a path on a mount before a change, and name a path on none after it.
+
+use swarm_plan_core::plan::is_scratch;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
+
+use crate::models::calls::config::mounts::ContainerMounts;
+use crate::models::files::may_exist;
+use crate::models::mounts::{file_extension, path_contains};
+use crate::models::program_settings::{ProgramSetting, name_words};
+use crate::models::service_update::ServiceUpdate;
+
+/// The directories that work without a mount, and that of secrets, which have rules of their own.
+const EXEMPT_DIRECTORIES: [&str; 5] = ["/dev", "/proc", "/run/secrets", "/sys", "/var/log"];
+
+/// The words in the names of settings for files that a program can do without.
+const DISPOSABLE: [&str; 3] = ["CACHE", "TEMP", "TMP"];
+
+/// The most paths of one service that are compared.
+const MAX_PATHS: usize = 100;
+
+/// A setting whose path is no longer on a mount.
+pub(crate) struct UnmountedPath<'a> {
+    pub setting: ProgramSetting,
+    pub old_path: String,
+    /// The volume or the bind mount that had the old path. `None` for a config or a secret.
+    pub old_mount: Option<&'a Mount>,
+}
+
+impl<'a> UnmountedPath<'a> {
+    pub(crate) fn all(update: ServiceUpdate<'a>, stack: &Stack) -> Vec<Self> {
+        // Another image may contain the files.
+        if !update.is_edited() || update.replaces_image() {
+            return Vec::new();
+        }
+
+        let service = update.service;
+        let after = path_settings(ProgramSetting::all(service));
+        let mounts = ContainerMounts::of(service, stack).all;
+        let is_unmounted = |setting: &&ProgramSetting| {
+            !may_exist(service, &setting.value)
+                && !mounts.iter().any(|it| path_contains(&setting.value, &it.target))
+                && needs_mount(setting)
+                && !is_shared(setting, stack)
+        };
+        let unmounted: Vec<_> = after.iter().filter(is_unmounted).collect();
+        if unmounted.is_empty() {
+            return Vec::new();
+        }
+
+        let before = path_settings(ProgramSetting::all(&update.earlier_service()));
+        let paths = unmounted.into_iter().filter_map(|setting| {
+            let old_path = predecessor(setting, &before, &after)?.value.clone();
+            let old_mount = lasting_mount(update.old, &old_path);
+            let was_mounted = old_mount.is_some() || has_file_object(update.old, &old_path);
+            was_mounted.then(|| Self { setting: setting.clone(), old_path, old_mount })
+        });
+        paths.collect()
+    }
+
+    /// Whether the program could write to the directory, and so may have data in it.
+    pub(crate) fn is_writable_directory(&self) -> bool {
+        self.old_mount.is_some_and(|it| !it.read_only) && file_extension(&self.old_path).is_none()
+    }
+}
+
+/// Keeps the variables and options whose value is one absolute path.
+fn path_settings(mut settings: Vec<ProgramSetting>) -> Vec<ProgramSetting> {
+    settings.retain(|it| {
+        let is_path = it.value.starts_with('/') && !it.value.contains([' ', ':', ',', '*', '\n']);
+        is_path && it.is_known() && !it.name.is_empty()
+    });
+    settings.truncate(MAX_PATHS);
+    settings
+}
+
+fn needs_mount(setting: &ProgramSetting) -> bool {
+    !EXEMPT_DIRECTORIES.iter().any(|it| path_contains(it, &setting.value))
+        && file_extension(&setting.value) != Some("log")
+        && !name_words(&setting.name).iter().any(|it| DISPOSABLE.contains(&it.as_str()))
+}
+
+/// Whether several services get a variable from env files, which does not say which of them uses it.
+fn is_shared(setting: &ProgramSetting, stack: &Stack) -> bool {
+    let variables = stack.services.iter().flat_map(|it| &it.environment);
+    let mut copies = variables.filter(|it| it.env_file.is_some() && it.name.value == setting.name);
+    setting.is_from_env_file && copies.nth(1).is_some()
+}
+
+/// Returns the earlier version of a setting. An option can occur several times.
+fn predecessor<'s>(
+    setting: &ProgramSetting,
+    before: &'s [ProgramSetting],
+    after: &[ProgramSetting],
+) -> Option<&'s ProgramSetting> {
+    let namesakes = || before.iter().filter(|it| it.name == setting.name);
+    let is_kept =
+        |old: &ProgramSetting| after.iter().any(|it| it.name == old.name && it.value == old.value);
+    namesakes().find(|it| it.value == setting.value).or_else(|| namesakes().find(|it| !is_kept(it)))
+}
+
+/// Returns the innermost mount that has a path, if its files outlast the task.
+fn lasting_mount<'a>(spec: &'a ServiceSpec, path: &str) -> Option<&'a Mount> {
+    let mounts = spec.task_template.container_spec.mounts.iter();
+    let mount =
+        mounts.filter(|it| path_contains(&it.target, path)).max_by_key(|it| it.target.len());
+    mount.filter(|it| !it.source.is_empty() && !is_scratch(&it.target))
+}
+
+/// Whether a config or a secret is at a path.
+fn has_file_object(spec: &ServiceSpec, path: &str) -> bool {
+    let container = &spec.task_template.container_spec;
+    let configs = container.configs.iter().flat_map(|it| &it.file).map(|it| ("/", it));
+    let secrets = container.secrets.iter().flat_map(|it| &it.file).map(|it| ("/run/secrets/", it));
+    configs.chain(secrets).any(|(directory, file)| {
+        file.name == path || path.strip_prefix(directory) == Some(file.name.as_str())
+    })
+}

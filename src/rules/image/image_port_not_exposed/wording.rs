@@ -1,0 +1,146 @@
+//! Words the finding about a change that separates a port from its listener.
+
+use swarm_plan_core::source::{Named, ValueLocation};
+use swarm_plan_core::stack::Service;
+
+use crate::models::calls::ServiceId;
+use crate::models::calls::hide::HiddenPlaces;
+use crate::models::listening::{Listener, ListenerSource, MovedSide, PortMismatch, UseKind};
+use crate::models::message_format::backticked;
+use crate::models::services::backticked_name;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::RuleContext;
+
+/// The most further uses that one finding names.
+const MAX_OTHERS: usize = 3;
+
+/// A mismatch with its two ends, of which at least one is in the stack that is checked.
+pub(super) struct LostConnection {
+    pub mismatch: PortMismatch,
+    /// `None` if the use is among the server's own settings.
+    pub caller: Option<ServiceId>,
+    pub is_caller_in_stack: bool,
+    pub is_server_in_stack: bool,
+}
+
+impl LostConnection {
+    /// Returns the locations of the use and the listener, as far as they are in this stack.
+    fn places(&self) -> impl Iterator<Item = ValueLocation> {
+        let of_use = self.is_caller_in_stack.then_some(self.mismatch.port_use.place);
+        of_use.into_iter().chain(self.is_server_in_stack.then_some(self.mismatch.listener.place))
+    }
+
+    /// Whether a port comes from a hidden value. Reports mask those only as a whole, so they must not name it.
+    pub(super) fn is_hidden(&self, hidden: &HiddenPlaces) -> bool {
+        let source = &self.mismatch.listener.source;
+        self.places().any(|it| hidden.overlaps(it.span))
+            || matches!(source, ListenerSource::Config { file, .. } if hidden.has_config(file))
+    }
+
+    /// Names what connects.
+    fn client(&self) -> String {
+        let port_use = &self.mismatch.port_use;
+        match (&self.caller, port_use.kind) {
+            (Some(caller), _) if self.is_caller_in_stack => backticked(&caller.service),
+            (Some(caller), _) => backticked(&caller.full_name()),
+            (None, UseKind::Traefik) => "Traefik".to_owned(),
+            (None, UseKind::Caddy) => "Caddy".to_owned(),
+            (None, UseKind::HealthCheck) => "the health check".to_owned(),
+            _ if port_use.name.is_empty() => "the published port".to_owned(),
+            _ => format!("port {}", port_use.name),
+        }
+    }
+
+    /// Says where the client connects, as in "Traefik still uses 80".
+    fn clause(&self) -> String {
+        let port_use = &self.mismatch.port_use;
+        let verb = match (port_use.kind, self.mismatch.moved_side()) {
+            (UseKind::Published, MovedSide::Listener) => "still leads to",
+            (UseKind::Published, _) => "will lead to",
+            (_, MovedSide::Listener) => "still uses",
+            _ => "will use port",
+        };
+        format!("{} {verb} {}", self.client(), port_use.port)
+    }
+
+    fn message(&self, server: &str) -> String {
+        let PortMismatch { old_port, listener, .. } = &self.mismatch;
+        let clause = self.clause();
+        let is_stand_in = matches!(listener.source, ListenerSource::StandIn(_));
+        match self.mismatch.moved_side() {
+            MovedSide::Use if is_stand_in => {
+                format!("{clause}, but {server} is still set up for port {old_port}")
+            }
+            MovedSide::Use => format!("{clause}, but {server} still listens on {old_port}"),
+            MovedSide::Listener | MovedSide::Both => {
+                let verb = if is_stand_in { "seems to move" } else { "moves" };
+                format!("{server} {verb} from port {old_port} to {}, but {clause}", listener.port)
+            }
+        }
+    }
+
+    fn help(&self, server: &str) -> String {
+        let PortMismatch { port_use, old_port, listener } = &self.mismatch;
+        let port = port_use.port;
+        if self.mismatch.moved_side() != MovedSide::Use {
+            let place = if self.is_caller_in_stack {
+                "here".to_owned()
+            } else {
+                format!("in {}", self.client())
+            };
+            return format!(
+                "use port {} {place} too\nor keep port {old_port} in both places",
+                listener.port
+            );
+        }
+
+        let help = format!("keep port {old_port} here\nor make {server} listen on {port}");
+        if port_use.kind == UseKind::Published {
+            format!("{help}\nto change only the outside port, write `{port}:{old_port}`")
+        } else {
+            help
+        }
+    }
+}
+
+/// Reports the `lost` connections to a server as one finding, at the first of them.
+pub(super) fn report(lost: &[LostConnection], server: &Named<Service>, context: &mut RuleContext) {
+    let Some((first, others)) = lost.split_first() else { return };
+    let Some(place) = first.places().next() else { return };
+    let name = backticked_name(server);
+
+    let finding = context.report_known_part(place, first.message(&name));
+    // The finding belongs to the service whose edit causes it.
+    let edited_caller =
+        first.caller.as_ref().filter(|_| first.mismatch.moved_side() == MovedSide::Use);
+    finding.service = Some(edited_caller.map_or(&server.name.value, |it| &it.service).clone());
+    finding.essential_note(evidence(&first.mismatch.listener));
+
+    let mut clauses = vec![first.clause()];
+    for clause in others.iter().map(LostConnection::clause) {
+        if clauses.len() <= MAX_OTHERS && !clauses.contains(&clause) {
+            clauses.push(clause);
+        }
+    }
+    if clauses.len() > 1 {
+        finding.essential_note(format!("Also, {}.", clauses[1..].join(", and ")));
+    }
+    // The rule's usual level is info, but here the earlier version shows that the two belong together.
+    finding.help(first.help(&name)).at_least(Severity::Warning);
+}
+
+/// Says how we know of a listener.
+fn evidence(Listener { port, source, .. }: &Listener) -> String {
+    match source {
+        ListenerSource::Setting(name) if name.is_empty() => {
+            format!("Its command sets port {port}.")
+        }
+        ListenerSource::Setting(name) => format!("Port {port} comes from {}.", backticked(name)),
+        ListenerSource::Config { file, line } => format!("Port {port} comes from {file}:{line}."),
+        ListenerSource::Default => format!("Port {port} is the default of its image."),
+        ListenerSource::StandIn(UseKind::Published) => {
+            format!("Its published port leads to {port}.")
+        }
+        ListenerSource::StandIn(_) => format!("Its health check uses port {port}."),
+    }
+}
