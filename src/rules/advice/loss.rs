@@ -58,6 +58,8 @@ pub(crate) enum ActionCost {
     SharedAnchor(&'static str),
     /// A service is on the default network only as long as it lists none.
     DefaultNetwork,
+    /// Older Engines register an alias only with the first task of its service.
+    AliasOfRunningService,
     /// These addresses or routers no longer answer.
     Routes(Vec<String>),
     /// These callers and routes get no answer while a service is down.
@@ -109,6 +111,7 @@ impl ActionCost {
             | Self::FilesOfMount
             | Self::FilesOfOldVolume => CostRole::DataCaveat,
             Self::AnonymousClients
+            | Self::AliasOfRunningService
             | Self::DefaultNetwork
             | Self::Mode
             | Self::Name(_)
@@ -246,6 +249,9 @@ impl fmt::Display for ActionCost {
             ),
             Self::DefaultNetwork => {
                 "also list `default` under `networks`, or the service will leave that network"
+            }
+            Self::AliasOfRunningService => {
+                "before Docker 29.5, stop all tasks of the service once, or a new alias will not resolve"
             }
             Self::AllTasks => "that will replace all its tasks at the same time",
             Self::TasksOfNode => {

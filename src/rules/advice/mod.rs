@@ -42,10 +42,13 @@ use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::models::calls::broken::lost_names;
 use crate::models::calls::published::PublishedPort;
 use crate::models::calls::{ServiceCall, incoming};
-use crate::models::services::{known_replica_count, may_be_global};
+use crate::models::services::{
+    known_replica_count, may_be_global, may_skip_virtual_ip, may_start_first,
+};
 use crate::rules::advice::loss::CostRole;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
+use crate::rules::shared::engines::UPDATES_ALIASES_SINCE;
 
 /// Something that a report tells people to do, and that can cost them data, tasks, callers, routes or the quorum.
 ///
@@ -109,6 +112,8 @@ pub(crate) enum SuggestedAction<'a> {
     EditNetwork,
     /// Add a network to a service, or to the one that it calls.
     JoinNetwork { service: &'a Service, call: Option<&'a ServiceCall>, stack: &'a Stack },
+    /// Give a service that may be running a network alias. `None` stands for a service that is not known.
+    AddAlias(Option<&'a Named<Service>>, &'a Stack),
     /// Change the options of a volume whose files are on a server or in a directory.
     EditVolume,
     /// Change a file that may be a config.
@@ -202,6 +207,7 @@ impl SuggestedAction<'_> {
                 losses.extend(of_joining(service, *call, stack));
             }
 
+            Self::AddAlias(service, stack) => losses.extend(of_alias(*service, stack)),
             Self::EditNetwork => losses.push(ActionCost::Name(Object::Network)),
             Self::EditVolume => losses.push(ActionCost::Name(Object::Volume)),
             Self::EditConfig => losses.push(ActionCost::Name(Object::Config)),
@@ -295,6 +301,16 @@ pub(crate) fn force_restart_advice(
         SuggestedCommand::docker(swarm, "service update --force --detach").argument(&spec.name);
     SuggestedAction::Restart(Workload::of_spec(spec, shared_paths))
         .sentence_with_caveats(format!("once the cause is fixed, run `{command}`"))
+}
+
+/// Returns the further step that a new alias needs if an update keeps a task, and the Engine may be too old for that.
+fn of_alias(service: Option<&Named<Service>>, stack: &Stack) -> Option<ActionCost> {
+    let may_keep_aliases = service.is_none_or(|it| {
+        !may_skip_virtual_ip(it)
+            && (may_start_first(it) || known_replica_count(it).is_none_or(|it| it > 1))
+    });
+    let may_be_old = stack.context.engine.is_none_or(|it| it < UPDATES_ALIASES_SINCE);
+    (may_keep_aliases && may_be_old).then_some(ActionCost::AliasOfRunningService)
 }
 
 /// Returns the loss of the quorum, if the managers cannot do without a node.

@@ -46,6 +46,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::message_format::backticked;
 use crate::models::services::{backticked_name, resolved_image_text};
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -69,7 +70,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 
         // A proxy sends the host of its client's request.
         let sends_host = call.file.is_none() && matches!(&*call.scheme, "" | "http" | "https");
-        let server = call.target().and_then(|it| it.service.find(stack)).filter(|server| {
+        let callee = call.target().and_then(|it| it.service.find(stack));
+        let server = callee.filter(|server| {
             sends_host
                 && resolved_image_text(server)
                     .is_some_and(|it| has_role(&it.value, Role::StrictServer))
@@ -78,8 +80,15 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 
         let name = backticked_name(refuser);
         let host = backticked(&call.host);
+        let help = SuggestedAction::AddAlias(callee, stack).help_with_caveats(
+            "use a network alias without `_`\n\
+             or use the short name of the service if no other stack on the network has it",
+        );
         context
-            .report(call, format!("{name} will reject the host {host}, because it has an underscore"))
-            .help("use a network alias without `_`\nor use the short name of the service if no other stack on the network has it");
+            .report(
+                call,
+                format!("{name} will reject the host {host}, because it has an underscore"),
+            )
+            .help(help);
     }
 }

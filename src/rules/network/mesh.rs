@@ -13,3 +13,8 @@ pub(super) fn mesh_ports(service: &Service) -> impl Iterator<Item = (&Port, u32)
         (!is_other).then_some((port, target.value))
     })
 }
+
+/// Whether a service may have a port in the routing mesh, for any protocol.
+pub(super) fn may_be_in_mesh(service: &Service) -> bool {
+    service.ports.iter().any(|port| !FieldValue::of(&port.mode).is(|it| it == "host"))
+}

@@ -66,7 +66,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
                     format!("Docker ignores the address {}", backticked(&address.value)),
                 )
                 .note("Swarm gives each task the next free address of the network.")
-                .help("remove the address, and use the name of the service or an alias");
+                .help("remove the address, and use the name of the service");
         }
     }
 }

@@ -53,7 +53,7 @@
 //!
 //! ## Details
 //!
-//! A service isn't reported if Traefik is attached to all of its networks.
+//! Any choice works if Traefik is on all of the service's networks. A port in the routing mesh adds `ingress` to those.
 //!
 //! ## Source
 //!
@@ -68,6 +68,7 @@ use crate::models::traefik::{TraefikProxy, labels_of, traefik_routing_table};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::network::mesh::{may_be_in_mesh, mesh_ports};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-network-ambiguous",
@@ -102,9 +103,12 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         };
         let Some(first_router) = labels.router() else { continue };
         let may_name_network = labels.setting("network").is_some() || labels.is_open;
+        let has_unshared_network = || {
+            attached_network_keys(service).len() > 1
+                && !is_reachable_on_all_networks(service, stack)
+        };
         if may_name_network
-            || attached_network_keys(service).len() < 2
-            || is_reachable_on_all_networks(service, stack)
+            || !has_unshared_network() && !is_on_ingress_without_traefik(service, stack)
         {
             continue;
         }
@@ -118,6 +122,10 @@ fn check(stack: &Stack, context: &mut RuleContext) {
             .assuming_if(!knows_provider, Assumption::Possible)
             .report(first_router.name_at.place, message);
         finding.service = Some(service.name.value.clone());
+        if !has_unshared_network() {
+            let note = "Its published port puts it on the `ingress` network, without Traefik.";
+            finding.essential_note(note.to_owned());
+        }
         finding.note(
             "If it chooses a network that it is not on itself, requests will fail with `504 \
              Gateway Timeout`.",
@@ -131,4 +139,17 @@ fn is_reachable_on_all_networks(service: &Service, stack: &Stack) -> bool {
     let proxies = PeerService::find(stack, ProxyKind::Traefik);
     let is_shared = |key: &str| proxies.iter().all(|it| it.is_on(key, stack));
     !proxies.is_empty() && attached_network_keys(service).into_iter().all(is_shared)
+}
+
+/// Whether a port in the routing mesh attaches a service to the ingress network, while no Traefik has such a port.
+fn is_on_ingress_without_traefik(service: &Service, stack: &Stack) -> bool {
+    if mesh_ports(service).next().is_none() {
+        return false;
+    }
+    let proxies = PeerService::find(stack, ProxyKind::Traefik);
+    // A Traefik that shares no network with the service has a rule of its own.
+    let can_reach = |proxy: &PeerService| {
+        attached_network_keys(service).iter().any(|it| proxy.is_on(it, stack))
+    };
+    proxies.iter().any(can_reach) && !proxies.iter().any(|it| may_be_in_mesh(it.service()))
 }

@@ -12,6 +12,9 @@ use crate::rules::framework::assumption::Assumption;
 /// the options of its logging drivers, the keys of constraints, and the versions of its API.
 pub(crate) const NEWEST: Version = Version(29, 9, 0);
 
+/// The first release that registers a new alias of a service while one of its old tasks still runs.
+pub(crate) const UPDATES_ALIASES_SINCE: Version = Version(29, 5, 0);
+
 /// Returns the version of Docker on the nodes of a stack if it is newer than the tables.
 pub(crate) fn beyond_tables(stack: &Stack) -> Option<Version> {
     stack.context.engine.filter(|&Version(major, minor, _)| Version(major, minor, 0) > NEWEST)

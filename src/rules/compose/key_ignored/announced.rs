@@ -5,6 +5,7 @@ use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::yaml::Node;
 
 use crate::models::message_format::{backticked, backticked_snippet};
+use crate::rules::advice::SuggestedAction;
 use crate::rules::compose::key_ignored::{is_default, is_replaced};
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::{Patch, YamlCursor};
@@ -51,7 +52,7 @@ pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
     // The help says how to get the key's effect in a swarm. `None` falls back to removing the key, which is all that is
     // needed for a default or a replaced one.
     let help = match value {
-        Some(links) if key == "links" && !is_harmless => as_alias(links).map(Help::from),
+        Some(links) if key == "links" && !is_harmless => as_alias(links, context),
         Some(devices) if key == "devices" && !is_default => Some(for_devices(devices)),
         _ if is_default || is_replaced => None,
         Some(_) if key == "shm_size" => Some(for_shared_memory(problem, context).into()),
@@ -125,14 +126,15 @@ fn for_shared_memory(problem: &Problem, context: &RuleContext) -> String {
 }
 
 /// Returns the help for `links` that give a service another name.
-fn as_alias(links: &Node) -> Option<String> {
+fn as_alias(links: &Node, context: &RuleContext) -> Option<Help> {
     let mut links = links.as_list()?.iter().filter_map(|it| it.as_text()?.split_once(':'));
     let (service, alias) = links.find(|(service, alias)| service != alias)?;
-    Some(format!(
+    let stack = context.stack()?;
+    Some(SuggestedAction::AddAlias(stack.service(service), stack).help_with_caveats(format!(
         "add {} to the `aliases` of {} on a network that both services share, and remove `links`",
         backticked(alias),
         backticked(service)
-    ))
+    )))
 }
 
 /// Whether a key gives the container another name than its service, which others may call.

@@ -3,8 +3,7 @@
 //! ## Why
 //!
 //! Some Docker releases break a Swarm feature without causing any error during the deployment. For example, services on
-//! different nodes might be unable to reach each other. swarm-plan compares your nodes' versions with a list of known
-//! bugs, and reports those that affect a feature that your stack uses.
+//! different nodes might be unable to reach each other.
 //!
 //! ## Example
 //!
@@ -51,6 +50,7 @@
 //! - In version 29.8, a task can't reach a routing mesh port at its own node's address. This also affects 29.9 if the
 //!   node uses ufw.
 //! - Versions 29.8 and newer reject the network name `container`.
+//! - Before 29.5, a new network alias doesn't resolve if its service keeps a task during the update (moby/moby#52236).
 //!
 //! These bugs are reported as info-level findings:
 //!
@@ -69,6 +69,7 @@
 //! CVE-2026-92542, CVE-2026-115538 and moby/moby#53420. The last three entries are from release notes and CVE records;
 //! these Engines were not run.
 
+mod added_alias;
 mod table;
 
 use std::collections::BTreeMap;
@@ -105,7 +106,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Placement,
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
-    check: Check::Cluster(check),
+    check: Check::Several(&[Check::Cluster(check), Check::Change(added_alias::check)]),
     can_be_info: true,
     ..Rule::DEFAULT
 };
