@@ -1,6 +1,13 @@
 //! Finds the stack that keeps running under its old name when a deploy command gets a new one.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+
+use swarm_plan_core::plan::data_mounts;
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
+use swarm_plan_core::swarm::spec::ServiceSpec;
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::change::base::{ChangeBase, Predecessor};
 use crate::change::{destination, loose_findings};
@@ -29,6 +36,38 @@ impl ChangeBase {
         specs.services = specs.services.into_values().map(|it| (it.name.clone(), it)).collect();
         Some(Arc::new(FormerStack { name: old.stack_name(), specs }))
     }
+}
+
+/// Returns the name of the running stack that a `new` one replaces, if the rename is already committed. It has the same
+/// services and volumes, and the repository no longer deploys it.
+pub(super) fn abandoned_stack(new: &StackDeploy, diff: &Diff) -> Option<String> {
+    let swarm = diff.running;
+    if !swarm.is_real_swarm() || swarm.services_of(diff.name).next().is_some() {
+        return None;
+    }
+
+    let wanted = data_by_service(diff.name, diff.specs.services.values());
+    let stacks: BTreeSet<_> =
+        swarm.services.values().filter_map(|it| it.spec.labels.get(NAMESPACE_LABEL)).collect();
+    let mut abandoned =
+        stacks.into_iter().filter(|it| new.source.repository_names.may_have_renamed(it, diff.name));
+    abandoned
+        .find(|name| {
+            data_by_service(name, swarm.services_of(name).map(|(_, it)| &it.spec)) == wanted
+        })
+        .cloned()
+}
+
+/// Returns the sources and targets of the mounts with data for each service, all without the name of their stack.
+fn data_by_service<'a>(
+    stack: &'a str,
+    services: impl Iterator<Item = &'a ServiceSpec>,
+) -> BTreeMap<&'a str, BTreeSet<(&'a str, &'a str)>> {
+    let key = |name: &'a str| Namespace(stack).strip(name);
+    let data = |spec: &'a ServiceSpec| {
+        data_mounts(spec).map(|it| (key(&it.source), it.target.as_str())).collect()
+    };
+    services.map(|it| (key(&it.name), data(it))).collect()
 }
 
 /// Whether the deploy of `new` first runs `docker stack rm` for the stack `old`.

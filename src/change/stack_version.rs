@@ -6,6 +6,7 @@ use swarm_plan_core::stack::Stack;
 
 use crate::analysis::judge::judge_change;
 use crate::analysis::{self, DeployAnalysis, DeployContext, JudgmentScope, PreparedDeploy};
+use crate::change::renamed_stack::abandoned_stack;
 use crate::deploy::DeployInputs;
 use crate::deploy::rejected_files::RejectedFiles;
 use crate::rules::framework::change::ChangeFacts;
@@ -41,8 +42,11 @@ impl TrialDeploy<'_> {
             prepared = RejectedFiles::require_loadable(prepared, &sources)?;
         }
 
-        let outcome =
-            judge_change(&prepared, &sources, self.scope, &|diff| (self.observe)(&prepared, diff));
+        let observe = |diff: &Diff| ChangeFacts {
+            abandoned_stack: abandoned_stack(&self.inputs.deploy, diff),
+            ..(self.observe)(&prepared, diff)
+        };
+        let outcome = judge_change(&prepared, &sources, self.scope, &observe);
         Ok(work(&prepared, outcome, &sources))
     }
 }

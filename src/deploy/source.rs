@@ -10,8 +10,8 @@ use swarm_plan_core::stack::unknown::UnknownDeployInputs;
 use crate::analysis::settings::RenderingSettings;
 use crate::deploy_tools::DeployMethod;
 use crate::repository::discovery::{
-    DeployEvidence, DeployId, DeployRoute, Origin, Project, ProjectSettings, Qualifier,
-    ScriptReads, StackDefinition, path,
+    DeployEvidence, DeployId, DeployRoute, DeployedNames, Origin, Project, ProjectSettings,
+    Qualifier, ScriptReads, StackDefinition, path,
 };
 use crate::repository::disk;
 
@@ -51,6 +51,8 @@ pub(crate) struct DeploySource {
     pub routes: Vec<DeployRoute>,
     /// The files that the scripts of its repository read.
     pub script_reads: Arc<ScriptReads>,
+    /// The names of all stacks of its repository.
+    pub repository_names: Arc<DeployedNames>,
     /// The names of the files in which it is saved on its way to Docker.
     pub saved_as: Vec<String>,
     /// Env files that the user names. Each line must be `NAME=value`.
@@ -111,6 +113,7 @@ impl DeploySource {
             method: facts.method,
             routes: facts.routes,
             script_reads: Arc::clone(&project.overview.script_reads),
+            repository_names: Arc::clone(&project.names),
             saved_as: facts.saved_as,
             evidence: facts.evidence,
             comment: facts.comment,

@@ -38,12 +38,30 @@ pub struct Builds {
     pub created: Arc<Vec<(&'static str, String)>>,
     /// The secrets and configs that the deploy first removes and creates again.
     pub recreated: Vec<RecreatedObject>,
+    /// The networks that the deploy first creates, if they are local or have a subnet.
+    pub networks: Vec<ScriptedNetwork>,
+    /// Whether every deploy runs the Docker client on a machine outside the swarm.
+    pub has_remote_client: bool,
     /// The unknown program that runs the deploy in place of `docker`. It might rename configs and secrets.
     pub wrapper: Option<String>,
     /// The name of each network that any script creates, with the number of addresses if `--subnet` states it.
     pub network_sizes: Arc<Vec<(String, Option<u64>)>>,
     /// The names, without directories, of the files that any script edits or renders, with `*` for each unknown part.
     pub rewritten: Arc<Vec<String>>,
+}
+
+/// A network that a deploy script creates with `docker network create`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ScriptedNetwork {
+    pub name: String,
+    /// The script and the line, such as `deploy.sh:3`.
+    pub location: String,
+    /// Whether it exists on only one node, as a bridge does without `--scope swarm`.
+    pub is_local: bool,
+    /// The known values of `--subnet`, if it is an overlay network.
+    pub subnets: Vec<String>,
+    /// Whether the deploy only follows if the command has succeeded. Otherwise the network may exist in another form.
+    pub is_certain: bool,
 }
 
 /// A secret or a config that a deploy script removes, and then creates again under the same name.

@@ -27,6 +27,7 @@ mod created_objects;
 mod debug_log;
 mod declared;
 mod default_name;
+mod deployed_names;
 mod deployment;
 mod doubt;
 mod earlier;
@@ -77,6 +78,7 @@ mod writes;
 
 pub use crate::compat::WithMade;
 pub(crate) use default_name::default_stack_name;
+pub(crate) use deployed_names::DeployedNames;
 pub use deployment::{ExcludedStackFile, Found, Origin, Reason, StackDefinition};
 pub use earlier::name_of;
 pub(crate) use env_templates::env_files_in;

@@ -21,7 +21,7 @@ use crate::repository::discovery::settings::{
     ProjectSettings, SettingsCache, SettingsFile, Unreadable, is_repository,
 };
 use crate::repository::discovery::{
-    DeployEvidence, DeployFacts, DeployId, DeployRoute, ExcludedStackFile, Reason,
+    DeployEvidence, DeployFacts, DeployId, DeployRoute, DeployedNames, ExcludedStackFile, Reason,
     RepositoryOverview, StackDefinition, Tree, debug_log, discover, forgotten_variables, label,
     listed, name_of,
 };
@@ -52,6 +52,7 @@ pub struct Project {
     /// The files that deploy commands name in vain.
     pub(crate) absent: Vec<AbsentFile>,
     pub(crate) overview: Arc<RepositoryOverview>,
+    pub(crate) names: Arc<DeployedNames>,
     settings: SettingsCache,
     /// The directories that were searched, relative to the root. Empty if all were searched.
     asked: BTreeSet<String>,
@@ -143,6 +144,9 @@ impl Project {
         forgotten_variables::record_environments(tree, &project.stacks, &mut project.facts);
         label::identify(&project.root, &project.stacks, &mut project.facts);
         project.index_by_file();
+        if project.is_whole() {
+            project.names = Arc::new(DeployedNames::of(&project.stacks, &project.facts));
+        }
 
         debug_log::decisions(tree, &project, &project.facts);
         Ok(project)

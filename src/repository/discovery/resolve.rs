@@ -732,6 +732,8 @@ impl Resolver<'_, '_> {
             environment: trail.environment.clone().filter(|it| placeholder::is_known(it)),
             run: self.deploy.run.clone(),
             position: self.deploy.position,
+            has_variable_name: self.deploy.has_variable_name,
+            has_remote_client: self.deploy.has_remote_client,
             branches: trail.branches.iter().map(|it| (**it).clone()).collect(),
         }
     }

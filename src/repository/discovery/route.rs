@@ -23,6 +23,10 @@ pub(crate) struct DeployRoute {
     pub(crate) position: usize,
     /// The alternatives that the run has taken on its way to the deploy.
     pub(crate) branches: Vec<ConditionBranch>,
+    /// Whether the command takes the name of the stack from a variable.
+    pub(super) has_variable_name: bool,
+    /// Whether the Docker client runs on a machine outside the swarm.
+    pub(super) has_remote_client: bool,
 }
 
 /// Where a deploy goes. The default is wherever the Docker client points. An unknown part of a name is

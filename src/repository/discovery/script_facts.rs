@@ -108,6 +108,10 @@ pub(super) struct DeployCommand {
     pub(super) evidence: DeployEvidence,
     /// The stack name, which can contain placeholders.
     pub(super) name: Option<String>,
+    /// Whether a variable gives that name, even if its value is known.
+    pub(super) has_variable_name: bool,
+    /// Whether the Docker client runs on a machine outside the swarm.
+    pub(super) has_remote_client: bool,
     /// The stack files, in merge order.
     pub(super) files: Vec<StackFileArgument>,
     /// The files that were loaded into the command's environment.
@@ -194,6 +198,20 @@ impl ScriptSource {
         let line_breaks = memchr::memchr_iter(b'\n', text.as_bytes()).count();
         let lines = (1..=line_breaks + 1).collect();
         Self { path: path.to_owned(), is_document: false, text: text.to_owned(), lines }
+    }
+
+    /// Returns the command at a byte offset as it is written, up to the end of its last continued line.
+    pub(super) fn command_at(&self, at: usize) -> &str {
+        let rest = self.text.get(at..).unwrap_or_default();
+        let mut breaks = rest.match_indices('\n').map(|(end, _)| &rest[..end]);
+        breaks.find(|it| !it.trim_end_matches('\r').ends_with('\\')).unwrap_or(rest)
+    }
+
+    /// Whether the command at a byte offset got one of its words by expanding a variable.
+    fn is_from_variable(&self, at: usize, word: &str) -> bool {
+        let command = self.command_at(at);
+        let mut written = command.split(|it: char| it.is_whitespace() || "\"';)".contains(it));
+        !placeholder::is_known(word) || command.contains('$') && written.all(|it| it != word)
     }
 
     /// Creates the place of an entry in a list of stacks. `line` is one-based.
@@ -558,6 +576,8 @@ impl ScriptFacts {
             } else {
                 DeployEvidence::Deployed
             },
+            has_variable_name: name.as_ref().is_none_or(|it| place.is_from_variable(at, it)),
+            has_remote_client: false,
             name,
             files,
             env_files,

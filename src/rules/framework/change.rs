@@ -39,6 +39,8 @@ pub(crate) struct ChangeFacts {
     pub earlier_name: Option<String>,
     /// The same stack under its old name, if it was certainly renamed, and keeps running.
     pub former_stack: Option<Arc<FormerStack>>,
+    /// The name of a stack in a real swarm that this new one seems to replace, although no compared commit shows that.
+    pub abandoned_stack: Option<String>,
     /// Whether the earlier deploy did not run `docker stack rm` first, so that doing so today is a change.
     pub would_removal_be_new: bool,
     /// Whether the inventory has a part that was not understood.

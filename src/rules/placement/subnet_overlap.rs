@@ -44,7 +44,7 @@
 //!
 //! ## Details
 //!
-//! Without an inventory, only `swarm-plan diff` detects overlapping subnets within a stack.
+//! A `--subnet` in your deploy script counts too. Without an inventory, only `swarm-plan diff` detects overlaps.
 //!
 //! ## Source
 //!
@@ -54,6 +54,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::cluster::subnet::{Subnet, overlaps};
+use swarm_plan_core::image::build::ScriptedNetwork;
 use swarm_plan_core::source::{Span, ValueLocation};
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::neighborhood::NeighborKey;
@@ -61,8 +62,11 @@ use swarm_plan_core::stack::neighbors::NeighborStack;
 use swarm_plan_core::stack::neighbors::SameSwarmEvidence;
 
 use crate::models::message_format::backticked;
+use crate::models::scripted_networks::scripted_networks;
 use crate::rules::advice::SuggestedAction;
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::shared::inventory_facts::{node_in, real_name};
 
@@ -84,6 +88,17 @@ struct DeclaredSubnet {
     place: ValueLocation,
     network: String,
     is_new: bool,
+    /// The command that creates the network, if it is external.
+    command: Option<ScriptedNetwork>,
+}
+
+impl DeclaredSubnet {
+    fn help(&self) -> Help {
+        SuggestedAction::EditNetwork.help_with_caveats(match &self.command {
+            Some(command) => format!("in {}, {HELP}", command.location),
+            None => HELP.to_owned(),
+        })
+    }
 }
 
 /// The networks that each subnet overlaps, by its index. Each has a span if it is in one of the sources.
@@ -95,12 +110,12 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     check_node_addresses(deployment, &all, context);
 }
 
-/// Returns the overlaps of the new subnets. Of two new ones, the later one has the conflict.
+/// Returns the overlaps of the new subnets. Of two new ones, that of a script or else the later one has the conflict.
 fn conflicts(deployment: &StackOnCluster, all: &[DeclaredSubnet]) -> Conflicts {
     let subnets: Vec<Subnet> = all.iter().map(|it| it.subnet).collect();
     let mut conflicts = with_other_stacks(deployment, all);
     for (one, other) in overlaps(&subnets) {
-        let rank = |it: usize| (all[it].is_new, all[it].place.span);
+        let rank = |it: usize| (all[it].is_new, all[it].command.is_some(), all[it].place.span);
         let (at, with) =
             if rank(one) > rank(other) { (one, &all[other]) } else { (other, &all[one]) };
         // The deploy cannot change networks that both exist.
@@ -122,9 +137,12 @@ fn report_conflicts(all: &[DeclaredSubnet], conflicts: Conflicts, context: &mut 
             count => format!("the subnets of {first} and {} more", count - 1),
         };
         let message = format!("the subnet of {} overlaps {which}", backticked(&all[at].network));
+        let may_not_be_created = all[at].command.as_ref().is_some_and(|it| !it.is_certain);
         let finding = context
+            .draft()
+            .assuming_if(may_not_be_created, Assumption::Likely)
             .report(all[at].place, message)
-            .help(SuggestedAction::EditNetwork.help_with_caveats(HELP));
+            .help(all[at].help());
         if let Some(span) = span {
             finding.related(*span, "the other subnet");
         }
@@ -149,7 +167,7 @@ fn check_node_addresses(
             .downgrade_to(Severity::Warning)
             .report(declared.place, message)
             .related(node.address.place.span, "the address of the node")
-            .help(SuggestedAction::EditNetwork.help_with_caveats(HELP));
+            .help(declared.help());
     }
 }
 
@@ -214,7 +232,13 @@ fn subnets(deployment: &StackOnCluster) -> Vec<DeclaredSubnet> {
         let Some(text) = &network.subnet else { continue };
         let Some(subnet) = Subnet::read(&text.value) else { continue };
         let network = network.name.value.clone();
-        all.push(DeclaredSubnet { subnet, place: text.place, network, is_new: false });
+        all.push(DeclaredSubnet {
+            subnet,
+            place: text.place,
+            network,
+            is_new: false,
+            command: None,
+        });
     }
 
     for network in &deployment.stack.networks {
@@ -232,7 +256,21 @@ fn subnets(deployment: &StackOnCluster) -> Vec<DeclaredSubnet> {
                 place: text.place,
                 network: name.clone(),
                 is_new: true,
+                command: None,
             });
+        }
+    }
+
+    for (network, command) in scripted_networks(deployment.stack) {
+        if existing().all(|it| it.name.value != command.name) {
+            let subnets = command.subnets.iter().filter_map(|it| Subnet::read(it));
+            all.extend(subnets.map(|subnet| DeclaredSubnet {
+                subnet,
+                place: network.name.place,
+                network: command.name.clone(),
+                is_new: true,
+                command: Some(command.clone()),
+            }));
         }
     }
     all

@@ -1,4 +1,4 @@
-//! External secrets and configs that a script creates under a slightly different name.
+//! External objects that a script creates wrongly: under a slightly different name, or as a local network.
 
 use swarm_plan_core::image::build::may_equal;
 use swarm_plan_core::source::Named;
@@ -7,6 +7,7 @@ use swarm_plan_core::stack::nodes::SwarmNodes;
 use swarm_plan_core::stack::{Object, Stack};
 
 use crate::models::message_format::backticked;
+use crate::models::scripted_networks::scripted_networks;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::refusals::table;
@@ -24,6 +25,36 @@ pub(super) fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
         if object(context) == Object::Secret { &cluster.secrets } else { &cluster.configs };
     if listed.is_none() {
         report(deployment.stack, context);
+    }
+}
+
+pub(super) fn check_networks_without_swarm(stack: &Stack, context: &mut RuleContext) {
+    if !matches!(stack.context.nodes, SwarmNodes::Known { .. }) {
+        report_local_networks(stack, context);
+    }
+}
+
+/// If the swarm lists its networks, that list decides instead. A local network that it lacks is reported as missing.
+pub(super) fn check_networks(deployment: &StackOnCluster, context: &mut RuleContext) {
+    let has_nodes = matches!(deployment.stack.context.nodes, SwarmNodes::Known { .. });
+    if has_nodes && deployment.cluster.networks.is_none() {
+        report_local_networks(deployment.stack, context);
+    }
+}
+
+fn report_local_networks(stack: &Stack, context: &mut RuleContext) {
+    for (declared, created) in scripted_networks(stack).filter(|(_, it)| it.is_local) {
+        let name = backticked(&created.name);
+        let caveat = "If an overlay network already has this name, the deploy uses that one.";
+        context
+            .draft()
+            .assuming_if(!created.is_certain, Assumption::Likely)
+            .with_caveat((!created.is_certain).then(|| caveat.to_owned()))
+            .report(&declared.name, format!("the deploy creates {name} as a local network, which services cannot use"))
+            .help(format!(
+                "use `--driver overlay` in {}\nif the local network already exists, also choose another name",
+                created.location
+            ));
     }
 }
 

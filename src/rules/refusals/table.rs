@@ -39,8 +39,14 @@ pub(crate) const ENV_FILE_LONG_FORM: Rule =
     refusal("env-file-long-form", Compose, "`env_file` is a mapping");
 pub(crate) const ENV_FILE_MISSING: Rule =
     refusal("env-file-missing", References, "`env_file` cannot be read").with_one_cause();
-pub(crate) const EXTERNAL_NETWORK_SCOPE: Rule =
-    refusal("external-network-scope", References, "external network exists on only one node");
+pub(crate) const EXTERNAL_NETWORK_SCOPE: Rule = Rule {
+    check: Check::Several(&[
+        Check::Problem(check),
+        Check::Stack(created::check_networks_without_swarm),
+        Check::Cluster(created::check_networks),
+    ]),
+    ..refusal("external-network-scope", References, "external network exists on only one node")
+};
 pub(crate) const EXTERNAL_WITH_OPTIONS: Rule =
     refusal("external-with-options", Compose, "external object has options");
 pub(crate) const FAILURE_RATIO_RANGE: Rule =

@@ -1,6 +1,7 @@
 //! Collects the builds and pushes of images in scripts and workflows, and the secrets and configs that they create.
 
 pub(super) mod recreated_objects;
+mod scripted_networks;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -30,7 +31,7 @@ pub(super) struct BuildFacts {
     rewritten: Arc<Vec<String>>,
     /// The runs that update or remove a service by command, each with that service.
     updated: Vec<(String, String)>,
-    /// The commands that take part in replacing a secret or a config, in order.
+    /// The commands that take part in replacing a secret or a config, or in preparing a network, in order.
     object_commands: Vec<ObjectCommand>,
     /// The unknown programs that take the place of `docker`, by the run and the position of their deploy.
     wrappers: BTreeMap<(String, usize), String>,
@@ -231,6 +232,9 @@ impl BuildFacts {
             updated_services: of_deploy(&self.updated),
             created: Arc::clone(&self.created),
             recreated: recreated.collect(),
+            networks: scripted_networks::before(&stack.routes, &self.object_commands),
+            has_remote_client: !stack.routes.is_empty()
+                && stack.routes.iter().all(|it| it.has_remote_client),
             wrapper: self.wrapper(&stack.routes),
             network_sizes: Arc::clone(&self.network_sizes),
             // A playbook can treat any file as a template.

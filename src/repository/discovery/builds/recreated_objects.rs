@@ -3,13 +3,13 @@
 use std::rc::Rc;
 
 use rustc_hash::FxHashMap;
-use swarm_plan_core::image::build::RecreatedObject;
+use swarm_plan_core::image::build::{RecreatedObject, ScriptedNetwork};
 use swarm_plan_core::stack::Object;
 
 use crate::repository::discovery::route::{ConditionBranch, DeployRoute, DeployTarget};
 use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
 
-/// One step of replacing a secret or a config.
+/// One step of replacing a secret or a config, or of preparing a network.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::repository::discovery) enum ObjectAction {
     /// Removes the services with these names, or takes secrets or configs from them. `*` is an unknown part.
@@ -18,6 +18,10 @@ pub(in crate::repository::discovery) enum ObjectAction {
     Remove { object: Object, name: String, location: String },
     /// Creates an object from these `files` of the repository.
     Create { object: Object, name: String, files: Vec<String> },
+    /// Creates a network.
+    CreateNetwork(ScriptedNetwork),
+    /// Removes the networks with these names. `*` is an unknown part.
+    RemoveNetworks(Vec<String>),
 }
 
 /// A command such as `docker secret rm`. Its fields other than `action` are those of a [`DeployRoute`].
@@ -32,7 +36,7 @@ pub(in crate::repository::discovery) struct ObjectCommand {
 
 impl ObjectCommand {
     /// Whether the command can run before a deploy, in the same swarm.
-    fn precedes(&self, deploy: &DeployRoute) -> bool {
+    pub(super) fn precedes(&self, deploy: &DeployRoute) -> bool {
         let is_excluded = |own: &Rc<ConditionBranch>| {
             deploy.branches.iter().any(|it| it.condition == own.condition && it.arm != own.arm)
         };
@@ -56,6 +60,7 @@ pub(super) fn before(deploy: &DeployRoute, commands: &[ObjectCommand]) -> Vec<Re
 
     for ObjectCommand { action, run, .. } in commands.iter().filter(|it| it.precedes(deploy)) {
         match action {
+            ObjectAction::CreateNetwork(_) | ObjectAction::RemoveNetworks(_) => {}
             ObjectAction::Release(services) => released.extend_from_slice(services),
             ObjectAction::Remove { object, name, location } => {
                 removals.insert((run, object, name), (location, released.len()));

@@ -16,6 +16,7 @@ use crate::repository::discovery::script::matrix::{self, MatrixRow};
 use crate::repository::discovery::script::text::Dialect;
 use crate::repository::discovery::script::written::OverwrittenVariables;
 use crate::repository::discovery::script::{entries, scalar};
+use crate::repository::discovery::shell::CiRunner;
 use crate::repository::discovery::shell::ProgramOutput;
 use crate::repository::discovery::shell::ShellState;
 
@@ -324,9 +325,13 @@ fn apply_scope_entry(key: &str, node: &Node, scope: &mut CommandScope, budget: &
                 }
             }
         }
-        // PowerShell is the default shell on GitHub's Windows runners.
-        "runs-on" if node.as_text().is_some_and(|it| it.starts_with("windows")) => {
-            scope.dialect = Dialect::PowerShell;
+        "runs-on" => {
+            let label = node.as_text().unwrap_or_default();
+            scope.state.run_state.runner = Some(CiRunner::of(label));
+            // PowerShell is the default shell on GitHub's Windows runners.
+            if label.starts_with("windows") {
+                scope.dialect = Dialect::PowerShell;
+            }
         }
         // In a workflow, this names the shell, as in `shell: pwsh`. In a playbook, it is a command, so text with a
         // space is ignored.

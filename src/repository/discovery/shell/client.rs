@@ -4,7 +4,7 @@ use crate::deploy_tools::DockerLogin;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::repository::discovery::programs::ProgramAction;
 use crate::repository::discovery::shell::docker::{options, ssh_destination};
-use crate::repository::discovery::shell::run_state::host_name;
+use crate::repository::discovery::shell::run_state::{CiRunner, host_name};
 use crate::repository::discovery::shell::state::ShellState;
 use crate::repository::discovery::{path, placeholder};
 
@@ -55,6 +55,21 @@ impl<'a> DockerCall<'a> {
     pub(super) fn machine(&self) -> Option<String> {
         let host = self.remote.as_ref().or(self.state.run_state.host.as_ref())?;
         Some(host_name(host)).filter(|it| it != "localhost")
+    }
+
+    /// Whether the client runs on a machine outside the swarm: on a hosted runner that selects another daemon, or
+    /// wherever it needs SSH to reach the manager. A TCP address or a context can also lead to the same machine.
+    pub(super) fn is_outside_swarm(&self) -> bool {
+        let Some(SwarmSelection { host, context, .. }) = self.selection() else { return false };
+        let is_local = |host: &str| {
+            ["unix:", "npipe:", "localhost", "127.0.0.1"].iter().any(|it| host.contains(it))
+        };
+        let host = host.filter(|it| !is_local(it));
+        match self.state.run_state.runner {
+            Some(CiRunner::Hosted) => host.is_some() || context.is_some_and(|it| it != "default"),
+            Some(CiRunner::SelfHosted) => false,
+            None => host.is_some_and(|it| it.starts_with("ssh://")),
+        }
     }
 
     /// Returns the state with the target of the command.

@@ -201,12 +201,14 @@ impl ShellInterpreter<'_, '_> {
 
         let wrapper = self.wrapper(command_words);
         let machine = client.machine();
+        let has_remote_client = !self.place.is_document && client.is_outside_swarm();
         let docker_state = behind_wrappers(client.aimed(), command_words);
         let name = name.map(str::to_owned);
         if let Some(deploy) =
             self.facts.deploy(self.place, self.at, &docker_state, name, files, method)
         {
             deploy.refusal = refusal;
+            deploy.has_remote_client = has_remote_client;
             // A client can forward only the credentials of its own machine, which is another one behind `ssh`.
             limit_logins(&mut deploy.method.logins, machine.as_deref());
             if let Some(program) = wrapper {

@@ -44,7 +44,7 @@ pub(super) use output::{ProgramOutput, ScriptPath};
 pub(super) use processing::{FileEdit, OutputProcessing};
 pub(super) use relevant::used;
 pub(super) use run::ShellInterpreter;
-pub(super) use run_state::RunState;
+pub(super) use run_state::{CiRunner, RunState};
 pub(super) use script_cache::ParsedScripts;
 pub(super) use state::ShellState;
 pub(super) use swarm_plan_core::shell::is_shell_identifier;

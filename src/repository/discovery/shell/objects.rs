@@ -1,16 +1,21 @@
 //! Interprets the Docker commands that create or remove networks, secrets and configs, or that end their use.
 
+use swarm_plan_core::image::build::ScriptedNetwork;
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::repository::discovery::builds::recreated_objects::{ObjectAction, ObjectCommand};
 use crate::repository::discovery::placeholder;
+use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::shell::client::DockerCall;
 use crate::repository::discovery::shell::docker::{options, positionals, subcommand};
 use crate::repository::discovery::shell::run::ShellInterpreter;
 use crate::repository::discovery::shell::state::ShellState;
 
 const REMOVE: &[&str] = &["rm", "remove"];
+
+/// The drivers and the scope of a network that exists on only one node. The default driver is `bridge`.
+const LOCAL_KINDS: [&str; 4] = ["bridge", "ipvlan", "local", "macvlan"];
 
 impl ShellInterpreter<'_, '_> {
     /// Records what the command `words` does to the networks, secrets and configs of a swarm.
@@ -26,7 +31,12 @@ impl ShellInterpreter<'_, '_> {
         }
 
         if let Some(at) = subcommand(words, &["network"], &["create"]) {
-            self.record_network(state, &words[at..]);
+            self.record_network(&aimed(at), &words[at..]);
+        } else if let Some(at) = subcommand(words, &["network"], REMOVE) {
+            self.record_action(
+                &aimed(at),
+                ObjectAction::RemoveNetworks(name_patterns(&words[at..])),
+            );
         } else if let Some(at) = subcommand(words, &["service"], REMOVE) {
             self.record_action(&aimed(at), ObjectAction::Release(name_patterns(&words[at..])));
         } else if let Some(at) = subcommand(words, &["service"], &["update"])
@@ -70,13 +80,7 @@ impl ShellInterpreter<'_, '_> {
 
     /// Interprets the `arguments` of `docker secret rm` or `docker config rm`.
     fn record_removal(&mut self, state: &ShellState, object: Object, arguments: &[String]) {
-        if !self.facts.budget.spend(self.at / 16) {
-            return;
-        }
-
-        let before = self.place.text.get(..self.at).unwrap_or_default();
-        let line = self.place.lines.get(before.matches('\n').count()).unwrap_or(&1);
-        let location = format!("{}:{line}", self.place.path);
+        let Some(location) = self.command_location() else { return };
         // A name with an unknown part can be new in each deploy.
         for name in positionals(arguments, &[]).into_iter().filter(|it| placeholder::is_known(it)) {
             let removal =
@@ -85,7 +89,7 @@ impl ShellInterpreter<'_, '_> {
         }
     }
 
-    /// Interprets the `arguments` of `docker network create`, if the network is for the whole swarm.
+    /// Interprets the `arguments` of `docker network create`.
     fn record_network(&mut self, state: &ShellState, arguments: &[String]) {
         const WITH_VALUE: [&str; 9] = [
             "-d",
@@ -99,19 +103,60 @@ impl ShellInterpreter<'_, '_> {
             "--scope",
         ];
 
+        let operands = positionals(arguments, &WITH_VALUE);
+        let Some(&name) = operands.last() else { return };
         let kinds = options(arguments, &["-d", "--driver", "--scope"]);
-        if !kinds.iter().any(|it| it == "overlay" || it == "swarm") {
-            return;
+        let is_overlay = kinds.iter().any(|it| it == "overlay");
+        let spans_swarm = is_overlay || kinds.iter().any(|it| it == "swarm");
+        if spans_swarm {
+            self.facts.builds.create(Object::Network.word(), name);
+            self.facts.create(state, Object::Network, name);
         }
-        let Some(name) = positionals(arguments, &WITH_VALUE).pop() else { return };
-        self.facts.builds.create(Object::Network.word(), name);
-        self.facts.create(state, Object::Network, name);
 
-        if !self.facts.is_example
-            && let Some(name) = placeholder::settled(name)
-        {
-            self.facts.builds.size_network(&name, &options(arguments, &["--subnet"]));
+        let Some(name) = placeholder::settled(name).filter(|_| !self.facts.is_example) else {
+            return;
+        };
+        let subnets = options(arguments, &["--subnet"]);
+        if spans_swarm {
+            self.facts.builds.size_network(&name, &subnets);
         }
+
+        let Some(location) = self.command_location() else { return };
+        let subnets = subnets.iter().filter(|it| is_overlay && placeholder::is_known(it));
+        let network = ScriptedNetwork {
+            name: name.into_owned(),
+            location,
+            // A further operand can be a variable with any options.
+            is_local: operands.len() == 1
+                && kinds.iter().all(|it| LOCAL_KINDS.contains(&it.as_str())),
+            subnets: subnets.flat_map(|it| it.split(',')).map(str::to_owned).collect(),
+            is_certain: self.must_succeed(),
+        };
+        self.record_action(state, ObjectAction::CreateNetwork(network));
+    }
+
+    /// Returns the place of the current command, such as `deploy.sh:3`, unless the work limit is exceeded.
+    fn command_location(&self) -> Option<String> {
+        self.facts.budget.spend(self.at / 16).then(|| {
+            let before = self.place.text.get(..self.at).unwrap_or_default();
+            let line = self.place.lines.get(before.matches('\n').count()).unwrap_or(&1);
+            format!("{}:{line}", self.place.path)
+        })
+    }
+
+    /// Whether a failure of the current command certainly ends the run: it is on a line of its own, at the top level of
+    /// a shell script with `set -e`.
+    fn must_succeed(&self) -> bool {
+        let before = self.place.text.get(..self.at).unwrap_or_default();
+        let settings = before.lines().filter(|it| it.starts_with("set ") || it.starts_with("#!"));
+        let mut flags = settings.flat_map(str::split_whitespace);
+        let last_flag = flags.rfind(|it| it.starts_with(['-', '+']) && it.contains('e'));
+
+        detect_script_format(&self.place.path) == Some(ScriptFormat::Shell)
+            && self.depth == 0
+            && last_flag.is_some_and(|it| it.starts_with('-'))
+            && before.ends_with('\n')
+            && !self.place.command_at(self.at).replace(">&", "").contains(['|', '&'])
     }
 
     /// Records an action in the swarm that `state` selects. The commands of a document are only examples.

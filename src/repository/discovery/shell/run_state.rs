@@ -18,9 +18,33 @@ pub(in crate::repository::discovery) struct RunState {
     pub(in crate::repository::discovery) environment: Option<String>,
     /// The machine on which the commands run, or the server of a tool. `None` for the local machine.
     pub(in crate::repository::discovery) host: Option<String>,
+    /// The kind of machine that runs the CI job, if that is known.
+    pub(in crate::repository::discovery) runner: Option<CiRunner>,
     /// The argument of the last `docker context use`.
     pub(super) context: Option<String>,
     removed: Vec<Removed>,
+}
+
+/// The machine that a job of a workflow runs on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::repository::discovery) enum CiRunner {
+    Hosted,
+    /// It can be a node of the swarm.
+    SelfHosted,
+}
+
+impl CiRunner {
+    /// Reads the label in `runs-on`, such as `ubuntu-latest` or `ubuntu-24.04`.
+    pub(in crate::repository::discovery) fn of(label: &str) -> Self {
+        match label.split_once('-') {
+            Some(("ubuntu" | "windows" | "macos", version))
+                if version == "latest" || version.starts_with(char::is_numeric) =>
+            {
+                Self::Hosted
+            }
+            _ => Self::SelfHosted,
+        }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

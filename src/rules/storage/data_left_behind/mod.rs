@@ -43,8 +43,9 @@
 //!
 //! ## Details
 //!
-//! The rule also reports a service whose data used to be in a bind mount or inside the container, and an application
-//! that now looks in a different directory.
+//! The rule also reports data that was in a bind mount or in the container, and a variable or option whose directory
+//! leaves its mount. `diff --live` reports a new stack with the same services and volumes as a running one that your
+//! repository no longer deploys, unless a variable gives its name.
 //!
 //! Even a restart can move a service to another node, if its constraints match several. Swarm still counts the old task
 //! when it places the new one, so the other nodes look less busy.
@@ -57,8 +58,7 @@
 //! If you are reverting a change like the one above, don't copy anything, because the earlier volume still has its
 //! data. With `--live`, the finding is info-level if your change undoes the last deployment.
 //!
-//! This rule needs an earlier version to compare with. It runs in `diff`, the hook and the editor, and in `check` with
-//! `--new`, `--live` or a snapshot of the swarm.
+//! This rule needs an earlier version to compare with, so a plain `check` doesn't run it.
 //!
 //! ## Source
 //!
@@ -80,6 +80,7 @@ use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::namespace::Namespace;
 
+use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::shared::data::data_mounts;
@@ -114,7 +115,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         // Find the running service that this one continues. It has the same name or was renamed, or it has left another
         // stack, or else it is a removed service with the same program whose data nothing mounts any more.
         let previous = predecessor(change, diff)
-            .or_else(|| in_other_stack(key, new, diff, deployment.stack))
+            .or_else(|| in_other_stack(key, new, diff, deployment.stack, &context.change_facts()))
             .or_else(|| replaced_service(new, diff));
         // The first way: the service no longer mounts the storage with its data.
         if let Some(old) = previous {
@@ -195,6 +196,7 @@ fn in_other_stack<'a>(
     new: &ServiceSpec,
     diff: &Diff<'a>,
     stack: &Stack,
+    facts: &ChangeFacts,
 ) -> Option<&'a ServiceSpec> {
     let program =
         |it: &ServiceSpec| image_repository_name(&it.task_template.container_spec.image).to_owned();
@@ -212,7 +214,8 @@ fn in_other_stack<'a>(
         });
         old.labels.get(NAMESPACE_LABEL).is_some_and(|it| it == owner && owner != diff.name)
             && (program(old) == program(new) || has_same_volume)
-            && has_left(key, owner, diff, stack)
+            && (facts.abandoned_stack.as_deref() == Some(owner)
+                || has_left(key, owner, diff, stack))
     })
 }
 
