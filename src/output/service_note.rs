@@ -1,9 +1,10 @@
 //! Describes the notes on a service's update, and services that are missing tasks.
 
 use swarm_plan_core::plan::diff::{Retry, RetryKind, ServiceNote};
+use swarm_plan_core::plan::host_ports::HostPortMove;
 use swarm_plan_core::plural::format_count;
 
-use crate::output::text::join_abbreviated;
+use crate::output::text::{join_abbreviated, join_abbreviated_with_or};
 
 /// Returns a note on a service as a sentence for its row in `diff`, or `None` if another part of the report covers it.
 pub(super) fn sentence(note: &ServiceNote) -> Option<String> {
@@ -35,6 +36,7 @@ pub(super) fn sentence(note: &ServiceNote) -> Option<String> {
             "Tasks will start and stop on the nodes that the new constraints add and remove."
                 .to_owned()
         }
+ServiceNote::HostPortMoves(moved) => host_port_move(moved, "will move"),
         ServiceNote::NoNode => {
             "No available node matches its constraints, so no task will run.".to_owned()
         }
@@ -55,6 +57,16 @@ pub(super) fn sentence(note: &ServiceNote) -> Option<String> {
         ),
     };
     Some(text)
+}
+
+/// Returns a sentence such as "Host port 443 will move from edge1 to edge2." `predicate` follows the ports.
+pub(super) fn host_port_move(moved: &HostPortMove, predicate: &str) -> String {
+    let noun = if moved.ports.len() == 1 { "port" } else { "ports" };
+    let ports: Vec<_> = moved.ports.iter().map(u32::to_string).collect();
+    let [from, to] = [&moved.from, &moved.to].map(|nodes| {
+        if moved.is_choice { join_abbreviated_with_or(nodes) } else { join_abbreviated(nodes) }
+    });
+    format!("Host {noun} {} {predicate} from {from} to {to}.", join_abbreviated(&ports))
 }
 
 /// Returns a clause such as `0 of 2 tasks run: no suitable node`.

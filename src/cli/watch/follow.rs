@@ -7,7 +7,8 @@ use std::time::{Duration, Instant};
 use serde_json::Value;
 use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::cluster::snapshot::{SCHEMA, Snapshot};
-use swarm_plan_core::plan::moved::{MovedTask, moved_tasks};
+use swarm_plan_core::plan::host_ports::HostPortMove;
+use swarm_plan_core::plan::moved::moved_tasks;
 use swarm_plan_core::watch::{
     Answers, LogSecrets, Progress, ProgressDetails, Service, State, Task, TaskLogTail, Watch,
     WatchContext, unreadable_driver,
@@ -18,7 +19,7 @@ use crate::cli::live;
 use crate::cli::terminal::Terminal;
 use crate::cli::watch::show::ProgressPrinter;
 use crate::cli::watch::versions::ServicesSnapshot;
-use crate::output::{SwarmState, TaskLog, WatchEnd, WatchEvidence, has_log};
+use crate::output::{SwarmState, TaskLog, WatchEnd, WatchEvidence, WatchNote, has_log};
 use crate::remote::engine::{List, Session, Target};
 use crate::repository::phase::Phase;
 
@@ -263,13 +264,17 @@ impl<'a> ManagerSession<'a> {
         Ok((services, tasks))
     }
 
-    /// Finds the tasks that the last update of the followed services has moved away from their local volumes.
-    pub(super) fn moved_data(&self, state: &SwarmState) -> Vec<MovedTask> {
+    /// Finds the tasks that the last update of the followed services has moved away from their local volumes, or
+    /// together with their host ports.
+    pub(super) fn moves(&self, state: &SwarmState) -> Vec<WatchNote> {
         let tasks: Vec<Task> = self.tasks.iter().filter_map(Task::read).collect();
         let moved = |value: &Value| {
             let service = state.running.services.get(&text(value, "/Spec/Name")?)?;
             let started = text(value, "/UpdateStatus/StartedAt")?;
-            Some(moved_tasks(service, &started, &tasks, &state.cluster))
+            let data = moved_tasks(service, &started, &tasks, &state.cluster);
+            let ports = HostPortMove::observed(service, &started, &tasks, &state.cluster);
+            let ports = ports.map(|it| WatchNote::MovedPorts(service.spec.name.clone(), it));
+            Some(data.into_iter().map(WatchNote::Moved).chain(ports))
         };
         self.services.iter().filter_map(moved).flatten().collect()
     }

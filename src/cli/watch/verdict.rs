@@ -143,7 +143,7 @@ pub(super) fn remarks(
     if end.is_good() {
         // A task that starts with an empty volume can converge, so the success alone would hide that its data stayed
         // behind.
-        notes.extend(manager.moved_data(&evidence.state).into_iter().map(WatchNote::Moved));
+        notes.extend(manager.moves(&evidence.state));
     }
 
     // A task that exits with 0 counts as done. After a long life, though, it may be a server that has stopped.

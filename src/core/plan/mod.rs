@@ -33,6 +33,8 @@ mod failure;
 pub mod failure_effect;
 mod fix;
 mod frozen;
+#[doc(hidden)]
+pub mod host_ports;
 mod job;
 mod load;
 mod lookup;

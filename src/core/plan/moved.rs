@@ -34,16 +34,7 @@ pub fn moved_tasks(
 ) -> Vec<MovedTask> {
     let Some(volume) = kept_volume(service) else { return Vec::new() };
 
-    // A task of a global service has no slot, and cannot change its node.
-    let is_placed_replica = |task: &Task| task.slot > 0 && !task.node.is_empty();
-    let replicas = tasks.iter().filter(|it| it.service == service.id && is_placed_replica(it));
-    let (mut old, new): (Vec<&Task>, Vec<&Task>) =
-        replicas.partition(|it| it.created.as_str() < started);
-
-    // The data of a slot is on the last node that accepted its task before the update.
-    old.retain(|it| it.state != TaskState::Rejected);
-    old.sort_by_key(|it| &it.created);
-    let data_nodes: BTreeMap<u64, &String> = old.iter().map(|it| (it.slot, &it.node)).collect();
+    let (data_nodes, new) = split_at_update(service, started, tasks);
 
     let mut moved = Vec::new();
     for task in new.into_iter().filter(|it| it.state == TaskState::Running) {
@@ -62,6 +53,23 @@ pub fn moved_tasks(
         }
     }
     moved
+}
+
+/// Returns the last node that accepted the task of each slot before an update `started`, and the tasks since then.
+pub(super) fn split_at_update<'a>(
+    service: &RunningService,
+    started: &str,
+    tasks: &'a [Task],
+) -> (BTreeMap<u64, &'a String>, Vec<&'a Task>) {
+    // A task of a global service has no slot, and cannot change its node.
+    let is_placed_replica = |task: &Task| task.slot > 0 && !task.node.is_empty();
+    let replicas = tasks.iter().filter(|it| it.service == service.id && is_placed_replica(it));
+    let (mut old, new): (Vec<&Task>, Vec<&Task>) =
+        replicas.partition(|it| it.created.as_str() < started);
+
+    old.retain(|it| it.state != TaskState::Rejected);
+    old.sort_by_key(|it| &it.created);
+    (old.iter().map(|it| (it.slot, &it.node)).collect(), new)
 }
 
 /// Whether `spec` brings a service back to its data: it allows only the node with this id, which the service has left.

@@ -3,9 +3,11 @@
 use std::collections::BTreeMap;
 
 use swarm_plan_core::amount::format_duration;
+use swarm_plan_core::plan::host_ports::HostPortMove;
 use swarm_plan_core::plan::moved::MovedTask;
 
 use crate::deploy_tools::command::SuggestedCommand;
+use crate::output::service_note::host_port_move;
 use crate::output::text::join_abbreviated;
 
 /// A remark that does not change the exit code.
@@ -14,6 +16,8 @@ pub(crate) enum WatchNote {
     /// Swarm rolled back the last update of these services, to the version that the files have.
     RolledBack(Vec<String>),
     Moved(MovedTask),
+    /// Ports in host mode of this service are now on other nodes.
+    MovedPorts(String, HostPortMove),
     /// A task of this service exited with 0 after so many milliseconds that it may be a server.
     Ended(String, u64),
     /// Swarm may no longer try to place a pending task of this service. The advice replaces it.
@@ -45,7 +49,11 @@ impl WatchNote {
     pub(super) fn is_risk(&self) -> bool {
         matches!(
             self,
-            Self::Moved(_) | Self::Ended(..) | Self::LostManagers(_) | Self::PausedNode { .. }
+            Self::Moved(_)
+                | Self::MovedPorts(..)
+                | Self::Ended(..)
+                | Self::LostManagers(_)
+                | Self::PausedNode { .. }
         )
     }
 
@@ -93,6 +101,9 @@ impl WatchNote {
                  rollback commands, pass the stack name before `--`.",
                 join_abbreviated(names)
             ),
+            Self::MovedPorts(service, moved) => {
+                host_port_move(moved, &format!("of {service} moved"))
+            }
             Self::Moved(MovedTask { service, volume, from, to }) => {
                 let constraint = match nodes.get(from) {
                     Some(host) => format!("node.hostname == {host}"),

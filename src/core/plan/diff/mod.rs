@@ -42,6 +42,7 @@ use serde_json::Value;
 use crate::cluster::Cluster;
 use crate::cluster::running::DeployedState;
 use crate::plan::effect::Unit;
+use crate::plan::host_ports::HostPortMove;
 use crate::sentence::Sentence;
 use crate::source::Span;
 use crate::stack::Stack;
@@ -475,6 +476,8 @@ pub enum ServiceNote {
     GlobalTasks { started: u64, stopped: u64 },
     /// Like `GlobalTasks`, but the nodes or tasks are unknown.
     GlobalTasksUnknown,
+    /// New constraints take ports in host mode to other nodes.
+    HostPortMoves(HostPortMove),
     /// A global service matches no node after the deploy.
     NoNode,
     /// The last update was rolled back, and its version is unknown.

@@ -8,6 +8,7 @@ use crate::plan::diff::{
     Change, Field, FieldNote, Object, Outcome, Remark, Request, ServiceNote, normal, ports, retry,
     tasks,
 };
+use crate::plan::host_ports::HostPortMove;
 use crate::sentence::Sentence;
 use crate::swarm::facts::ServiceFacts;
 use crate::swarm::newer;
@@ -215,6 +216,10 @@ fn with_update_effects(pair: &ServicePair, mut change: Change) -> Change {
         change = corrected_by_tasks(pair, change);
     }
 
+    if change.tasks != Some(0) && tasks::wanted(new) != Some(0) {
+        let moved = HostPortMove::planned(pair.old, new, pair.cluster);
+        change.service_notes.extend(moved.map(ServiceNote::HostPortMoves));
+    }
     note_lost_rollback(pair, &mut change);
     change.service_notes.extend(retry::note(pair, &change));
     change
