@@ -53,6 +53,10 @@ impl<'a> Uncertainty<'a> {
                     || step_that_might_fill(stack, &it.name).is_some()
             })
             .collect();
+        // No value repairs such an image.
+        let garbled = stack.problems.iter().filter(|it| stack.is_garbled_image(it));
+        let garbled: FxHashSet<_> = garbled.map(|it| it.span).collect();
+        uses.retain(|it| !garbled.contains(&it.place.span));
         // `uses_at` does a binary search.
         uses.sort_by_key(|it| it.place.span);
 
@@ -301,7 +305,7 @@ impl<'a> Uncertainty<'a> {
     /// Whether a finding is about the target of a mount such as `${STORE}:cache`, which no value of its source repairs.
     fn is_about_written_target(&self, rule: &Rule, span: Span) -> bool {
         let mount = self.sources.get(span.source).text.get(span.range()).unwrap_or_default();
-        rule.id.starts_with("mount-target-")
+        rules::id::INVALID_MOUNT_TARGETS.contains(&rule.id)
             && mount.split_once(':').is_some_and(|(_, target)| !target.contains('$'))
     }
 

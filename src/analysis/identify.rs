@@ -6,11 +6,12 @@ use swarm_plan_core::image::image_repository_name;
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::stack::model::text;
 
 use crate::models::subject::{FindingSubject, step};
 use crate::rules;
 use crate::rules::framework::finding::{JudgedFinding, TrackedFinding};
-use crate::rules::framework::identity::{FindingIdentity, MarkedText};
+use crate::rules::framework::identity::{FindingIdentity, MarkedText, MountPaths};
 use crate::rules::framework::paths::SpanPaths;
 use crate::rules::framework::rule::FailureScope;
 
@@ -36,6 +37,7 @@ pub(super) fn identify(
     let hashes_of_values = value_hashes(stack, environment);
     let images = image_hashes(stack);
     let mounted_files = mounted_file_hashes(stack);
+    let mounts = mount_paths(stack);
 
     let mut identities_of = |finding: &mut JudgedFinding| -> Vec<FindingIdentity> {
         let span = finding.span;
@@ -59,7 +61,12 @@ pub(super) fn identify(
         // for the old one.
         let survives_rotation = finding.stops != FailureScope::Deploy && !marked.is_secret;
         let mounted_file = if survives_rotation { hash_around(span, &mounted_files) } else { None };
-        finding.subjects.iter().map(|it| identity(it, marked, mounted_file, &images)).collect()
+        let mount = if survives_rotation { hash_around(span, &mounts) } else { None };
+        finding
+            .subjects
+            .iter()
+            .map(|it| identity(it, marked, mounted_file, mount, &images))
+            .collect()
     };
 
     let tracked = findings.into_iter().map(|mut finding| {
@@ -108,6 +115,32 @@ fn mounted_file_hashes(stack: &Stack) -> BTreeMap<Span, u64> {
     hashes
 }
 
+/// Returns the paths of each bind mount, and of each config or secret that a service gets from a file.
+fn mount_paths(stack: &Stack) -> BTreeMap<Span, MountPaths> {
+    let hash = |path: &str| step(0, path.trim_end_matches('/'));
+    let directory =
+        |path: &str| hash(path.rsplit_once('/').map_or(path, |(directory, _)| directory));
+    let objects = stack.configs.iter().chain(&stack.secrets);
+    let files: BTreeMap<_, _> =
+        objects.filter_map(|it| Some((it.name.value.as_str(), it.value.file.as_ref()?))).collect();
+
+    let mut paths = BTreeMap::new();
+    for service in &stack.services {
+        for mount in service.volumes.iter().filter(|it| text(it.kind.as_ref()) == "bind") {
+            let ends = [&mount.source, &mount.target].map(|it| hash(text(it.as_ref())));
+            paths.insert(mount.place.span, MountPaths::Bind(ends));
+        }
+        for used in service.configs.iter().chain(&service.secrets) {
+            let Some(&file) = files.get(text(used.source.as_ref())) else { continue };
+            let source = file.value.as_str();
+            let target = used.target.as_ref().map_or(source, |it| it.value.as_str());
+            let hashes = [hash(source), hash(target), directory(source), directory(target)];
+            paths.extend([used.place.span, file.span()].map(|it| (it, MountPaths::Object(hashes))));
+        }
+    }
+    paths
+}
+
 /// Returns a hash of the values of the variables in each string that has some.
 fn value_hashes(stack: &Stack, environment: &Environment) -> BTreeMap<Span, u64> {
     let mut hashes = BTreeMap::new();
@@ -119,7 +152,7 @@ fn value_hashes(stack: &Stack, environment: &Environment) -> BTreeMap<Span, u64>
 }
 
 /// Returns the hash of the value that contains `span`.
-fn hash_around(span: Span, hashes: &BTreeMap<Span, u64>) -> Option<u64> {
+fn hash_around<T: Copy>(span: Span, hashes: &BTreeMap<Span, T>) -> Option<T> {
     let longest = Span::new(span.source, span.start(), u32::MAX as usize);
     let (string, hash) = hashes.range(..=longest).next_back()?;
     string.contains(span).then_some(*hash)
@@ -138,6 +171,7 @@ fn identity(
     subject: &FindingSubject,
     marked: MarkedText,
     mounted_file: Option<u64>,
+    mount: Option<MountPaths>,
     images: &BTreeMap<&str, u64>,
 ) -> FindingIdentity {
     let image = match subject {
@@ -146,9 +180,9 @@ fn identity(
         }
         _ => None,
     };
-    let mounted_file = match subject {
-        FindingSubject::Key { .. } => mounted_file,
-        _ => None,
+    let (mounted_file, mount) = match subject {
+        FindingSubject::Key { .. } => (mounted_file, mount),
+        _ => (None, None),
     };
-    FindingIdentity { image, mounted_file, ..FindingIdentity::of(subject, marked) }
+    FindingIdentity { image, mounted_file, mount, ..FindingIdentity::of(subject, marked) }
 }

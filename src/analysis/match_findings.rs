@@ -1,7 +1,7 @@
 //! Matches the findings of two states: a change adds, keeps or repairs each of them.
 //!
 //! 1. A finding with the rule, the subject and the value of an earlier one is old. A config or secret that gets a
-//!    new key is still the same subject.
+//!    new key is still the same subject, and so is a mounted file that becomes a config.
 //! 2. So is one with the rule and the content of a finding that the change removes, because it has moved. It does not
 //!    move to a service with another image.
 //! 3. All others are new. So is a finding with a further subject, or with a higher level.
@@ -64,17 +64,20 @@ enum Likeness {
     },
     /// Its config, secret or volume has a new key.
     Rotated,
+    /// Its file was a bind mount and is now a config or secret, or the reverse.
+    Remounted,
     Moved,
 }
 
 impl Likeness {
     /// Better reasons come first, so that a new finding cannot take the past of another one.
-    const ALL: [Self; 6] = [
+    const ALL: [Self; 7] = [
         Self::Content,
         Self::Value,
         Self::Subject { lacks_earlier: true },
         Self::Subject { lacks_earlier: false },
         Self::Rotated,
+        Self::Remounted,
         Self::Moved,
     ];
 
@@ -91,6 +94,9 @@ impl Likeness {
             Self::Rotated => {
                 return Some((entry.rule, [entry.home, entry.identity.mounted_file?, 0]));
             }
+            Self::Remounted => {
+                return entry.identity.mount.map(|_| (entry.rule, [entry.home, 0, 0]));
+            }
             Self::Moved => {
                 // The rules about leaks differ only in the place of the secret.
                 let rule = if is_of_leaks(entry.rule) { "" } else { entry.rule };
@@ -103,7 +109,12 @@ impl Likeness {
     /// Whether two entries with equal keys are the same. A finding does not move to a service with another image.
     fn allows(self, earlier: &TallyEntry, later: &TallyEntry) -> bool {
         let images = earlier.identity.image.zip(later.identity.image);
-        !matches!(self, Self::Moved) || images.is_none_or(|(old, new)| old == new)
+        let mounts = earlier.identity.mount.zip(later.identity.mount);
+        match self {
+            Self::Moved => images.is_none_or(|(old, new)| old == new),
+            Self::Remounted => mounts.is_some_and(|(old, new)| old.is_other_form_of(new)),
+            _ => true,
+        }
     }
 
     /// Pairs `later` findings with `earlier` ones that are the same by this kind of likeness, and removes each pair

@@ -10,8 +10,10 @@ use swarm_plan_core::plan::diff::{Change, Diff, Object};
 use crate::analysis::DeployAnalysis;
 use crate::analysis::outcome::{self, DeployStatus, StatusFinding, starts_tasks};
 use crate::analysis::verdict::{Blame, Effect, ProblemAssessment};
-use crate::change::existing_failures::{ExistingOutage, has_only_old_failures};
-use crate::change::old_state::OldState;
+use crate::change::existing_failures::{
+    ExistingOutage, accepts_new_failure, has_only_old_failures,
+};
+use crate::change::old_state::{OldStack, OldState};
 use crate::deploy::StackDeploy;
 use crate::repository::discovery::DeployEvidence;
 use crate::rules::framework::diagnostic::Severity;
@@ -28,12 +30,12 @@ pub(crate) struct WeighedDeploy<'a> {
 
 /// What decides how the findings of a deploy are weighed.
 #[derive(Clone, Copy)]
-pub(crate) struct Scale {
+pub(crate) struct Scale<'o> {
     old_side: OldSide,
     /// Whether nothing is known to deploy the stack.
     is_guess: bool,
-    /// Whether Docker cannot load the old files.
-    is_old_rejected: bool,
+    /// `None` for a swarm, and for a stack that the change does not touch.
+    old_files: Option<&'o OldStack>,
     /// The lowest severity at which a new finding is listed.
     least: Severity,
 }
@@ -52,11 +54,11 @@ enum OldSide {
     },
 }
 
-impl Scale {
+impl<'o> Scale<'o> {
     /// Returns the scale for a deploy after `old`. New findings are listed from the severity `least` on.
     pub(crate) fn new(
         deploy: &StackDeploy,
-        old: &OldState,
+        old: &'o OldState,
         least: Severity,
         excuses_outage: bool,
     ) -> Self {
@@ -65,8 +67,7 @@ impl Scale {
             (Some(_), None) => OldSide::File,
             (Some(_), Some(impact)) => OldSide::Revision { is_same: !impact.is_touched },
         };
-        let is_old_rejected = old.stack.as_ref().is_some_and(|it| it.is_refused);
-        Self { old_side, is_old_rejected, least, ..Self::of_unchanged(deploy) }
+        Self { old_side, old_files: old.stack.as_ref(), least, ..Self::of_unchanged(deploy) }
     }
 
     /// Returns the scale for a stack that the change does not touch.
@@ -75,7 +76,7 @@ impl Scale {
             old_side: OldSide::Revision { is_same: true },
             is_guess: deploy.source.evidence == DeployEvidence::Resembles
                 && deploy.source.origin.is_some(),
-            is_old_rejected: false,
+            old_files: None,
             least: Severity::Warning,
         }
     }
@@ -149,10 +150,14 @@ impl Scale {
                 (cause, ProblemAssessment::in_deploy(cause, DeployStatus::Fails, blame_if_not_new)),
             );
         }
-        WeighedDeploy {
-            findings,
-            unexplained: failure.map(|it| ProblemAssessment::without_finding(it, blame_if_not_new)),
-        }
+
+        let unexplained = failure.map(|effect| {
+            let is_accepted = blame_if_not_new == Blame::Past
+                && self.old_files.is_some_and(|old| accepts_new_failure(outcome, old));
+            let blame = if is_accepted { Blame::Accepted } else { blame_if_not_new };
+            ProblemAssessment::without_finding(effect, blame)
+        });
+        WeighedDeploy { findings, unexplained }
     }
 
     /// Lists the problems of a stack whose files Docker cannot load: the new findings, and the old mistakes.
@@ -200,7 +205,7 @@ impl Scale {
     fn candidates<'a>(self, outcome: &'a DeployAnalysis) -> Vec<StatusFinding<'a>> {
         let mut candidates = outcome.status_findings();
         // After a rejected version, each service only seems to start anew.
-        if self.is_old_rejected {
+        if self.old_files.is_some_and(|it| it.is_refused) {
             candidates.retain(|it| it.finding.is_new() || it.status == DeployStatus::Fails);
         }
 

@@ -114,7 +114,7 @@ fn deploy_after<T>(
         context: context_after(inputs, old, in_swarm.as_ref(), scope),
         scope,
         allows_rejection: false,
-        observe: &|prepared, diff| observe(inputs, old, prepared, diff),
+        observe: &|prepared, diff| observe(inputs, old, prepared, diff, diff),
     };
     trial
         .run(work)
@@ -223,11 +223,7 @@ pub(crate) fn judge_refused<T>(
     rules: RulesToRun,
     work: impl FnOnce(&PreparedDeploy, Vec<TrackedFinding>) -> T,
 ) -> Option<T> {
-    let is_old_rejected = old.stack.as_ref().is_some_and(|it| it.is_refused);
-    if !is_old_rejected {
-        return None;
-    }
-
+    let assumed = valid_parts(old)?;
     let swarm_before = old.swarm_before(inputs);
     let trial = TrialDeploy {
         inputs,
@@ -235,7 +231,11 @@ pub(crate) fn judge_refused<T>(
         context: DeployContext { depth: WITHOUT_SECRET_SEARCH, ..inputs.context_on(swarm_before) },
         scope: JudgmentScope { rules, simulation: None },
         allows_rejection: true,
-        observe: &|prepared, diff| observe(inputs, old, prepared, diff),
+        observe: &|prepared, diff| {
+            // `diff` lacks the rejected services, and takes the others for new. It cannot say which would restart.
+            let if_accepted = prepared.compare_with(&assumed.running, assumed.facts());
+            observe(inputs, old, prepared, diff, &if_accepted)
+        },
     };
     let result = trial.run(|prepared, outcome, _| {
         let mut findings = outcome.report.findings;
@@ -252,12 +252,17 @@ pub(crate) fn compare_valid_parts<T>(
     old: &OldState,
     work: impl FnOnce(&PreparedDeploy, &Diff, &Sources) -> T,
 ) -> Option<T> {
-    let assumed = old.stack.as_ref().filter(|it| it.is_refused)?.as_if_accepted(&old.running.name);
+    let assumed = valid_parts(old)?;
     let mut sources = inputs.sources.clone();
     let context = DeployContext { depth: WITHOUT_SECRET_SEARCH, ..inputs.context() };
     let prepared = analysis::prepare(&mut sources, context);
     let diff = prepared.compare_with(&assumed.running, assumed.facts());
     Some(work(&prepared, &diff, &sources))
+}
+
+/// Returns the state that the valid parts of the `old` files would give, if Docker rejects those files.
+fn valid_parts(old: &OldState) -> Option<OldState> {
+    Some(old.stack.as_ref().filter(|it| it.is_refused)?.as_if_accepted(&old.running.name))
 }
 
 /// Returns the findings for stack files that Docker cannot load, with their ages.
@@ -279,11 +284,13 @@ pub(crate) fn judge_rejected(inputs: &DeployInputs, old: &OldState) -> DeployAna
 }
 
 /// Collects the effects of a deploy that the `diff` of its specs does not show, for the rules about a change.
+/// `if_accepted` is the comparison behind the rows of the report, which differs if Docker rejects both sides.
 fn observe(
     inputs: &DeployInputs,
     old: &OldState,
     prepared: &PreparedDeploy,
     diff: &Diff,
+    if_accepted: &Diff,
 ) -> ChangeFacts {
     let stack = &prepared.stack;
     // A comparison of the whole repository, if there was one, has already found facts such as the changed routes.
@@ -301,6 +308,10 @@ fn observe(
     // A running swarm and a new stack have no old files.
     if let Some(old_inputs) = old.stack.as_ref().and_then(|it| it.inputs.as_ref()) {
         let new = ChangedDeploy { inputs, context: old.change_context() };
+        // Comparing other files, such as a mounted `nginx.conf`, is too slow for each keystroke.
+        if !new.in_editor {
+            new.add_unfollowed(stack, old_inputs.tree(), if_accepted, &mut facts);
+        }
         add_edits_outside_specs(&mut facts, new, old_inputs, stack, diff);
     }
     facts
@@ -314,10 +325,6 @@ fn add_edits_outside_specs(
     stack: &Stack,
     diff: &Diff,
 ) {
-    // Comparing other files, such as a mounted `nginx.conf`, is too slow for each keystroke.
-    if !new.in_editor {
-        new.add_unfollowed(stack, old_inputs.tree(), diff, facts);
-    }
     facts.overridden = new.overridden_edits(stack, old_inputs);
 
     // Only an update can hide an edit. The diff of a first deploy shows everything as created.

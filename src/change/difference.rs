@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use swarm_plan_core::source::Files;
 
-use crate::analysis::match_findings::TallyEntry;
+use crate::analysis::match_findings::{FindingTally, TallyEntry};
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::change::base::{ChangeBase, Predecessor};
 use crate::change::context::ChangeContext;
@@ -348,25 +348,33 @@ fn record_deploy_facts(
     facts.destination = destination::between(old.deploy, new.deploy);
     facts.earlier_name = old.deploy.other_inferred_name(new.deploy).cloned();
     facts.fixed_rejections = fixed_rejections(old.report, new.report);
+    facts.is_rejected = new.report.findings.iter().any(|it| it.is_rejection());
 
     let already_ran_stack_rm = old.deploy.source.method.removal.is_some();
     facts.would_removal_be_new = !already_ran_stack_rm;
 }
 
-/// Returns the rules for which Docker rejects the `old` version of a stack, if it accepts the `new` one.
+/// Returns the rules of the errors for which Docker rejects the `old` version of a stack, and which the `new` one lacks.
 fn fixed_rejections(old: &StackReport, new: &StackReport) -> Vec<&'static str> {
-    if new.findings.iter().any(|it| it.is_rejection()) {
-        return Vec::new();
-    }
-    old.findings.iter().filter(|it| it.is_rejection()).map(|it| it.rule).collect()
+    let [old, new] = [old, new]
+        .map(|report| report.findings.iter().map(|it| &it.tracked).filter(|it| it.is_rejection()));
+    let are_fixed = FindingTally::of(new).lacks(old.clone());
+    old.zip(are_fixed).filter(|(_, is_fixed)| *is_fixed).map(|(it, _)| it.rule).collect()
 }
 
 impl ChangeFacts {
+    /// Describes the first error that the change fixes, among those for which Docker rejected the stack.
+    pub(crate) fn fixed_error(&self) -> Option<&'static str> {
+        self.fixed_rejections.first().map(|it| rules::definition(it).summary)
+    }
+
     /// Whether Docker certainly rejected the previous version, and accepts this one.
     pub(crate) fn fixes_rejection(&self) -> bool {
         // A file that a commit lacks might still have existed when it was deployed.
-        self.fixed_rejections
-            .iter()
-            .any(|it| ![rules::id::MISSING_FILE, rules::id::ENV_FILE_MISSING].contains(it))
+        !self.is_rejected
+            && self
+                .fixed_rejections
+                .iter()
+                .any(|it| ![rules::id::MISSING_FILE, rules::id::ENV_FILE_MISSING].contains(it))
     }
 }

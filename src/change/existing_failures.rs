@@ -7,8 +7,9 @@ use swarm_plan_core::plan::diff::{self, Change, Diff, Remark};
 use swarm_plan_core::plan::{Cause, Plan, Problem};
 use swarm_plan_core::swarm::spec::Mode;
 
-use crate::analysis::DeployAnalysis;
 use crate::analysis::outcome::{DeployStatus, failures};
+use crate::analysis::{self, DeployAnalysis};
+use crate::change::old_state::OldStack;
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::TrackedFinding;
@@ -16,10 +17,6 @@ use crate::rules::framework::rule::{FailureScope, Group};
 
 /// Whether nothing keeps a deploy from succeeding that did not do so before the change, or that a comment accepts.
 pub(crate) fn has_only_old_failures(outcome: &DeployAnalysis) -> bool {
-    let can_fail = |it: &Diagnostic, stops| {
-        it.severity >= Severity::Warning
-            && (stops != FailureScope::Nothing || rules::definition(it.rule).depends_on_capacity)
-    };
     let findings = outcome.report.findings.iter();
     let causes: Vec<_> =
         findings.filter(|it| can_fail(it, it.stops) || it.fails_deploy()).collect();
@@ -31,8 +28,35 @@ pub(crate) fn has_only_old_failures(outcome: &DeployAnalysis) -> bool {
     }
 
     let has_old_failure = causes.iter().any(|it| !it.is_new() && it.fails_deploy());
-    let mut accepted = outcome.report.silenced.iter().map(|it| &it.diagnostic);
-    has_old_failure || accepted.any(|it| can_fail(it, rules::definition(it.rule).impact.stops()))
+    has_old_failure || accepted_failures(outcome).next().is_some()
+}
+
+/// Whether a comment accepts a failure that the `old` files did not have.
+pub(super) fn accepts_new_failure(outcome: &DeployAnalysis, old: &OldStack) -> bool {
+    // Checking the old files is slow, and usually unnecessary.
+    if accepted_failures(outcome).next().is_none() {
+        return false;
+    }
+    let Some(inputs) = old.written_inputs() else { return true };
+
+    let analyzed =
+        analysis::findings_of(vec![(&mut inputs.sources.clone(), inputs.context())]).pop();
+    let report = analyzed.unwrap_or_default().report;
+    let listed = report.findings.iter().map(|it| &it.diagnostic);
+    let silenced = report.silenced.iter().map(|it| &it.diagnostic);
+    let earlier: FxHashSet<_> = listed.chain(silenced).map(|it| (it.rule, &it.service)).collect();
+    accepted_failures(outcome).any(|it| !earlier.contains(&(it.rule, &it.service)))
+}
+
+/// Returns the findings that can make a deploy fail, and that a comment silences.
+fn accepted_failures<'a>(outcome: &'a DeployAnalysis) -> impl Iterator<Item = &'a Diagnostic> {
+    let silenced = outcome.report.silenced.iter().map(|it| &it.diagnostic);
+    silenced.filter(|it| can_fail(it, rules::definition(it.rule).impact.stops()))
+}
+
+fn can_fail(finding: &Diagnostic, stops: FailureScope) -> bool {
+    finding.severity >= Severity::Warning
+        && (stops != FailureScope::Nothing || rules::definition(finding.rule).depends_on_capacity)
 }
 
 /// The services of a running swarm that are already down, and that a deploy neither changes nor resumes updating.

@@ -22,6 +22,7 @@ use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::change::{ScriptError, UncheckedFile};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
+use crate::rules::framework::unchecked_reason::UncheckedReason;
 
 /// One such finding, in the form of the report of a stack.
 #[derive(Clone, Debug)]
@@ -130,11 +131,10 @@ impl RepositoryChange {
             let file = PathBuf::from(&gap.name);
             let inside = project.relative(&full_path(&file));
             let error = self.paths.reach.as_ref().and_then(|it| it.script_error(&inside));
-            let reason = self
-                .reasons
-                .get(&gap.name)
-                .map_or("because it belongs to no known stack", String::as_str);
-            let unchecked = UncheckedFile { path: gap.name.clone(), reason: reason.to_owned() };
+            let reason = self.reasons.get(&gap.name).cloned().unwrap_or_else(|| {
+                UncheckedReason::Obstacle("it belongs to no known stack".to_owned())
+            });
+            let unchecked = UncheckedFile { path: gap.name.clone(), reason };
             let finding = rules::unknown_effect(unchecked, error);
             drafts.push(Draft {
                 finding,

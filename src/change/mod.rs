@@ -42,6 +42,7 @@ pub(crate) mod old_state;
 mod outside_git;
 mod paths;
 mod read;
+mod renamed_images;
 mod renamed_stack;
 mod repair;
 mod routes;
@@ -76,6 +77,7 @@ use crate::deploy::{InputError, ParseCache, SharedFileSource, StackDeploy, relat
 use crate::repository::discovery::Project;
 use crate::repository::disk::ReadAhead;
 use crate::repository::disk::revision::{Revision, TreeSource};
+use crate::rules::framework::unchecked_reason::UncheckedReason;
 
 /// The options for a comparison. All paths are absolute, unless they are as the user typed them.
 pub(crate) struct ChangeRequest<'a> {
@@ -147,7 +149,7 @@ pub(crate) struct RepositoryChange {
     /// For each of today's chosen stacks, the services that leave the other stacks of its swarm. Set by [`Self::compare`].
     departed: Vec<Vec<Arc<DepartedServices>>>,
     /// Why each changed file among the `gaps` might affect a deploy, by its path as the user sees it.
-    reasons: BTreeMap<String, String>,
+    reasons: BTreeMap<String, UncheckedReason>,
     /// The commits that lead to the first base.
     base_history: Option<Arc<BaseBranch>>,
     /// The findings that belong to none of these stacks. If the user names the stacks, only those about their commands.
@@ -299,6 +301,7 @@ impl RepositoryChange {
 
         base.reuse(today, |at| self.relations[at] == ChangeProximity::Unaffected);
         disputed_ports::mark_disputed_ports(base, today, &self.relations);
+        renamed_images::share_with_base(base, today, &self.relations);
         excuses::withdraw_from_edited(base, today, &self.relations);
 
         // The stacks that are not chosen were not asked what they read.

@@ -17,6 +17,7 @@ use crate::deploy::{StackDeploy, Workspace, full_path};
 use crate::repository::discovery::{Origin, Project};
 use crate::repository::disk::revision::Revision;
 use crate::repository::disk::{FileAccess, ReadAhead};
+use crate::rules::framework::unchecked_reason::UncheckedReason;
 
 /// The paths that differ from a base, or those that the user gives in their place.
 pub(super) struct ChangedPaths {
@@ -138,7 +139,7 @@ impl ChangedPaths {
         &mut self,
         project: &Project,
         deploys: &[StackDeploy],
-    ) -> BTreeMap<PathBuf, String> {
+    ) -> BTreeMap<PathBuf, UncheckedReason> {
         let Some(base) = &self.base else { return BTreeMap::new() };
         if self.is_only_prose() {
             return BTreeMap::new();

@@ -26,6 +26,7 @@ use crate::repository::discovery::{DeployEvidence, Origin, path};
 use crate::repository::disk;
 use crate::repository::disk::changes::changes_below;
 use crate::rules::framework::change::{ChangeFacts, UncheckedFile};
+use crate::rules::framework::unchecked_reason::UncheckedReason;
 use crate::rules::{ConfigUptake, MountedFile};
 
 /// The most files of one mount that are compared one by one. For a larger mount, Git says which have changed.
@@ -150,10 +151,8 @@ impl ChangedDeploy<'_> {
         let already_shown = self.files_of_new_objects(stack, diff);
         let mounted = services_by_edited_file.into_iter().map(|(path, services)| {
             let verb = if services.len() == 1 { "mounts" } else { "mount" };
-            UncheckedFile {
-                path,
-                reason: format!("It affects what {} {verb}", backticked_short_list(services)),
-            }
+            let effect = format!("It affects what {} {verb}", backticked_short_list(services));
+            UncheckedFile { path, reason: UncheckedReason::Effect(effect) }
         });
         let indirect = self.changed_indirect_inputs(stack, old).into_iter();
         let unfollowed = mounted.chain(indirect.filter(|it| !already_shown.contains(&it.path)));
@@ -174,22 +173,26 @@ impl ChangedDeploy<'_> {
     /// Returns the changed files that can set a variable, whose old content a Git filter hides, that a script
     /// stores in a secret or config, or that might render differently.
     fn changed_indirect_inputs(&self, stack: &Stack, old: &dyn Files) -> Vec<UncheckedFile> {
-        let because = |reason: &'static str| move |path: PathBuf| (path, reason.to_owned());
+        let because = |reason: &'static str| {
+            move |path: PathBuf| (path, UncheckedReason::Obstacle(reason.to_owned()))
+        };
         let filtered = self.needed_files(stack).into_iter().filter(|it| old.hides_change(it));
-        let filtered = filtered.map(because("because a Git filter hides the earlier content"));
+        let filtered = filtered.map(because("a Git filter hides the earlier content"));
         let supplier = self
             .changed_supplier(stack, old)
-            .map(because("It might affect a part that the stack file lacks"));
+            .map(|path| (path, "It might affect a part that the stack file lacks".to_owned()));
         let templates = self.altered_templates(old).into_iter();
-        let templates =
-            templates.map(because("because swarm-plan does not run template statements"));
+        let templates = templates.map(because("swarm-plan does not run template statements"));
 
-        let changed = filtered
-            .chain(self.edited_object_sources(stack, old))
+        let with_effects = self
+            .edited_object_sources(stack, old)
+            .into_iter()
             .chain(self.changes_behind_unknowns(stack, old))
             .chain(supplier)
-            .chain(templates);
-        changed
+            .map(|(path, effect)| (path, UncheckedReason::Effect(effect)));
+        filtered
+            .chain(with_effects)
+            .chain(templates)
             .map(|(path, reason)| UncheckedFile { path: self.shown_path(path), reason })
             .collect()
     }

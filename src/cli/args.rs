@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::builder::{PathBufValueParser, TypedValueParser};
 use clap::{Args, ValueEnum};
-use swarm_plan_core::value::release::Release;
+use swarm_plan_core::value::client::DockerClient;
 
 use crate::deploy_tools::{DeployFlags, ResolveImage};
 use crate::output::{self, ReportFormat};
@@ -30,10 +30,10 @@ pub(super) struct GlobalArgs {
     /// Use this settings file instead of the nearest `swarm-plan.toml`
     #[arg(long, global = true, value_name = "FILE", hide_short_help = true)]
     pub settings: Option<PathBuf>,
-    /// Version of the Docker CLI that you deploy with, `28` or `29`. Defaults to the managers'
+    /// Version of the Docker CLI that you deploy with, `20` to `29`. Defaults to the managers'
     /// version if known, otherwise the latest
     #[arg(long, global = true, value_name = "VERSION", hide_short_help = true)]
-    pub docker: Option<Release>,
+    pub docker: Option<DockerClient>,
     /// Assume that missing files and unset variables will also be missing at deploy time, and
     /// report the resulting errors. Variables listed under `given` in the settings are exempt
     #[arg(long, global = true, hide_short_help = true)]

@@ -437,8 +437,8 @@ impl GlobalArgs {
         if self.strict || deploy.options.strict {
             *deploy = std::mem::take(deploy).into_strict();
         }
-        if let Some(docker) = self.docker {
-            deploy.options.levels = std::mem::take(&mut deploy.options.levels).with_docker(docker);
+        if self.docker.is_some() {
+            deploy.options.levels.client = self.docker;
         }
     }
 }

@@ -9,7 +9,7 @@ use swarm_plan_core::stack::unknown::{Doubt, UnknownDeployInputs};
 
 use crate::analysis::settings::Levels;
 use crate::deploy::lookups::ImageLookups;
-use crate::deploy::{DeploySource, InputError, RunOptions, StackDeploy, SwarmContext, full_path};
+use crate::deploy::{DeploySource, InputError, RunOptions, StackDeploy, full_path};
 use crate::repository::discovery::{DeployEvidence, Inventories, Project, ProjectSettings};
 
 impl StackDeploy {
@@ -197,10 +197,7 @@ impl StackDeploy {
     /// Returns a copy without an inventory, a swarm or image lookups, for callers that only need the stack.
     pub(crate) fn without_nodes(&self) -> Self {
         let deploy = self.without_lookups();
-        Self {
-            swarm: SwarmContext { nodes: None, live: None, in_swarm: None, ..deploy.swarm },
-            ..deploy
-        }
+        Self { swarm: deploy.swarm.without_nodes(), ..deploy }
     }
 
     /// Returns a copy that looks up no images.

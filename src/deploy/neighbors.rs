@@ -260,6 +260,7 @@ fn describe_candidates(
             is_declared: deploy.source.is_in_complete_list,
             is_for_development: deploy.source.node_signs.is_for_development,
             place: deployed_at,
+            later_images: deploy.swarm.later_images.clone(),
         });
     }
     candidates.into()

@@ -46,6 +46,7 @@ impl RunOptions {
     pub(super) fn configure(&mut self, configuration: &ProjectSettings, stack_files: &[PathBuf]) {
         let ProjectSettings { file, deploys } = configuration;
         self.levels = file.levels(stack_files);
+        self.levels.client = deploys.client;
         self.strict = deploys.strict;
         self.images = deploys.images;
         self.baseline = configuration.baseline();

@@ -121,11 +121,11 @@ impl ParseCache {
         let lock_cache = || cache.lock().unwrap_or_else(PoisonError::into_inner);
         let key = key_of(deploy);
         let cached = lock_cache().get(&key).cloned();
-        // The same files can give another stack with other variables, settings or another Docker release.
+        // The same files can give another stack with other variables, settings or another Docker client.
         if let Some(cached) = cached
             && cached.deploy.has_same_load_inputs(deploy)
             && let (_, stack) = &*cached.parsed
-            && stack.release == inputs.environment.release()
+            && stack.client == inputs.environment.client()
         {
             return Arc::clone(&cached.parsed);
         }

@@ -11,11 +11,12 @@ use swarm_plan_core::source::{Files, SourceId, Sources};
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::swarm::convert::Existing;
+use swarm_plan_core::value::client::DockerClient;
 use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::deploy::footprint::CreatedObjects;
 use crate::deploy::parse_cache::{ParseCache, ParsedNodes};
-use crate::deploy::swarm_context::FirewallFile;
+use crate::deploy::swarm_context::{FirewallFile, NodeSource};
 use crate::deploy::{DeployInputs, InputError, StackDeploy, variables};
 use crate::masking::mask::stream;
 use crate::remote::engine::may_hide_objects;
@@ -41,6 +42,15 @@ pub(crate) struct Workspace {
 }
 
 impl Workspace {
+    /// Parses the inventory with this `name`, or returns the cached result.
+    fn parse_nodes(&self, name: &str, source: SourceId, text: &str) -> Arc<ParsedNodes> {
+        self.parse_cache.nodes(name, source, text, || {
+            let mut shared_paths = SharedPaths::default();
+            let (cluster, problems) = read_with_shared_paths(source, text, &mut shared_paths);
+            ParsedNodes { cluster: Arc::new(cluster), problems, shared_paths }
+        })
+    }
+
     /// The disk and the variables of this process.
     pub(crate) fn disk() -> Self {
         Self::of(Arc::new(Disk))
@@ -110,8 +120,7 @@ impl StackDeploy {
         cluster: &Cluster,
         workspace: &Workspace,
     ) -> Result<DeployInputs, InputError> {
-        let release = self.options.levels.docker(Some(cluster));
-        self.options.levels = self.options.levels.with_docker(release);
+        self.options.levels.client = Some(self.client(Some(cluster), workspace));
         self.swarm.nodes = None;
         self.swarm.live = None;
         let inputs = self.read_from(workspace)?;
@@ -181,7 +190,7 @@ impl StackDeploy {
             nodes.map(|nodes| (Arc::clone(&nodes.cluster), nodes.problems.clone())).unzip();
         // The networks, secrets and configs that exist when the deploy starts.
         let existing = self.existing_in(cluster.as_deref());
-        let docker_version = self.options.levels.docker(cluster.as_deref());
+        let client = self.client(cluster.as_deref(), workspace);
         // The date decides which versions have reached their end of life, and what `latest` means.
         let day = self.options.day.unwrap_or_else(disk::clock::today);
         // From here on, all output masks the secret variables of this stack.
@@ -196,7 +205,7 @@ impl StackDeploy {
             sources,
             files,
             name,
-            environment: environment.with_release(docker_version).with_today(day),
+            environment: environment.with_client(client).with_today(day),
             working_dir,
             disk: super::inputs::SharedFiles(Arc::clone(&workspace.files)),
             cluster,
@@ -251,6 +260,36 @@ impl StackDeploy {
         Ok(Some(nodes))
     }
 
+    /// Returns the Docker client that deploys: the configured one, or else one that fits the day of a past deploy, or
+    /// else that of the managers. `cluster` has the nodes, if they have been read.
+    pub(crate) fn client(&self, cluster: Option<&Cluster>, workspace: &Workspace) -> DockerClient {
+        let of_managers = || match cluster {
+            Some(cluster) => cluster.client(),
+            None => self.read_client_of_managers(workspace),
+        };
+        let of_day = || DockerClient::of_past_deploy(self.options.day?);
+        self.options.levels.client.or_else(of_day).or_else(of_managers).unwrap_or_default()
+    }
+
+    /// Reads the nodes only to learn the version of the managers.
+    fn read_client_of_managers(&self, workspace: &Workspace) -> Option<DockerClient> {
+        let path = match self.swarm.node_source()? {
+            NodeSource::Live(swarm) => {
+                let nodes = swarm.nodes(&mut Sources::default(), self.swarm.firewalls.as_deref());
+                return nodes.cluster.client();
+            }
+            // A stream can be read only once.
+            NodeSource::File(path) if is_stdin(&path) || disk::is_handed_over(&path) => {
+                return None;
+            }
+            NodeSource::File(path) => path,
+        };
+        let text = read_from(&path, &*workspace.inventories)
+            .inspect_err(|error| error.log("the version of the managers is unknown"))
+            .ok()?;
+        workspace.parse_nodes(&path.to_string_lossy(), SourceId::default(), &text).cluster.client()
+    }
+
     /// Parses the text of the inventory, and keeps its `shared-paths`.
     fn parse_nodes(
         &mut self,
@@ -259,11 +298,7 @@ impl StackDeploy {
         workspace: &Workspace,
     ) -> Arc<ParsedNodes> {
         let name = self.swarm.nodes.as_ref().map(|it| it.to_string_lossy()).unwrap_or_default();
-        let nodes = workspace.parse_cache.nodes(&name, source, text, || {
-            let mut shared_paths = SharedPaths::default();
-            let (cluster, problems) = read_with_shared_paths(source, text, &mut shared_paths);
-            ParsedNodes { cluster: Arc::new(cluster), problems, shared_paths }
-        });
+        let nodes = workspace.parse_nodes(&name, source, text);
         self.swarm.shared_paths.extend(&nodes.shared_paths);
         nodes
     }

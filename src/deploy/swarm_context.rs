@@ -1,5 +1,6 @@
 //! The swarm that a stack is deployed to.
 
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -19,7 +20,7 @@ use crate::repository::discovery::SkippedInventory;
 /// - Selecting the stack sets `nodes`, as for a `nodes.yml` next to `stack.yml`, or `live` for `--live`.
 /// - The search for neighbors sets `neighbors`, `created_earlier` and `in_swarm`. If `infra` is deployed first and
 ///   creates the network `proxy`, that name is in the `created_earlier` of `shop`.
-/// - Only the analysis of a change sets `has_disputed_port`.
+/// - Only the analysis of a change sets `has_disputed_port` and `later_images`.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct SwarmContext {
     /// The inventory, or a snapshot.
@@ -28,6 +29,8 @@ pub(crate) struct SwarmContext {
     pub skipped_nodes: Option<SkippedInventory>,
     /// The running swarm, which replaces the inventory.
     pub live: Option<Arc<LiveSwarm>>,
+    /// What [`Self::without_nodes`] has removed. The version of the managers still decides how the files are read.
+    pub omitted_nodes: Option<NodeSource>,
     /// The inventory that the running swarm replaces, if it describes firewalls.
     pub firewalls: Option<Arc<FirewallFile>>,
     /// The options that select the swarm, if the command has read it without setting `live`.
@@ -42,6 +45,15 @@ pub(crate) struct SwarmContext {
     pub in_swarm: Option<StackInSwarm>,
     /// Whether a change gives it the port of a stack that it was planned with, or gives its port to one.
     pub has_disputed_port: bool,
+    /// In the base of a change, the image that each service has after it.
+    pub later_images: BTreeMap<String, String>,
+}
+
+/// Where the nodes of a swarm can be read.
+#[derive(Clone, Debug)]
+pub(crate) enum NodeSource {
+    File(PathBuf),
+    Live(Arc<LiveSwarm>),
 }
 
 /// An inventory that is only needed for its firewalls, which Docker does not know.
@@ -53,6 +65,20 @@ pub(crate) struct FirewallFile {
 }
 
 impl SwarmContext {
+    /// Returns the context for a caller that only needs the stack.
+    pub(super) fn without_nodes(self) -> Self {
+        Self { omitted_nodes: self.node_source(), nodes: None, live: None, in_swarm: None, ..self }
+    }
+
+    /// Returns where the nodes can be read, even if they are omitted.
+    pub(super) fn node_source(&self) -> Option<NodeSource> {
+        match (&self.live, &self.nodes) {
+            (Some(swarm), _) => Some(NodeSource::Live(Arc::clone(swarm))),
+            (None, Some(path)) => Some(NodeSource::File(path.clone())),
+            (None, None) => self.omitted_nodes.clone(),
+        }
+    }
+
     /// Makes the paths of the inventories relative to the current directory.
     pub(crate) fn make_paths_relative(&mut self) {
         self.nodes = self.nodes.take().map(super::relativize_path);

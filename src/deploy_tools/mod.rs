@@ -403,9 +403,17 @@ fn load_unchanged(_: &ToolLoader, sources: &mut Sources, input: &Input) -> Stack
 }
 
 fn parse_files(sources: &Sources, files: &[SourceId], input: &Input) -> Vec<(SourceId, Document)> {
-    let marks = &input.environment.unknown().substitution_markers;
     files
         .iter()
-        .map(|&it| (it, stack::substitution_markers::parse(it, &sources.get(it).text, marks)))
+        .map(|&it| {
+            (
+                it,
+                stack::substitution_markers::parse_for_deploy(
+                    it,
+                    &sources.get(it).text,
+                    input.environment,
+                ),
+            )
+        })
         .collect()
 }

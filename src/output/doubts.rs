@@ -1,5 +1,7 @@
 //! The sentences of `diff` and the hook about changes whose effect is not known.
 
+use std::hash::Hash;
+
 use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::plural::format_count;
 
@@ -7,7 +9,8 @@ use crate::analysis::not_checked::{GapKind, GapWeight, NotChecked};
 use crate::output::not_checked::advice_for_files;
 use crate::output::plan::capitalized;
 use crate::output::text::{join_abbreviated, join_with_and};
-use crate::rules::framework::change::{ChangeDoubt, UncheckedFile};
+use crate::rules::framework::change::ChangeDoubt;
+use crate::rules::framework::unchecked_reason::UncheckedReason;
 use crate::rules::id;
 
 /// The most reasons for which files were not checked, and the most other doubts.
@@ -17,7 +20,7 @@ const MAX_DOUBTS: usize = 4;
 #[derive(Default)]
 pub(super) struct Doubts {
     /// The changed files, each with the reason.
-    files: IndexMap<String, String>,
+    files: IndexMap<String, UncheckedReason>,
     /// The edited files that are not taken for stacks, each with the reason. They leave the verdict alone.
     skipped: IndexMap<String, String>,
     /// The sentences that say how to get the edited stacks among them checked.
@@ -81,7 +84,7 @@ impl Doubts {
 
         let mut sentences = Vec::new();
         for (reason, paths) in unchecked.iter().take(most) {
-            sentences.push(sentence(&UncheckedFile::describe(&list(paths), reason)));
+            sentences.push(sentence(&reason.describe(&list(paths))));
         }
         for (cause, paths) in skipped.iter().take(most) {
             sentences.push(format!("The change to {} was not checked ({cause}).", list(paths)));
@@ -133,8 +136,8 @@ impl Doubts {
 }
 
 /// Groups the paths of `files` by their reasons.
-fn by_reason(files: &IndexMap<String, String>) -> IndexMap<&str, Vec<&str>> {
-    let mut groups: IndexMap<&str, Vec<&str>> = IndexMap::new();
+fn by_reason<R: Eq + Hash>(files: &IndexMap<String, R>) -> IndexMap<&R, Vec<&str>> {
+    let mut groups: IndexMap<&R, Vec<&str>> = IndexMap::new();
     for (path, reason) in files {
         groups.entry(reason).or_default().push(path);
     }

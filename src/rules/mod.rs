@@ -153,6 +153,9 @@ pub(crate) mod id {
     pub(crate) const CONSTRAINT_UNSATISFIABLE: &str =
         super::placement::constraint_unsatisfiable::RULE.id;
     pub(crate) const MISSING_FILE: &str = refusals::MISSING_FILE.id;
+    pub(crate) const INVALID_MOUNT_TARGETS: [&str; 2] =
+        [storage::mount_target_relative::RULE.id, storage::mount_target_root::RULE.id];
+    pub(crate) const MOUNTED_CONFIG_CHANGED: &str = storage::mounted_config_changed::RULE.id;
     pub(crate) const ABSENT_FILES: [&str; 4] =
         [MISSING_FILE, ENV_FILE_MISSING, refusals::CONFIG_EMPTY.id, refusals::SECRET_EMPTY.id];
     pub(crate) const INVALID_NUMBERS: [&str; 6] = [

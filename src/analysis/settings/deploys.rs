@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use swarm_plan_core::value::client::DockerClient;
+
 use crate::analysis::settings::PlaceholderPattern;
 use crate::deploy_tools::{DeployFlags, Tool};
 
@@ -21,6 +23,8 @@ pub(crate) struct DeploySettings {
     pub images: Option<bool>,
     /// The report whose findings `check` accepts, relative to the directory of the settings file.
     pub baseline: Option<String>,
+    /// The Docker CLI that deploys.
+    pub client: Option<DockerClient>,
     /// The tool that deploys all stacks.
     pub tool: Option<Tool>,
     /// The entries of `[[stacks]]`, in the order of the file.

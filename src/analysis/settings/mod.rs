@@ -17,6 +17,7 @@ use std::path::Path;
 use globset::GlobSet;
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::source::{SourceId, Span, Spanned};
+use swarm_plan_core::value::client::DockerClient;
 use swarm_plan_core::value::release::{Release, Version};
 
 use crate::analysis::policy::{self, PolicyError};
@@ -40,7 +41,7 @@ pub struct Settings {
     /// The path of the inventory, relative to the settings file. An empty path disables the
     /// inventory.
     pub nodes: Option<Spanned<String>>,
-    /// The version of the Docker CLI that deploys.
+    /// The version of the Docker CLI that deploys. Older versions count as 28.
     pub docker: Option<Release>,
     /// The pattern with which the deploy tool names configs and secrets, such as
     /// `{stack}_{name}_{sha256}`.
@@ -130,7 +131,8 @@ pub struct Levels {
     /// The team's own rules.
     policies: Vec<policy::CompiledPolicy>,
     policy: Policy,
-    docker: Option<Release>,
+    /// The Docker CLI that deploys, if it is configured or has already been inferred.
+    pub(crate) client: Option<DockerClient>,
     /// The version of `--engine`, which all nodes are taken to run.
     pub(crate) engine: Option<Version>,
     object_names: Option<String>,
@@ -143,9 +145,9 @@ impl Settings {
     pub fn levels(&self, files: &[impl AsRef<Path>]) -> Levels {
         let preset = self.preset.unwrap_or_default();
         let policy = self.plan.clone();
-        let docker = self.docker;
+        let client = self.docker.map(DockerClient::from);
         let object_names = self.object_names.clone();
-        let mut levels = Levels { preset, policy, docker, object_names, ..Levels::default() };
+        let mut levels = Levels { preset, policy, client, object_names, ..Levels::default() };
 
         levels.take(&self.rules);
         for it in &self.overrides {
@@ -267,12 +269,12 @@ impl Levels {
     /// Returns the version of the Docker CLI that deploys: from the settings, or else that of the
     /// swarm's managers, or else the newest.
     pub fn docker(&self, cluster: Option<&Cluster>) -> Release {
-        self.docker.or_else(|| cluster?.release()).unwrap_or_default()
+        self.client.map(DockerClient::release).or_else(|| cluster?.release()).unwrap_or_default()
     }
 
     /// Returns these levels with a Docker CLI version that overrides the settings.
     pub fn with_docker(self, docker: Release) -> Self {
-        Self { docker: Some(docker), ..self }
+        Self { client: Some(docker.into()), ..self }
     }
 
     /// Returns the pattern with which the deploy tool names configs and secrets, if one is set.

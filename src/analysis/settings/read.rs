@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use globset::{Glob, GlobSet, GlobSetBuilder};
 use swarm_plan_core::source::{SourceId, Span, Spanned, ValueLocation};
-use swarm_plan_core::value::release::Release;
+use swarm_plan_core::value::client::DockerClient;
 use toml::Spanned as Toml;
 use toml::de::{DeTable, DeValue};
 
@@ -128,6 +128,7 @@ impl Reader {
         self.known_keys(table, TOP_LEVEL_KEYS);
 
         self.deploys.tool = table.get("deployed-with").and_then(|it| self.tool(it));
+        self.deploys.client = table.get("docker").and_then(|it| self.docker(it));
         self.deploys.strict = table.get("strict").and_then(|it| self.boolean(it)) == Some(true);
         self.deploys.lists_all_stacks =
             table.get("discover").and_then(|it| self.boolean(it)) == Some(false);
@@ -141,7 +142,7 @@ impl Reader {
             fail_on: table.get("fail-on").and_then(|it| self.severity(it)),
             preset: table.get("preset").and_then(|it| self.preset(it)),
             nodes: table.get("nodes").and_then(|it| self.text(it)),
-            docker: table.get("docker").and_then(|it| self.docker(it)),
+            docker: self.deploys.client.map(DockerClient::release),
             object_names: table.get("object-names").and_then(|it| self.object_names(it)),
             include: table.get("include").map(|it| self.globs(it)).unwrap_or_default(),
             exclude: table.get("exclude").map(|it| self.globs(it)).unwrap_or_default(),
@@ -167,14 +168,15 @@ impl Reader {
         placeholders
     }
 
-    fn docker(&mut self, value: &Value) -> Option<Release> {
+    fn docker(&mut self, value: &Value) -> Option<DockerClient> {
         let written = value.get_ref();
-        let number = written.as_integer().map(toml::de::DeInteger::as_str);
-        let release = written.as_str().or(number).and_then(|it| it.parse().ok());
-        if release.is_none() {
-            self.wrong_type(value, "`28` or `29`");
+        let integer = written.as_integer().map(toml::de::DeInteger::as_str);
+        let float = written.as_float().map(toml::de::DeFloat::as_str);
+        let client = written.as_str().or(integer).or(float).and_then(|it| it.parse().ok());
+        if client.is_none() {
+            self.wrong_type(value, "a version from `20` to `29`");
         }
-        release
+        client
     }
 
     fn tool(&mut self, value: &Value) -> Option<Tool> {

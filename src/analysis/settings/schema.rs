@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema, schema_for};
 use serde_json::{Value, json};
 use swarm_plan_core::source::SourceId;
-use swarm_plan_core::value::release::Release;
+use swarm_plan_core::value::client::DockerClient;
 
 use crate::deploy_tools::Tool;
 use crate::rules;
@@ -180,9 +180,9 @@ pub(crate) fn tool_names() -> Vec<&'static str> {
 
 /// Returns the values of `docker`: each version as a string and as a number.
 fn docker_versions() -> Vec<Value> {
-    let names = Release::ALL.map(Release::as_str);
-    let numbers = names.map(|it| json!(it.parse::<u32>().expect("a major version")));
-    names.map(Value::from).into_iter().chain(numbers).collect()
+    let names = DockerClient::VERSIONS.map(|it| json!(it.to_string()));
+    let numbers = DockerClient::VERSIONS.map(Value::from);
+    names.chain(numbers).chain([json!("20.10"), json!(20.10)]).collect()
 }
 
 /// Returns the schema of `[rules]`, whose keys are the ids of rules and policies.

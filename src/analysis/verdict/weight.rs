@@ -35,6 +35,8 @@ pub(crate) enum Blame {
     UnchangedStack,
     /// The stack has changed, but had the same failure before.
     Past,
+    /// The change introduces it, and an ignore comment accepts it.
+    Accepted,
     /// It is not new, but the deploy of this change runs into it.
     Deploy,
     /// The change introduces it. If there is no change to compare with, this applies to every finding.
@@ -193,6 +195,7 @@ impl ProblemAssessment {
             Blame::UnchangedGuess => "is in an unchanged file that nothing is known to deploy",
             Blame::UnchangedStack => "is in an unchanged stack",
             Blame::Past => "did so before the change",
+            Blame::Accepted => "is new, but accepted by a comment",
             Blame::Deploy => "is not new",
             Blame::Change => "counts as new",
         };

@@ -87,6 +87,8 @@ pub(super) struct ChainFile {
     pub is_loaded: bool,
     /// Whether a script outside the file's stack directory refers to it.
     pub is_shared: bool,
+    /// Whether a statement might do more with it than start it as a child process.
+    pub may_be_sourced: bool,
     is_visited: bool,
     /// The result of [`Self::new_references`], which each stack of a shared script asks for.
     new_references: OnceLock<Vec<String>>,
@@ -277,6 +279,7 @@ impl ChangeReach {
         for file in files {
             let usage = chain.files.entry(file.clone()).or_default();
             usage.is_loaded |= statement.may_load_files();
+            usage.may_be_sourced |= !statement.only_executes(path::name(file));
             // If `shop/deploy.sh` reads `blog/common.env`, that file matters to more than the stack in `blog/`.
             let crosses_stack_folders = self.stack_folder(file) != self.stack_folder(script);
             usage.is_shared |= crosses_stack_folders;

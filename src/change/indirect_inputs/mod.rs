@@ -31,6 +31,7 @@ pub(super) mod required;
 mod script_errors;
 mod trace;
 pub(super) mod versions;
+mod visibility;
 
 pub(super) use outline::command::deploy_start;
 pub(super) use reloads::{ReloadKind, ScriptedReloads};
@@ -55,6 +56,7 @@ use crate::repository::discovery::{
     DeployGap, Project, Reason, RepositoryOverview, deployed_by, is_stack_template, path,
 };
 use crate::repository::disk::revision::Revision;
+use crate::rules::framework::unchecked_reason::UncheckedReason;
 
 /// The size in bytes of the largest file whose lines are searched.
 const MAX_BYTES: u64 = 1 << 20;
@@ -200,7 +202,7 @@ impl ChangeReach {
     pub(super) fn changes_to_unfollowed_deploys(
         &self,
         project: &Project,
-    ) -> BTreeMap<PathBuf, String> {
+    ) -> BTreeMap<PathBuf, UncheckedReason> {
         let unfollowed_deploys = &self.overview.gaps;
         // Possible inputs are the programs in the `rewritten-by` setting, the stack files that discovery skipped, and
         // the files that the unfollowed deploys read.
@@ -214,11 +216,11 @@ impl ChangeReach {
         let excluded = project.left_out.iter().filter(|it| it.reason == Reason::Excluded);
         let excluded: BTreeSet<_> = excluded.map(|it| &it.path).collect();
         let mut found = BTreeMap::new();
-        let mut add = |path: PathBuf, reason: &str| {
+        let mut add = |path: PathBuf, reason: UncheckedReason| {
             let file = project.relative(&path);
             if !excluded.contains(&file) && !found.contains_key(&path) {
                 log::debug!("the effect of the change to {file} is unknown");
-                found.insert(path, reason.to_owned());
+                found.insert(path, reason);
             }
         };
 
@@ -227,27 +229,27 @@ impl ChangeReach {
                 possible_inputs.contains(file) || self.is_undiscovered_template(file);
             if may_be_input && self.versions(file).is_changed() {
                 let reason = if rewriters.contains(file) {
-                    "because swarm-plan does not run the programs in `rewritten-by`"
+                    "swarm-plan does not run the programs in `rewritten-by`"
                 } else {
-                    "because swarm-plan cannot tell whether a deploy uses it"
+                    "swarm-plan cannot tell whether a deploy uses it"
                 };
-                add(self.root.join(file), reason);
+                add(self.root.join(file), UncheckedReason::Obstacle(reason.to_owned()));
             }
             if self.script_error(file).is_some() {
-                add(self.root.join(file), "because a shell can no longer run the script");
+                let reason = "a shell can no longer run the script".to_owned();
+                add(self.root.join(file), UncheckedReason::Obstacle(reason));
             }
         }
         for deploy in unfollowed_deploys {
             let command = format!("{}:{}", deploy.script, deploy.line);
             for (path, _) in self.of_deploy(&self.unknowns_of(deploy)) {
-                add(
-                    path,
-                    &format!("because swarm-plan cannot tell which stack files {command} deploys"),
-                );
+                let reason = format!("swarm-plan cannot tell which stack files {command} deploys");
+                add(path, UncheckedReason::Obstacle(reason));
             }
         }
         for script in self.changed_scripts.iter().filter(|it| self.has_changed_call(it)) {
-            add(self.root.join(script), "It affects the arguments of a deploy script");
+            let effect = "It affects the arguments of a deploy script".to_owned();
+            add(self.root.join(script), UncheckedReason::Effect(effect));
         }
         found
     }

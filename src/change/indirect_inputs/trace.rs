@@ -3,17 +3,19 @@
 //! The search works backward through the deploy's *call chain*: the scripts that run it, and the files that they refer
 //! to. It keeps a work list of *dependencies*, such as the variable `TAG`. For each one, it finds the *defining
 //! statements*, such as `TAG=$(cat $FILE)`, and adds what they use (`FILE`) to the list. A file affects the deploy if
-//! a defining statement in it was edited, or if it has changed and a defining statement reads it.
+//! a defining statement in it was edited, or if it has changed and a defining statement reads it. An assignment
+//! counts only if a *reader* of the variable can see it, which is the deploy or another defining statement.
 //!
 //! An *outline* is the list of statements in one version of a file. A *settings file* has values instead of commands,
 //! like `live.env`. An *application file* is source code or media, like `app.js`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
+use std::rc::Rc;
 use std::sync::Arc;
 
-use indexmap::IndexSet;
-use rustc_hash::FxBuildHasher;
+use indexmap::{IndexMap, IndexSet};
+use rustc_hash::{FxBuildHasher, FxHashMap};
 
 use crate::change::indirect_inputs::call_chain::{CallChain, ChainFile, FileCall};
 use crate::change::indirect_inputs::names::{
@@ -23,9 +25,13 @@ use crate::change::indirect_inputs::outline::command::{ParsedCommand, deploy_sta
 use crate::change::indirect_inputs::outline::{FileUse, ScriptOutline, Statement};
 use crate::change::indirect_inputs::purpose::is_application_file;
 use crate::change::indirect_inputs::versions::FileVersions;
+use crate::change::indirect_inputs::visibility::{Audience, StatementId, Visibility};
 use crate::change::indirect_inputs::{ChangeReach, DeployUnknowns};
 use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::{EnvironmentSet, path};
+
+/// The most times that the search starts again with the readers that it has found. After that, all assignments count.
+const MAX_ROUNDS: usize = 8;
 
 /// Something that a deploy depends on, and that statements in its call chain might define.
 #[derive(Clone, PartialEq, Eq, Hash)]
@@ -70,12 +76,53 @@ impl TracedDependency {
     }
 }
 
-/// The parts of a defining statement that are compared between two versions of a file.
-#[derive(PartialEq, Eq)]
+/// A defining statement. Two versions of a file are compared by its text and its conditions.
 struct DefiningStatement {
     text: String,
     /// A hash of the conditions that enclose the statement.
     conditions_hash: u64,
+    /// What a report names if it is edited: `TAG`, for the assignment to `version` before `TAG=$version`.
+    affected: TracedDependency,
+}
+
+impl PartialEq for DefiningStatement {
+    fn eq(&self, other: &Self) -> bool {
+        self.text == other.text && self.conditions_hash == other.conditions_hash
+    }
+}
+
+/// The defining statements that use each dependency, with the input of the deploy that each of them leads to.
+#[derive(Default)]
+struct Readers {
+    by_dependency:
+        FxHashMap<TracedDependency, IndexMap<StatementId, TracedDependency, FxBuildHasher>>,
+    /// The variables that the deploy itself reads.
+    stack_variables: BTreeSet<String>,
+}
+
+impl Readers {
+    /// Returns the input of the deploy that a definition of `dependency` leads to, or `None` if its `audience` has no
+    /// reader.
+    fn input_behind(
+        &self,
+        dependency: &TracedDependency,
+        audience: Option<&Audience>,
+    ) -> Option<TracedDependency> {
+        let is_input = match dependency {
+            TracedDependency::Variable(name) => {
+                self.stack_variables.contains(name) && audience.is_none_or(|it| it.has_deploy)
+            }
+            _ => !self.by_dependency.contains_key(dependency),
+        };
+        if is_input {
+            return Some(dependency.clone());
+        }
+
+        let mut readers = self.by_dependency.get(dependency)?.iter();
+        let (_, input) = readers
+            .find(|(reader, _)| audience.is_none_or(|it| it.statements.contains(*reader)))?;
+        Some(input.clone())
+    }
 }
 
 /// How one version of a file defines a dependency.
@@ -90,6 +137,11 @@ struct Trace<'a> {
     reach: &'a ChangeReach,
     unknowns: &'a DeployUnknowns,
     dependencies: IndexSet<TracedDependency, FxBuildHasher>,
+    readers: Readers,
+    /// `None` if all assignments count.
+    visibility: Option<Visibility<'a>>,
+    /// The variables and audiences of the assignments that were skipped, because no known reader could see them.
+    skipped: Vec<(TracedDependency, Rc<Audience>)>,
     /// The traced variables that the call chain does not set, and that must come from its environment.
     inherited_variables: BTreeSet<String>,
     /// The settings files that assign a traced variable.
@@ -162,6 +214,9 @@ impl<'a> Trace<'a> {
             reach,
             unknowns,
             dependencies: IndexSet::default(),
+            readers: Readers::default(),
+            visibility: None,
+            skipped: Vec::new(),
             inherited_variables: BTreeSet::new(),
             assigning_settings_files: BTreeSet::new(),
             affecting_files: BTreeMap::new(),
@@ -309,12 +364,38 @@ impl<'a> Trace<'a> {
         }
     }
 
-    /// Runs the search: fills the work list with `stack_variables` and the deploy's other unknowns, and traces each
+    /// Runs the search. It starts again if it finds a reader for an assignment that it has already skipped.
+    fn trace_dependencies(
+        &mut self,
+        stack_variables: &BTreeSet<String>,
+        chain_files: &'a [(Arc<FileVersions>, &ChainFile)],
+    ) {
+        self.readers.stack_variables.clone_from(stack_variables);
+        self.visibility = Some(Visibility::new(self.reach, self.unknowns, chain_files));
+
+        for round in 0..=MAX_ROUNDS {
+            self.trace_once(stack_variables, chain_files);
+            let mut skipped = self.skipped.iter();
+            if skipped.all(|(variable, audience)| {
+                self.readers.input_behind(variable, Some(audience)).is_none()
+            }) {
+                return;
+            }
+
+            *self = Self {
+                readers: std::mem::take(&mut self.readers),
+                visibility: self.visibility.take().filter(|_| round + 1 < MAX_ROUNDS),
+                ..Self::new(self.reach, self.unknowns)
+            };
+        }
+    }
+
+    /// Fills the work list with `stack_variables` and the deploy's other unknowns, and traces each
     /// dependency through all `chain_files`. Also records which variables are inherited from the environment.
     ///
     /// For example, tracing `TAG` finds `TAG=$VERSION-prod`, which adds `VERSION` to the work list. `chain_files` are
     /// the deploy's scripts and the files that they refer to, each with how it is used.
-    fn trace_dependencies(
+    fn trace_once(
         &mut self,
         stack_variables: &BTreeSet<String>,
         chain_files: &'a [(Arc<FileVersions>, &ChainFile)],
@@ -390,8 +471,8 @@ impl<'a> Trace<'a> {
 
         // A script that the change adds is an additional way to deploy, and does not alter the existing deploy.
         let is_new_script = file.is_script && file.is_new();
-        if !is_new_script && old.statements != new.statements {
-            self.record(&file.path, dependency.effect());
+        if !is_new_script && let Some(edited) = first_difference(&old.statements, &new.statements) {
+            self.record(&file.path, edited.affected.effect());
         }
         new.sets_variable
     }
@@ -419,6 +500,15 @@ impl<'a> Trace<'a> {
                 continue;
             };
 
+            let is_variable = matches!(dependency, TracedDependency::Variable(_));
+            let visibility = self.visibility.as_mut().filter(|_| is_variable);
+            let audience =
+                visibility.and_then(|it| it.audience(statement, outline, &file.path, usage));
+            let Some(input) = self.readers.input_behind(dependency, audience.as_deref()) else {
+                self.skipped.extend(audience.map(|it| (dependency.clone(), it)));
+                continue;
+            };
+
             let used_variables = referenced_variables(&text);
             if let TracedDependency::Variable(name) = dependency {
                 // Make's `TAG ?= 1` and the shell's `TAG=${TAG:-1}` are only defaults, which the environment overrides.
@@ -429,10 +519,10 @@ impl<'a> Trace<'a> {
                 }
             }
 
+            self.add_dependencies_of(&file.path, statement, used_variables, &input);
+            self.record_changed_inputs(dependency, &input, &file.path, statement, chain_files);
             let conditions_hash = statement.scope.conditions_hash;
-            statements.push(DefiningStatement { text, conditions_hash });
-            self.add_dependencies_of(&file.path, statement, used_variables);
-            self.record_changed_inputs(dependency, &file.path, statement, chain_files);
+            statements.push(DefiningStatement { text, conditions_hash, affected: input });
         }
 
         // `TAG=1; TAG=1` must compare equal to `TAG=1`.
@@ -440,13 +530,21 @@ impl<'a> Trace<'a> {
         VersionDefinitions { statements, sets_variable }
     }
 
-    /// Adds the variables and the files that a defining statement of `script` uses to the work list.
+    /// Adds the variables and the files that a defining statement of `script` uses to the work list. The statement
+    /// leads to this `input` of the deploy.
     fn add_dependencies_of(
         &mut self,
         script: &str,
         statement: &Statement,
         used_variables: Vec<String>,
+        input: &TracedDependency,
     ) {
+        let mut add = |dependency: TracedDependency| {
+            let readers = self.readers.by_dependency.entry(dependency.clone()).or_default();
+            readers.entry(std::ptr::from_ref(statement)).or_insert_with(|| input.clone());
+            self.dependencies.insert(dependency);
+        };
+
         let callee = statement.scope.function.as_deref().unwrap_or(path::name(script));
         for name in used_variables {
             // `$1`, and the `$OPTARG` of `getopts`, come from the caller of the enclosing function or script.
@@ -456,12 +554,12 @@ impl<'a> Trace<'a> {
             } else {
                 TracedDependency::Variable(name)
             };
-            self.dependencies.insert(dependency);
+            add(dependency);
         }
 
         // In `SIZE=$(cat size.tmp)`, an earlier command might have written `size.tmp`.
         let paths = statement.paths.iter().filter(|it| it.contains('.'));
-        self.dependencies.extend(paths.cloned().map(TracedDependency::WrittenFile));
+        paths.cloned().map(TracedDependency::WrittenFile).for_each(add);
     }
 
     /// Whether a statement of `script` might concern this deploy. `render blog.yml` does not concern `shop.yml`.
@@ -517,10 +615,11 @@ impl<'a> Trace<'a> {
     }
 
     /// Records the changed files that `statement` reads as affecting the deploy, such as `VERSION` for
-    /// `TAG=$(cat VERSION)`. The statement is in `script`, and defines `dependency`.
+    /// `TAG=$(cat VERSION)`. The statement is in `script`, and defines `dependency`, which leads to `affected`.
     fn record_changed_inputs(
         &mut self,
         dependency: &TracedDependency,
+        affected: &TracedDependency,
         script: &str,
         statement: &Statement,
         chain_files: &[(Arc<FileVersions>, &ChainFile)],
@@ -557,7 +656,7 @@ impl<'a> Trace<'a> {
             // The script itself and the env files are compared statement by statement, which is more precise.
             let is_compared_by_statement = path == script || self.unknowns.env_files.contains(path);
             if !is_compared_by_statement {
-                self.record(path, dependency.effect());
+                self.record(path, affected.effect());
             }
         }
     }
@@ -658,6 +757,16 @@ impl<'a> Trace<'a> {
         };
         has_unassigned_variable && !uses_assignments()
     }
+}
+
+/// Returns the first statement that was edited, added or removed.
+fn first_difference<'s>(
+    old: &'s [DefiningStatement],
+    new: &'s [DefiningStatement],
+) -> Option<&'s DefiningStatement> {
+    let same = old.iter().zip(new).take_while(|(old, new)| old == new).count();
+    let longer = if old.len() > new.len() { old } else { new };
+    longer.get(same)
 }
 
 /// Whether the edit of `input` might affect `dependency`, given that the defining `statement` reads `input`.

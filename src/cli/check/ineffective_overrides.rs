@@ -1,13 +1,24 @@
 //! Warnings for settings, options and baselines that try to suppress errors from Docker.
 
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 use crate::cli::terminal;
-use crate::deploy::StackDeploy;
+use crate::deploy::{StackDeploy, Workspace};
+use crate::rules::id;
 
 /// Warns about each rule that the settings or `--ignore` disable or downgrade without effect.
 pub(super) fn warn_about_rules(deploys: &[StackDeploy]) {
-    let rules: BTreeSet<_> = deploys.iter().flat_map(|it| it.options.levels.powerless()).collect();
+    let workspace = LazyCell::new(Workspace::disk);
+    let mut rules = BTreeSet::new();
+    for deploy in deploys {
+        let is_accepted = |rule: &&str| {
+            id::REPEATED_KEYS.contains(rule)
+                && deploy.client(None, &workspace).accepts_repeated_keys()
+        };
+        rules.extend(deploy.options.levels.powerless().filter(|it| !is_accepted(it)));
+    }
+
     for rule in rules {
         terminal::complain(&format!(
             "`{rule}` is always an error, because Docker rejects the deploy; remove it from the settings \

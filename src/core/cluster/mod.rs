@@ -38,8 +38,9 @@ pub use update_state::UpdateState;
 use crate::cluster::running::DeployedState;
 use crate::source::{Named, Spanned};
 use crate::swarm::convert::Existing;
+use crate::value::client::DockerClient;
 use crate::value::constraint::Role;
-use crate::value::release::Release;
+use crate::value::release::{Release, Version};
 
 /// The state of a swarm before a deploy.
 ///
@@ -74,9 +75,15 @@ impl Cluster {
     /// Infers the Docker client release from the Engine versions of the managers. Uses the newest,
     /// because clients are updated first.
     pub fn release(&self) -> Option<Release> {
+        self.client().map(DockerClient::release)
+    }
+
+    /// Like [`Self::release`], but also tells the versions before 28 apart.
+    #[doc(hidden)]
+    pub fn client(&self) -> Option<DockerClient> {
         let managers = self.nodes.iter().filter(|it| it.role.value == Role::Manager);
-        let versions = managers.filter_map(|it| Release::of_version(&it.engine.as_ref()?.value));
-        versions.max()
+        let versions = managers.filter_map(|it| Version::read(&it.engine.as_ref()?.value));
+        versions.max().map(DockerClient::of_manager)
     }
 
     /// Returns the names of the existing objects that a deploy looks up.

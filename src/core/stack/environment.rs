@@ -10,6 +10,7 @@ use crate::secret;
 use crate::stack::env_placeholders::EnvPlaceholders;
 use crate::stack::loader::StackLoader;
 use crate::stack::unknown::UnknownDeployInputs;
+use crate::value::client::DockerClient;
 use crate::value::day::Day;
 use crate::value::release::Release;
 
@@ -28,7 +29,7 @@ pub struct Environment {
     env_placeholders: Arc<EnvPlaceholders>,
     loader: Option<Arc<dyn StackLoader>>,
     images: Arc<DeployImages>,
-    release: Release,
+    client: DockerClient,
     today: Option<Day>,
 }
 
@@ -154,7 +155,19 @@ impl Environment {
 
     /// Sets the release of the Docker client. The default is the newest.
     pub fn with_release(self, release: Release) -> Self {
-        Self { release, ..self }
+        self.with_client(release.into())
+    }
+
+    /// Sets the Docker client, which can be older than any [`Release`].
+    #[doc(hidden)]
+    pub fn with_client(self, client: DockerClient) -> Self {
+        Self { client, ..self }
+    }
+
+    /// Returns the Docker client.
+    #[doc(hidden)]
+    pub fn client(&self) -> DockerClient {
+        self.client
     }
 
     /// Returns the same environment with facts about the images of the deploy.
@@ -171,7 +184,7 @@ impl Environment {
 
     /// Returns the release of the Docker client.
     pub fn release(&self) -> Release {
-        self.release
+        self.client.release()
     }
 
     /// Sets the current date, which is compared with end-of-life dates.

@@ -4,8 +4,8 @@ use crate::source::Span;
 use crate::stack::check::ViolationKind;
 use crate::stack::fault::Misread;
 use crate::stack::keys::Type;
-use crate::stack::{Problem, Stack, StackProblemDetails};
-use crate::value::port;
+use crate::stack::{Problem, Stack, StackProblemDetails, placeholder};
+use crate::value::{image, port};
 
 impl Stack {
     /// Whether Docker finds a problem whatever the unknown parts of its text are.
@@ -24,8 +24,28 @@ impl Stack {
                 matches!(violation.kind, ViolationKind::WrongType { found: Type::Text, .. })
                     && self.is_interpolated_by_docker(problem.span)
             }
-            _ => false,
+            _ => self.is_garbled_image(problem),
         }
+    }
+
+    /// Whether the problem is an image that a dash in an error message makes invalid, whatever the variables are. Docker
+    /// reads `web:${TAG:?use build-<number>}` as `web:<number>`.
+    #[doc(hidden)]
+    pub fn is_garbled_image(&self, problem: &Problem) -> bool {
+        if !matches!(problem.fact, StackProblemDetails::ImageInvalid { .. }) {
+            return false;
+        }
+
+        let uses = self.variables.iter().filter(|it| it.place.span == problem.span);
+        // Docker takes all that precedes the dash for the name of the variable.
+        let (garbled, others): (Vec<_>, Vec<_>) = uses.partition(|it| it.name.contains('?'));
+        if garbled.is_empty() {
+            return false;
+        }
+
+        let is_constant = others.is_empty() && !self.is_unknown(problem.span);
+        let mut images = self.services.iter().filter_map(|it| it.image.as_ref());
+        is_constant || images.any(|it| it.span() == problem.span && is_never_an_image(&it.value))
     }
 
     /// Whether the string at `span` has a variable that is still there when Docker parses the file.
@@ -43,4 +63,13 @@ impl Stack {
         };
         !values.names.occur_in(target) && port::read_as(target, self.release).is_err()
     }
+}
+
+/// Whether the known parts of a `reference` have a character that no image can have, or an invalid tag.
+fn is_never_an_image(reference: &str) -> bool {
+    let text = placeholder::replace(reference, "x");
+    let is_allowed = |it: char| it.is_ascii_alphanumeric() || "._-/:@+[]".contains(it);
+    let tag =
+        text.rsplit_once(':').map(|(_, it)| it).filter(|it| !it.is_empty() && !it.contains('/'));
+    !text.chars().all(is_allowed) || tag.is_some_and(|it| image::read(&format!("x:{it}")).is_err())
 }

@@ -43,9 +43,15 @@ pub fn load(sources: &mut Sources, input: &Input) -> Stack {
         return loader.load(sources, input);
     }
 
-    let marks = &input.environment.unknown().substitution_markers;
     let parse = |&file: &SourceId| {
-        (file, substitution_markers::parse(file, &sources.get(file).text, marks))
+        (
+            file,
+            substitution_markers::parse_for_deploy(
+                file,
+                &sources.get(file).text,
+                input.environment,
+            ),
+        )
     };
     let documents = input.files.iter().map(parse).collect();
     load_documents(sources, input, documents, None)
@@ -98,6 +104,7 @@ fn empty_stack(input: &Input) -> Stack {
     Stack {
         working_dir: input.working_dir.to_string_lossy().into_owned(),
         release: input.environment.release(),
+        client: input.environment.client(),
         today: input.environment.today(),
         assumed: input.environment.assumed().clone(),
         unknown: input.environment.unknown().clone(),
@@ -245,7 +252,8 @@ fn read_problems(document: &Document, release: Release, problems: &mut Vec<Probl
         problems.push(Problem::at(fact, error.span).refused(release, Step::Read));
     }
 
-    // Docker lists all duplicate keys in one message, which is attached to the first.
+    // Docker lists all duplicate keys in one message, which is attached to the first. A client that accepts them
+    // has no such message.
     let mut answer = document.duplicates_sentence().cloned();
     for duplicate in &document.duplicates {
         let answer = answer.take();
@@ -268,7 +276,7 @@ fn read_problems(document: &Document, release: Release, problems: &mut Vec<Probl
     }
 
     // Docker looks at the type of the root only if the YAML has no errors.
-    let is_valid_yaml = document.errors.is_empty() && document.duplicates.is_empty();
+    let is_valid_yaml = document.errors.is_empty() && document.duplicates_answer.is_none();
     if is_valid_yaml && let Some(found) = describe_invalid_root(&document.root) {
         let problem = Problem::new(StackProblemDetails::NotMapping { found }, document.root.place);
         problems.push(problem.refused(release, Step::Read));

@@ -85,6 +85,7 @@ use std::sync::{Arc, OnceLock};
 use rustc_hash::FxHashMap;
 
 use crate::source::{Named, SourceId, Span};
+use crate::value::client::DockerClient;
 use crate::value::day::Day;
 use crate::value::release::Release;
 use crate::yaml::{Document, Node};
@@ -108,6 +109,9 @@ pub struct Stack {
     pub files: Vec<File>,
     /// The release of the Docker client whose behavior is modeled.
     pub release: Release,
+    /// The client itself, which can be older than that release.
+    #[doc(hidden)]
+    pub client: DockerClient,
     /// The current date, if it is known.
     pub today: Option<Day>,
     /// The schema version, such as `3.13`.

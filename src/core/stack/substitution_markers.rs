@@ -8,7 +8,8 @@ use memchr::memmem;
 use rustc_hash::FxHashSet;
 
 use crate::source::{SourceId, Span};
-use crate::yaml::{self, Document, Map, Value};
+use crate::stack::environment::Environment;
+use crate::yaml::{self, Document, Map, RepeatedKeys, Value};
 
 /// Returns the byte ranges of the marks in a file, sorted and without overlaps.
 pub(super) fn find(text: &str, marks: &[String]) -> Vec<Range<usize>> {
@@ -67,7 +68,28 @@ pub(super) fn in_object_name(mark: &str) -> String {
 /// Parses a stack file as if its marks were plain words. A mark that stands for whole lines, or for
 /// the keys that `<<` merges, is left out, and its line is listed in [`Document::guessed`].
 pub fn parse(source: SourceId, text: &str, marks: &[String]) -> Document {
-    let mut document = parse_masked(source, text, marks);
+    parse_with(source, text, marks, RepeatedKeys::Rejected)
+}
+
+/// Like [`parse`], with the marks and the Docker client of a deploy.
+pub fn parse_for_deploy(source: SourceId, text: &str, environment: &Environment) -> Document {
+    let marks = &environment.unknown().substitution_markers;
+    let repeated_keys = if environment.client().accepts_repeated_keys() {
+        RepeatedKeys::LastWins
+    } else {
+        RepeatedKeys::Rejected
+    };
+    parse_with(source, text, marks, repeated_keys)
+}
+
+/// Like [`parse`], with a choice of what happens to repeated keys.
+pub(super) fn parse_with(
+    source: SourceId,
+    text: &str,
+    marks: &[String],
+    repeated_keys: RepeatedKeys,
+) -> Document {
+    let mut document = parse_masked(source, text, marks, repeated_keys);
     if marks.iter().any(|it| is_statement(it)) {
         // Two conditions that exclude each other can set the same key.
         document.duplicates.retain(|it| {
@@ -109,7 +131,12 @@ fn name_objects(objects: &mut Map, text: &str, marks: &[String]) {
 /// Each mark is *masked*: replaced by harmless text of the same length, so that spans still fit the original. If the
 /// result is still invalid, a second attempt blanks the lines that consist of one mark. Lines whose effect on the tree
 /// is lost are listed in [`Document::guessed`].
-fn parse_masked(source: SourceId, text: &str, marks: &[String]) -> Document {
+fn parse_masked(
+    source: SourceId,
+    text: &str,
+    marks: &[String],
+    repeated_keys: RepeatedKeys,
+) -> Document {
     let mut ranges = find(text, marks);
     // Keep the marks that need masking. One with `: `, such as the `replicas: 1` that `sed` rewrites, is valid YAML,
     // and is left as it is. That exception doesn't apply to a template expression, such as `{{ f(a: 1) }}`.
@@ -118,7 +145,7 @@ fn parse_masked(source: SourceId, text: &str, marks: &[String]) -> Document {
         mark.starts_with("{{") || is_statement(mark) || is_enclosed(mark) || !mark.contains(": ")
     });
     if ranges.is_empty() {
-        return yaml::parse(source, text);
+        return yaml::parse_with(source, text, repeated_keys);
     }
 
     let mut masked_text = text.to_owned();
@@ -146,7 +173,7 @@ fn parse_masked(source: SourceId, text: &str, marks: &[String]) -> Document {
         }
     }
 
-    let mut document = yaml::parse(source, &masked_text);
+    let mut document = yaml::parse_with(source, &masked_text, repeated_keys);
     if document.errors.is_empty() {
         return Document { guessed, ..document };
     }
@@ -165,7 +192,7 @@ fn parse_masked(source: SourceId, text: &str, marks: &[String]) -> Document {
     guessed.sort_unstable();
     guessed.dedup();
 
-    let without_lines = yaml::parse(source, &masked_text);
+    let without_lines = yaml::parse_with(source, &masked_text, repeated_keys);
     // If dropping those lines doesn't make the file valid, keep the first attempt, which has more of its content.
     if without_lines.errors.is_empty() { Document { guessed, ..without_lines } } else { document }
 }

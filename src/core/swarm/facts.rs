@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::swarm::env_files::EnvFilePath;
 use crate::stack::Stack;
+use crate::swarm::env_files::EnvFilePath;
 use crate::swarm::spec::{HealthConfig, ServiceSpec};
 use crate::swarm::unknown::ServiceUnknowns;
 use crate::value::shared_paths::SharedPaths;

@@ -17,6 +17,11 @@ pub struct Day {
 }
 
 impl Day {
+    /// Returns a date that is known to be valid.
+    pub(crate) const fn new(year: u16, month: u8, day: u8) -> Self {
+        Self { year, month, day }
+    }
+
     /// Returns the date at the given time after the Unix epoch.
     pub fn at(since: Duration) -> Self {
         let mut left = since.as_secs() / 86_400;

@@ -15,6 +15,8 @@ pub use self::ValueParseError as Misfit;
 pub mod capability;
 pub mod cast;
 pub(crate) mod cidr;
+#[doc(hidden)]
+pub mod client;
 pub mod constraint;
 pub mod cpus;
 pub mod day;

@@ -30,7 +30,11 @@ impl Release {
     /// the version is invalid.
     pub fn of_version(version: &str) -> Option<Self> {
         let Version(major, ..) = Version::read(version)?;
-        Some(if major <= 28 { Self::V28 } else { Self::V29 })
+        Some(Self::of_major(major))
+    }
+
+    pub(super) fn of_major(major: u32) -> Self {
+        if major <= 28 { Self::V28 } else { Self::V29 }
     }
 }
 

@@ -6,7 +6,7 @@ use crate::source::{SourceId, Span};
 use crate::yaml::cursor::{break_width, is_blank};
 use crate::yaml::decode::decode;
 use crate::yaml::graph::{NodeGraph, UnknownAlias};
-use crate::yaml::{Anchor, Comment, Document, Error};
+use crate::yaml::{Anchor, Comment, Document, Error, RepeatedKeys};
 
 /// The longest anchor name that a help message repeats, in bytes.
 const LONGEST_NAME: usize = 100;
@@ -22,6 +22,7 @@ pub(super) fn document(
     graph: &NodeGraph,
     syntax: Vec<Error>,
     aliases_before_error: usize,
+    repeated_keys: RepeatedKeys,
 ) -> Document {
     // The graph is incomplete because the file exceeds `MAX_NODES`. Report only that, and mark all of the content as
     // `guessed`, which means that the tree doesn't reliably show it.
@@ -36,7 +37,7 @@ pub(super) fn document(
         };
     }
 
-    let decoded = decode(graph, source);
+    let decoded = decode(graph, source, repeated_keys);
     let mut early_aliases: Vec<Error> =
         graph.unknown.iter().map(|alias| unknown_anchor(source, alias)).collect();
     let mut late_aliases = early_aliases.split_off(aliases_before_error.min(early_aliases.len()));

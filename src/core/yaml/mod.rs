@@ -166,6 +166,18 @@ pub struct Duplicate {
     pub lines: (usize, usize),
 }
 
+/// What happens if a mapping has a key, or the merge key `<<`, more than once. [`Document::duplicates`] always lists it.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RepeatedKeys {
+    /// It is an error, as in Docker 28 and later. The tree has a guess at what was meant.
+    Rejected,
+    /// The last value replaces the others, as before Docker 28.
+    LastWins,
+    /// The tree has an entry for every value, so that all of them can be searched.
+    AllKept,
+}
+
 /// A comment, from its `#` to the end of its line.
 #[derive(Clone, Copy, Debug)]
 pub struct Comment {
@@ -190,6 +202,11 @@ pub struct Anchor {
 /// a copy of the text and parses it again, until it is valid or recovery gives up. All spans refer to the
 /// original.
 pub fn parse(source: SourceId, text: &str) -> Document {
+    parse_with(source, text, RepeatedKeys::Rejected)
+}
+
+/// Like [`parse()`], with a choice of what happens to repeated keys.
+pub(crate) fn parse_with(source: SourceId, text: &str, repeated_keys: RepeatedKeys) -> Document {
     // The parser stores its offsets as `u32`.
     if u32::try_from(text.len()).is_err() {
         return too_large(source);
@@ -197,7 +214,7 @@ pub fn parse(source: SourceId, text: &str) -> Document {
 
     let (graph, end) = compose::compose(text);
     if end.failure.is_none() {
-        return assemble::document(source, text, &graph, Vec::new(), 0);
+        return assemble::document(source, text, &graph, Vec::new(), 0, repeated_keys);
     }
 
     // go-yaml found these unknown aliases before the failure. Keep them, because a repair may
@@ -213,7 +230,15 @@ pub fn parse(source: SourceId, text: &str) -> Document {
         let guessed = vec![Span::new(source, 0, text.len())];
         return Document {
             guessed,
-            ..repaired(source, text, &repair, &end, empty_graph, early_unknown_aliases)
+            ..repaired(
+                source,
+                text,
+                &repair,
+                &end,
+                empty_graph,
+                early_unknown_aliases,
+                repeated_keys,
+            )
         };
     }
 
@@ -222,7 +247,15 @@ pub fn parse(source: SourceId, text: &str) -> Document {
         let (graph, end) = compose::compose(&repair.patch.text);
         // Build the graph in every round, so that the last round does not have to parse twice.
         if end.failure.is_none() || repair.is_over() {
-            return repaired(source, text, &repair, &end, graph, early_unknown_aliases);
+            return repaired(
+                source,
+                text,
+                &repair,
+                &end,
+                graph,
+                early_unknown_aliases,
+                repeated_keys,
+            );
         }
         repair.fix_failure(&end);
     }
@@ -233,7 +266,7 @@ pub fn parse_json(source: SourceId, text: &str) -> Document {
     if u32::try_from(text.len()).is_ok() {
         let (graph, end) = compose::compose_json(text);
         if end.failure.is_none() {
-            return assemble::document(source, text, &graph, Vec::new(), 0);
+            return assemble::document(source, text, &graph, Vec::new(), 0, RepeatedKeys::Rejected);
         }
     }
     parse(source, text)
@@ -247,6 +280,7 @@ fn repaired<'t>(
     end: &ParseEnd,
     mut graph: NodeGraph<'t>,
     known: Vec<UnknownAlias<'t>>,
+    repeated_keys: RepeatedKeys,
 ) -> Document {
     let errors = repair.faults.iter().map(|it| advice::explain(source, text, it)).collect();
     if repair.patch.moves() {
@@ -262,7 +296,7 @@ fn repaired<'t>(
     let guessed =
         repair.guessed(text, end).into_iter().map(|it| Span::new(source, it.start, it.end));
     let guessed = guessed.collect();
-    Document { guessed, ..assemble::document(source, text, &graph, errors, count) }
+    Document { guessed, ..assemble::document(source, text, &graph, errors, count, repeated_keys) }
 }
 
 fn too_large(source: SourceId) -> Document {

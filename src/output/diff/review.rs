@@ -97,6 +97,8 @@ pub(crate) struct RejectedComparison {
     pub written: WrittenVersions,
     /// Empty unless Docker rejects the old files too.
     pub effects: EffectsIfAccepted,
+    /// Another reason for which Docker rejected the old files, if the change removes one.
+    pub fixed_error: Option<&'static str>,
     /// The files of the new version.
     pub sources: Sources,
     pub mask: Mask,

@@ -24,7 +24,6 @@ use crate::output::{
     Comparison, DiffReview, EffectsIfAccepted, RejectedComparison, ReviewedComparison,
     StackDiagnostics, WrittenVersions,
 };
-use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 
 /// How a comparison is made.
@@ -46,7 +45,7 @@ impl ComparisonOptions {
         self.fail_on.map_or(Severity::Warning, |it| it.min(Severity::Warning))
     }
 
-    fn scale(self, inputs: &DeployInputs, old: &OldState) -> Scale {
+    fn scale<'o>(self, inputs: &DeployInputs, old: &'o OldState) -> Scale<'o> {
         Scale::new(&inputs.deploy, old, self.least(), self.excuses_outage)
     }
 }
@@ -198,7 +197,7 @@ fn review(
             .flat_map(|it| it.committed_values.clone())
             .collect(),
         unshown_edits: change.unshown_edits.clone(),
-        fixed_error: change.fixed_rejections.first().map(|it| rules::definition(it).summary),
+        fixed_error: change.fixed_error(),
         facts: prepared.facts.clone(),
         // Docker rejected the old version, and accepts the new one. Replacing one rejection with another is no fix.
         fixes_rejection: (is_old_refused
@@ -277,6 +276,7 @@ pub(crate) fn rejection(
         } else {
             EffectsIfAccepted::default()
         },
+        fixed_error: old.impact.as_ref().and_then(|it| it.facts.fixed_error()),
         written,
         sources,
         old_name: old.running.name.clone(),

@@ -173,6 +173,15 @@ fn is_inside_word(mark: &str, line: &str) -> bool {
     before.ends_with(char::is_alphanumeric) && after.starts_with(char::is_alphanumeric)
 }
 
+/// Whether a string of `line` is in the message of a required variable, as in `${TAG:?use v<number>}`.
+fn is_in_error_message(mark: &str, line: &str) -> bool {
+    let (before, _) = line.split_once(mark).unwrap_or_default();
+    let Some((_, expression)) = before.rsplit_once("${") else { return false };
+    let after_name =
+        expression.trim_start_matches(|it: char| it.is_ascii_alphanumeric() || it == '_');
+    after_name.trim_start_matches(':').starts_with('?') && !after_name.contains('}')
+}
+
 /// Whether a string of `line` that is spelled like a mark has a meaning to Swarm or to a program in the stack.
 pub(super) fn is_meant_as_written(mark: &str, line: &str) -> bool {
     if let Some(inner) = mark.strip_prefix("{{").map(|it| it.trim_start_matches(['-', ' '])) {
@@ -187,8 +196,9 @@ pub(super) fn is_meant_as_written(mark: &str, line: &str) -> bool {
         return !is_value && is_go || resembles_swarm(inner);
     }
 
-    // These are the keys of .NET, the groups of a regular expression, HTML, dates, and the labels of Prometheus.
+    // These are the keys of .NET, messages, the groups of a regular expression, HTML, dates, and Prometheus labels.
     is_inside_word(mark, line)
+        || is_in_error_message(mark, line)
         || line.split_once(mark).is_some_and(|(before, _)| before.ends_with(['?', 'P']))
         || line.contains("</")
         || mark.starts_with('%') && mark.len() == "%FT%".len()

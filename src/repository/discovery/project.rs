@@ -21,9 +21,9 @@ use crate::repository::discovery::settings::{
     ProjectSettings, SettingsCache, SettingsFile, Unreadable, is_repository,
 };
 use crate::repository::discovery::{
-    DeployEvidence, DeployFacts, DeployId, DeployRoute, DeployedNames, ExcludedStackFile, Origin, Reason,
-    RepositoryOverview, StackDefinition, Tree, debug_log, discover, forgotten_variables, label,
-    listed, name_of, reuse,
+    DeployEvidence, DeployFacts, DeployId, DeployRoute, DeployedNames, ExcludedStackFile, Origin,
+    Reason, RepositoryOverview, StackDefinition, Tree, debug_log, discover, forgotten_variables,
+    label, listed, name_of, reuse,
 };
 use crate::repository::disk::{base, below, is_tidy, normalize_path};
 use crate::repository::phase::Phase;

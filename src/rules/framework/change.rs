@@ -9,6 +9,7 @@ use swarm_plan_core::swarm::spec::Specs;
 
 use crate::models::calls::route::RouteChange;
 use crate::models::manual_change::ServiceHistories;
+use crate::rules::framework::unchecked_reason::UncheckedReason;
 
 /// The facts about the change of one stack that its [`Diff`](swarm_plan_core::plan::diff::Diff) cannot show.
 #[derive(Clone, Debug, Default)]
@@ -33,8 +34,10 @@ pub(crate) struct ChangeFacts {
     pub unread_env_files: Vec<UnreadEnvFile>,
     /// The edits of the stack files that the comparison of the specs does not show.
     pub unshown_edits: Vec<UnshownEdit>,
-    /// The rules for which Docker rejected the previous version, if it accepts this one.
+    /// The rules for which Docker rejected the previous version, as far as the change fixes their errors.
     pub fixed_rejections: Vec<&'static str>,
+    /// Whether Docker rejects this version.
+    pub is_rejected: bool,
     /// The name that the stack seemed to have before, if that or its new name is only inferred.
     pub earlier_name: Option<String>,
     /// The same stack under its old name, if it was certainly renamed, and keeps running.
@@ -64,17 +67,7 @@ pub(crate) struct FormerStack {
 pub(crate) struct UncheckedFile {
     /// As the user sees it.
     pub path: String,
-    /// Either a sentence about the change, such as "It affects the deploy's variable `TAG`", or a clause that starts
-    /// with "because". Neither has a period, and both also fit a change to several files.
-    pub reason: String,
-}
-
-impl UncheckedFile {
-    /// Says that the change to a list of `files` was not checked, and gives their [`Self::reason`].
-    pub(crate) fn describe(files: &str, reason: &str) -> String {
-        let separator = if reason.starts_with("because ") { ',' } else { '.' };
-        format!("the change to {files} was not checked{separator} {reason}")
-    }
+    pub reason: UncheckedReason,
 }
 
 /// An env file whose content is unknown, and that only one version of the deploy loads.
@@ -184,7 +177,7 @@ impl ChangeDoubt {
             Self::UncheckedFiles(files) => {
                 let converted = files.iter().map(|file| UncheckedFile {
                     path: convert(&file.path),
-                    reason: convert(&file.reason),
+                    reason: file.reason.map_text(&convert),
                 });
                 Self::UncheckedFiles(converted.collect())
             }

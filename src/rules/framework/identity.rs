@@ -17,7 +17,30 @@ pub(crate) struct FindingIdentity {
     /// Identifies its config or secret by the target or the file, which stay the same if the key is rotated. It is not
     /// saved.
     pub mounted_file: Option<u64>,
+    /// The mount, config or secret that it points at. It is not saved.
+    pub mount: Option<MountPaths>,
     pub privacy: IdentityPrivacy,
+}
+
+/// Hashes of the paths by which a file gets into a container.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum MountPaths {
+    /// The source and the target of a bind mount, which can be directories.
+    Bind([u64; 2]),
+    /// The file and the target of a config or secret, and the directory of each.
+    Object([u64; 4]),
+}
+
+impl MountPaths {
+    /// Whether one is a bind mount, and the other a config or secret that supplies the same file.
+    pub(crate) fn is_other_form_of(self, other: Self) -> bool {
+        match (self, other) {
+            (Self::Bind(bind), Self::Object(object)) | (Self::Object(object), Self::Bind(bind)) => {
+                bind.iter().any(|it| object.contains(it))
+            }
+            _ => false,
+        }
+    }
 }
 
 /// Which hashes of an identity may have been computed from a secret, so that no output may have them.
@@ -74,6 +97,7 @@ impl FindingIdentity {
             content: Some(content),
             image: None,
             mounted_file: None,
+            mount: None,
             privacy: name_privacy,
         };
 
@@ -88,6 +112,7 @@ impl FindingIdentity {
                     content: Some(path_in_content.rotate_left(1) ^ marked.text),
                     image: None,
                     mounted_file: None,
+                    mount: None,
                     privacy: marked.privacy,
                 }
             }
@@ -128,6 +153,7 @@ impl SavedSubject {
             content: self.content.as_ref().and_then(hash),
             image: None,
             mounted_file: None,
+            mount: None,
             privacy: IdentityPrivacy::None,
         })
     }

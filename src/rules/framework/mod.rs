@@ -28,3 +28,4 @@ pub(crate) mod paths;
 pub(crate) mod rule;
 pub(crate) mod shared_cause;
 pub mod suppression;
+pub(crate) mod unchecked_reason;

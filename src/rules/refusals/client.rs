@@ -3,10 +3,8 @@
 use std::fmt::Display;
 
 use swarm_plan_core::source::Span;
-use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::fault::{Misread, MountFault};
-use swarm_plan_core::stack::keys::ROOT;
 use swarm_plan_core::stack::problem::Object;
 use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::value::{cpus, env_file, mount, shlex};
@@ -25,7 +23,7 @@ use crate::rules::refusals::schema::choice;
 use crate::rules::refusals::table;
 use crate::rules::refusals::{
     FindingWording, ProblemReporter, amounts, durations, files, images, interpolation, keys,
-    manager, merge_keys, schema, types, words,
+    manager, repeated_keys, schema, types, words,
 };
 use crate::rules::shared::fixes::drop_version;
 
@@ -52,12 +50,12 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
         }
         StackProblemDetails::DuplicateKey { key, first, .. } if key == "<<" => {
             reporter.emit_with(&table::DUPLICATE_MERGE_KEY, |context| {
-                second_merge_key(*first, span, context)
+                repeated_keys::second_merge_key(*first, span, context)
             });
         }
         StackProblemDetails::DuplicateKey { key, first, .. } => {
             reporter.emit_with(&table::DUPLICATE_KEY, |context| {
-                duplicate_key(key, *first, span, context)
+                repeated_keys::duplicate_key(key, *first, span, context)
             });
         }
         StackProblemDetails::KeyNotText { .. } => {
@@ -303,68 +301,6 @@ fn missing_external(reporter: &mut ProblemReporter, object: Object, name: &str, 
 
     reporter
         .emit_with(rule, |context| files::absent(&context.swarm_selection(), object, name, known));
-}
-
-/// Words the finding for a `key` that a mapping has twice, at `first` and at `again`.
-///
-/// The fix removes the second entry only if it is identical to the first. Only the user can choose between different
-/// values.
-fn duplicate_key(key: &str, first: Span, again: Span, context: &RuleContext) -> FindingWording {
-    // `original` is the first entry, which the fix compares the second with. There is no fix in two cases. After a
-    // syntax error, the parsed tree can't be trusted. And with a third copy in between, as in `a: 1`, `a: 2` and
-    // `a: 1`, removing the last would change which value comes last.
-    let is_parsed = context.stack().is_some_and(|stack| !stack.is_broken());
-    let original = if is_parsed && !has_repeat_between(first, again, context) {
-        context.readonly_entry_at(first)
-    } else {
-        None
-    };
-    let patch = original.and_then(|it| it.remove_identical_repeat(again));
-
-    // A top-level section such as `volumes:` that is indented too far looks like a second `volumes` of the last
-    // service. That is plausible if the key is valid at the top level, and no file has it there.
-    let lacks_section =
-        |stack: &Stack| stack.files.iter().all(|it| it.document.root.get(key).is_none());
-    let may_be_section = ROOT.key(key).is_some() && context.stack().is_some_and(lacks_section);
-
-    let key = backticked(key);
-    let remove = format!("remove the second {key}");
-    let help = if patch.is_some() {
-        remove.clone()
-    } else if may_be_section {
-        format!(
-            "if it is the top-level {key}, remove its indentation\nor merge both into one {key}"
-        )
-    } else {
-        format!("merge both into one {key}")
-    };
-    words(format!("key {key} is defined twice"), help)
-        .related(first, "first defined here")
-        .fix(Patch::safe(patch, remove))
-}
-
-/// Whether the key at `first` is also repeated before `again`. Of `a: 1`, `a: 2` and `a: 1`, the last one used to win,
-/// so a fix must not simply fold it into the first.
-fn has_repeat_between(first: Span, again: Span, context: &RuleContext) -> bool {
-    context.stack().into_iter().flat_map(|it| &it.problems).any(|problem| {
-        problem.span < again && matches!(problem.fact, StackProblemDetails::DuplicateKey { first: original, .. } if original == first)
-    })
-}
-
-fn second_merge_key(first: Span, second: Span, context: &RuleContext) -> FindingWording {
-    let text = context.whole_text(second);
-    let patch = merge_keys::join(text, first, second)
-        .filter(|_| !has_repeat_between(first, second, context));
-    // The second mapping can have overridden a key between the two, which it no longer does afterwards.
-    let fix = if merge_keys::are_adjacent(text, first, second) {
-        Patch::safe(patch, "use 1 merge key")
-    } else {
-        Patch::risky(patch, "use 1 merge key")
-    };
-
-    let help =
-        "write 1 merge key with a list, in which the earlier alias wins: `<<: [*second, *first]`";
-    words("the mapping has 2 merge keys `<<`", help).related(first, "first defined here").fix(fix)
 }
 
 /// Describes a variable whose value is not of the `wanted` type.

@@ -21,6 +21,10 @@ pub(super) fn reference(
     };
 
     match reason {
+        _ if context.stack().is_some_and(|it| it.is_garbled_image(problem)) => words(
+            format!("{image} is not a valid reference"),
+            "write the error message of its variable without `-`",
+        ),
         Reason::Uppercase { .. } => {
             let site = context.editable_entry_at(span);
             let patch = site.and_then(|it| it.replace(&lower(it.node().as_text()?)?));

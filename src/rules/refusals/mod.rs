@@ -23,6 +23,7 @@ mod manager;
 mod meant_key;
 mod merge_keys;
 mod ports;
+mod repeated_keys;
 mod schema;
 mod specification;
 mod table;
@@ -138,6 +139,8 @@ impl ProblemReporter<'_, '_, '_> {
             .draft()
             .with_subject(words.subject)
             .assuming(words.doubt)
+            .downgrade_if(words.is_accepted, Severity::Warning)
+            .with_caveat(words.caveat)
             .of_typo_if(words.is_typo);
         let finding = match words.at {
             Some(span) => draft.report(span, words.message),
@@ -180,6 +183,10 @@ struct FindingWording {
     /// Whether the fix corrects a misspelled word.
     is_typo: bool,
     doubt: Option<Assumption>,
+    /// Whether the deploy's Docker client accepts what newer ones refuse.
+    is_accepted: bool,
+    /// A note that limits what the finding claims.
+    caveat: Option<String>,
 }
 
 fn words(message: impl Into<Sentence>, help: impl Into<Help>) -> FindingWording {
@@ -195,6 +202,8 @@ fn words(message: impl Into<Sentence>, help: impl Into<Help>) -> FindingWording 
         fix: None,
         is_typo: false,
         doubt: None,
+        is_accepted: false,
+        caveat: None,
     }
 }
 

@@ -72,6 +72,7 @@ use crate::rules::framework::change::{ChangeDoubt, LostInput, ScriptError, Unche
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::unchecked_reason::UncheckedReason;
 use crate::rules::id;
 
 pub(crate) const RULE: Rule = Rule {
@@ -121,8 +122,9 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, context: &mut R
     };
     // The same goes for the file of a config that the script cannot replace.
     let removals = refused_removals(&stack.context.builds, stack);
-    let is_blocked =
-        |file: &UncheckedFile| removals.iter().any(|it| it.use_of_file() == file.reason);
+    let is_blocked = |file: &UncheckedFile| {
+        removals.iter().any(|it| UncheckedReason::Effect(it.use_of_file()) == file.reason)
+    };
     let unfollowed: Vec<_> = change
         .unfollowed
         .iter()
@@ -280,9 +282,9 @@ fn unseen(change: &Change) -> Option<&'static str> {
 fn has_changed(files: &[UncheckedFile]) -> String {
     let names = backticked_short_list(files.iter().map(|it| it.path.as_str()));
     match files {
-        [only] => UncheckedFile::describe(&backticked_path(&only.path), &only.reason),
+        [only] => only.reason.describe(&backticked_path(&only.path)),
         [first, rest @ ..] if rest.iter().all(|it| it.reason == first.reason) => {
-            UncheckedFile::describe(&names, &first.reason)
+            first.reason.describe(&names)
         }
         _ => format!("the changes to {names} were not checked"),
     }

@@ -39,7 +39,7 @@
 //!
 //! The finding is a warning if the service is likely to run on a node that doesn't have the path:
 //!
-//! - It must run on a worker, or on several nodes.
+//! - It must run on a worker or on several nodes, or you deploy from a hosted CI runner or with `DOCKER_HOST=ssh://…`.
 //! - It can run on any of several nodes, according to your stack file or inventory.
 //!
 //! ## Source
@@ -130,12 +130,19 @@ fn report(
         && matches!(nodes, SwarmNodes::Assumed(it) if it.is_sign_elsewhere && it.is_complete);
     let help = help(service, mount, can_move, context);
     let patch = replace_with_config(service, mount, written, context);
+    // If the client runs outside the swarm, even a single node lacks the path.
+    let is_remote = stack.context.builds.has_remote_client;
+    let may_lack_path = if is_remote { HoldsOnNodes::Yes } else { can_move };
     let finding = context
-        .draft_assuming_nodes(can_move)
-        .mild_unless_added_if(may_stay)
-        .downgrade_if(can_move == HoldsOnNodes::No, Severity::Info)
+        .draft_assuming_nodes(may_lack_path)
+        .mild_unless_added_if(may_stay && !is_remote)
+        .downgrade_if(may_lack_path == HoldsOnNodes::No, Severity::Info)
         .report(source, message);
-    finding.note("Docker resolves the path on the machine that runs the deploy, not on the node.");
+    finding.note(if is_remote {
+        "The deploy runs the Docker client outside the swarm, and Docker does not copy the files."
+    } else {
+        "Docker resolves the path on the machine that runs the deploy, not on the node."
+    });
     finding
         .help(help)
         .fix(Patch::risky(patch, "use a config, which needs a new name after each edit"));

@@ -10,6 +10,7 @@ use crate::models::subject::FindingSubject;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::RuleContext;
+use crate::rules::framework::unchecked_reason::UncheckedReason;
 
 /// Reports each object of this `kind` that the script cannot replace. It is a warning, because the first deploy
 /// works, and the script may ignore the failure in later ones.
@@ -35,7 +36,10 @@ pub(super) fn report_edits(kind: Object, diff: &Diff, stack: &Stack, context: &m
         .iter()
         .filter(|it| it.recreated.kind == kind.word())
     {
-        let edited = change.unfollowed.iter().find(|it| it.reason == removal.use_of_file());
+        let edited = change
+            .unfollowed
+            .iter()
+            .find(|it| it.reason == UncheckedReason::Effect(removal.use_of_file()));
         let Some(file) = edited.map(|it| &it.path) else { continue };
         if !is_in_use(removal.recreated, diff) {
             continue;

@@ -5,9 +5,11 @@
 //! it. "Job" means a CI job or a target of Make, just or Task. The default scope applies to all jobs.
 //!
 //! Start at `ScriptOutline`. This file reads Makefiles and justfiles, `shell` reads scripts, `yaml` reads pipelines
-//! and playbooks, and `lines` finds assignments in any language. `command` represents one parsed command.
+//! and playbooks, and `lines` finds assignments in any language. `command` represents one parsed command, and
+//! `lifetime` records where a shell variable ends.
 
 pub(in crate::change) mod command;
+pub(super) mod lifetime;
 mod lines;
 mod shell;
 pub(super) mod syntax_error;
@@ -20,6 +22,7 @@ use rustc_hash::{FxBuildHasher, FxHashMap};
 
 use crate::change::indirect_inputs::names::{paths, words};
 use crate::change::indirect_inputs::outline::command::ParsedCommand;
+use crate::change::indirect_inputs::outline::lifetime::{Lifetime, OpenFunction};
 use crate::change::indirect_inputs::outline::syntax_error::{SyntaxError, SyntaxErrorPosition};
 use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::{MakeRule, path, recipes};
@@ -89,6 +92,7 @@ pub(super) struct Statement {
     /// The stages of its pipeline. For a value, the commands that compute it.
     pub commands: Vec<ParsedCommand>,
     pub on_failure: OnFailure,
+    pub lifetime: Lifetime,
     /// Its words that can be paths.
     pub paths: Vec<String>,
 }
@@ -110,6 +114,20 @@ impl Statement {
             self.file_use,
             FileUse::LoadsVariables | FileUse::UnknownProgram | FileUse::GeneratesVariables
         )
+    }
+
+    /// Whether it only starts the script with this file name as a child process, or checks or sets its permissions.
+    pub(super) fn only_executes(&self, name: &str) -> bool {
+        if matches!(self.file_use, FileUse::LoadsVariables | FileUse::GeneratesVariables) {
+            return false;
+        }
+
+        let substituted = ParsedCommand::substituted_in(&self.text);
+        let is_sourced =
+            |it: &ParsedCommand| it.words().iter().any(|it| it == "." || it == "source");
+        self.commands.iter().chain(&substituted).any(|command| {
+            [name, "chmod", "test", "[", "[["].contains(&command.program()) && !is_sourced(command)
+        })
     }
 
     /// Whether the script goes on normally if a file that the statement names is missing.
@@ -158,6 +176,8 @@ pub(super) struct ScriptOutline {
     pub syntax_errors: Vec<SyntaxError>,
     /// The offset in bytes of the YAML document that is being read.
     document_start: usize,
+    /// The shell function that is being read.
+    function: Option<OpenFunction>,
     /// The only variable whose values are kept, if not all are.
     wanted: Option<String>,
     is_script: bool,
@@ -387,6 +407,7 @@ impl ScriptOutline {
             text,
             commands,
             on_failure: OnFailure::Unhandled,
+            lifetime: Lifetime::Unlimited,
             paths,
         });
     }

@@ -110,6 +110,7 @@ impl ScriptOutline {
     /// conditions around it, so that moving `TAG=1` into an `if` counts as an edit.
     fn add_block(&mut self, commands: &[ShellCommand], scope: &StatementScope) {
         for command in commands {
+            let start = self.statements.len();
             match command {
                 ShellCommand::Simple(it) => self.add_simple_pipeline(&[it], scope),
                 ShellCommand::Pipe(stages) => self.add_pipeline(stages, scope),
@@ -123,16 +124,23 @@ impl ScriptOutline {
                 ShellCommand::For { name, words, body } => {
                     // `for name in web api` counts as assigning `web api` to `name`.
                     self.add_assignment(name, words.join(" "), scope);
+                    self.record_variable(name, start, scope);
                     self.add_block(body, scope);
                 }
                 ShellCommand::While { head, body } => {
                     self.add_block(head, scope);
                     self.add_block(body, scope);
                 }
-                ShellCommand::Group { body, .. } => self.add_block(body, scope),
+                ShellCommand::Group { body, is_subshell } => {
+                    self.add_block(body, scope);
+                    if *is_subshell {
+                        self.end_subshell(start);
+                    }
+                }
                 ShellCommand::Function { name, body } => {
                     let function = Some(name.as_str().into());
-                    self.add_block(body, &StatementScope { function, ..scope.clone() });
+                    let scope = StatementScope { function, ..scope.clone() };
+                    self.in_function(&scope, |outline| outline.add_block(body, &scope));
                 }
                 ShellCommand::Redirected(inner, redirects) => {
                     self.add_redirected_block(inner, redirects, scope);
@@ -220,6 +228,7 @@ impl ScriptOutline {
         let exports_output = scope.exports_output || exports_to_github;
         let has_substitution = text.contains("$(");
 
+        let start = self.statements.len();
         let mut strongest_file_use = FileUse::Reads;
         let mut stages_without_scripts = Vec::new();
         for stage in stages {
@@ -231,8 +240,12 @@ impl ScriptOutline {
                 self.add_read_variables(call.arguments, &text, scope);
             }
             stages_without_scripts.push(self.extract_inline_scripts(stage, call.program, scope));
+            self.record_variables(stage, start, scope);
         }
         self.add_pipeline_statement(&stages_without_scripts, strongest_file_use, scope);
+        if matches!(stages, [only] if has_script_for_other_shell(only)) {
+            self.end_subshell(start);
+        }
     }
 
     /// Adds one statement for `stages` and the commands that receive the output of the enclosing block. In
@@ -393,6 +406,13 @@ fn runs_script(word: &str) -> bool {
     word == "eval"
         || without_wrappers(&[word]).target == WrapperTarget::Input
         || ProgramAction::of(path::name(word)) == ProgramAction::RunsRemotely
+}
+
+/// Whether a command passes a script to another shell as an argument, as in `sh -c '…'` and `ssh manager '…'`. A
+/// here-document does not count, because it can be data, as in `ssh manager tee .env <<END`.
+fn has_script_for_other_shell(command: &SimpleCommand) -> bool {
+    command.words.first().is_some_and(|it| it != "eval" && runs_script(it))
+        && !command.redirects.iter().any(|it| matches!(it, Redirect::Here { .. }))
 }
 
 /// Classifies how a program uses the files among its arguments. `exports_output` says that its output becomes

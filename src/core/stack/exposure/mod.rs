@@ -18,10 +18,10 @@ use indexmap::IndexSet;
 use crate::memo::Memo;
 use crate::secret::{self, Context, Leak, LeakKind, Text, find_in_words};
 use crate::source::{Files, SourceId, SourceMapping, Sources, Span, ValueLocation};
-use crate::stack::Stack;
 use crate::stack::model::is_true;
 use crate::stack::search::Search;
-use crate::yaml::{Document, Entry, Node, Value};
+use crate::stack::{File, Stack, substitution_markers};
+use crate::yaml::{Document, Entry, Node, RepeatedKeys, Value};
 
 #[doc(hidden)]
 pub use deploy_env_files::in_loaded_file;
@@ -103,7 +103,7 @@ const LARGEST_CONFIG: u64 = 1_024_000;
 pub fn find(stack: &Stack, sources: &mut Sources, disk: &dyn Files) -> Vec<Exposure> {
     let mut found = Vec::new();
     for file in &stack.files {
-        found.extend(in_document(&file.document, &sources.get(file.source).text));
+        found.extend(in_stack_file(file, &sources.get(file.source).text, stack));
     }
     for &file in &stack.env_files {
         found.extend(in_file(file, &sources.get(file).text, Section::EnvFile));
@@ -112,6 +112,21 @@ pub fn find(stack: &Stack, sources: &mut Sources, disk: &dyn Files) -> Vec<Expos
 
     replaced::remove(&mut found, stack, sources, &scripts);
     references::remove(&mut found, stack, sources, disk);
+    found
+}
+
+/// Returns the secrets in one `file` of a stack. A value that another replaces is missing from the tree, but anyone can
+/// still read it in the `text`.
+fn in_stack_file(file: &File, text: &str, stack: &Stack) -> Vec<Exposure> {
+    let anchor_may_win = stack.client.accepts_repeated_keys() && !file.document.anchors.is_empty();
+    let mut found = in_document(&file.document, text);
+    if anchor_may_win || !file.document.duplicates.is_empty() {
+        let marks = &stack.unknown.substitution_markers;
+        let whole =
+            substitution_markers::parse_with(file.source, text, marks, RepeatedKeys::AllKept);
+        let known: BTreeSet<_> = found.iter().map(|it| it.span).collect();
+        found.extend(in_document(&whole, text).into_iter().filter(|it| !known.contains(&it.span)));
+    }
     found
 }
 

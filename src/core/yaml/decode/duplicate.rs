@@ -6,9 +6,9 @@ use rustc_hash::FxHashMap;
 
 use super::YamlDecoder;
 use super::route::AliasPath;
-use crate::yaml::Duplicate;
 use crate::yaml::graph::{GraphNodeId, GraphNodeShape};
 use crate::yaml::node::{Entry, Node, Value};
+use crate::yaml::{Duplicate, RepeatedKeys};
 
 /// The maximum number of lines kept of go-yaml's error about duplicates.
 const MAX_REFUSALS: usize = 1000;
@@ -55,7 +55,7 @@ impl YamlDecoder<'_, '_> {
         }
 
         // Docker's message omits duplicates inside a mapping that has duplicates itself.
-        if !route.is_muted {
+        if !route.is_muted && self.repeated_keys == RepeatedKeys::Rejected {
             self.refuse(&groups);
         }
         repeated

@@ -18,8 +18,7 @@ impl YamlDecoder<'_, '_> {
     /// aliases through which the mapping was reached.
     pub(super) fn mapping(&mut self, id: GraphNodeId, size: usize, route: AliasPath) -> Map {
         let mut entries = Vec::with_capacity(size);
-        // Docker turns inherited keys into strings if all of the mapping's own keys are strings.
-        let as_text = self.graph.keys(id).all(|it| is_text(self.tag(it)));
+        let as_text = self.has_only_text_keys(id);
         // `layer` adds the entries that are written in one mapping, if the closure accepts their key.
         let route = self.layer(id, route, as_text, &mut entries, |_| true);
 
@@ -48,6 +47,11 @@ impl YamlDecoder<'_, '_> {
             }
         }
         Map { entries }
+    }
+
+    /// Whether all of a mapping's own keys are strings. Docker then turns inherited keys into strings too.
+    pub(super) fn has_only_text_keys(&self, id: GraphNodeId) -> bool {
+        self.graph.keys(id).all(|it| is_text(self.tag(it)))
     }
 
     /// Adds the entries that are written in the mapping `id`, if their key `is_visible`. Returns the route
@@ -84,7 +88,7 @@ impl YamlDecoder<'_, '_> {
     ///
     /// Returns the mapping to merge and the route to it. Returns `None` if the anchor is unknown, which is reported
     /// elsewhere, if the value is no mapping, or if a limit is exceeded.
-    fn reach_base(
+    pub(super) fn reach_base(
         &mut self,
         id: GraphNodeId,
         base: MergeSource,
@@ -121,7 +125,7 @@ impl YamlDecoder<'_, '_> {
     ///
     /// `route` has the aliases that lead here. In the result, `via` is the alias through which the key was copied,
     /// and `span` is where it is written.
-    fn key(&mut self, id: GraphNodeId, as_text: bool, route: AliasPath) -> Option<Key> {
+    pub(super) fn key(&mut self, id: GraphNodeId, as_text: bool, route: AliasPath) -> Option<Key> {
         // The key may be an alias, as in `*name : value`. `NONE` means that its anchor is unknown, which is reported
         // elsewhere.
         let resolved_id = self.graph.resolved(id);

@@ -9,7 +9,7 @@ use crate::yaml::resolve;
 /// The merge key of a mapping.
 pub(super) struct MergeKey {
     pub(super) key: GraphNodeId,
-    /// The nodes that it lists, in the order of their precedence. None follows an invalid one.
+    /// The nodes that it lists, in the order of their precedence.
     pub(super) bases: Vec<(GraphNodeId, MergeSource)>,
 }
 
@@ -23,15 +23,20 @@ pub(super) enum MergeSource {
     Invalid,
 }
 
-/// Returns the merge key of each mapping that has one. Of several, the last one counts.
+/// Returns the merge key of each mapping that has one.
+///
+/// Docker rejects several, but the file is still checked and compared. They are read as one list in which the later
+/// key wins, so that no inherited entry seems to be missing.
 pub(super) fn merges(graph: &NodeGraph) -> BTreeMap<GraphNodeId, MergeKey> {
     let mappings = (0..)
         .zip(&graph.nodes)
         .filter(|(_, node)| matches!(node.shape, GraphNodeShape::Map { .. }));
     let merge = |(id, _)| {
-        let (key, value) =
-            graph.pairs(id).filter(|&(key, _)| is_merge_key(graph.node(key))).last()?;
-        Some((id, MergeKey { key, bases: bases(graph, value) }))
+        let written: Vec<_> =
+            graph.pairs(id).filter(|&(key, _)| is_merge_key(graph.node(key))).collect();
+        let &(key, _) = written.last()?;
+        let bases = written.iter().rev().flat_map(|&(_, value)| bases(graph, value)).collect();
+        Some((id, MergeKey { key, bases }))
     };
     mappings.filter_map(merge).collect()
 }
@@ -42,7 +47,8 @@ pub(super) fn is_merge_key(key: &RawNode) -> bool {
         && key.tag.as_deref().map_or(*style == ScalarStyle::Plain, |it| it == resolve::MERGE))
 }
 
-fn bases(graph: &NodeGraph, value: GraphNodeId) -> Vec<(GraphNodeId, MergeSource)> {
+/// Returns the nodes that the `value` of one merge key lists, in the order of their precedence.
+pub(super) fn bases(graph: &NodeGraph, value: GraphNodeId) -> Vec<(GraphNodeId, MergeSource)> {
     let base = |id| match graph.resolved(id) {
         NONE => (id, MergeSource::Unknown),
         it if matches!(graph.node(it).shape, GraphNodeShape::Map { .. }) => {

@@ -3,9 +3,10 @@
 //!
 //! Start with the method `node`. `merge` finds the *bases* of each mapping, which are the mappings that its
 //! `<<` names. `mapping` combines their entries, and `duplicate` finds repeated keys. `route` follows
-//! aliases, and limits how far they expand.
+//! aliases, and limits how far they expand. `in_order` replaces `mapping` for clients that accept repeated keys.
 
 mod duplicate;
+mod in_order;
 mod mapping;
 mod merge;
 mod route;
@@ -22,7 +23,7 @@ use crate::yaml::graph::{GraphNodeId, GraphNodeShape, NONE, NodeGraph};
 use crate::yaml::node::{Node, Value};
 use crate::yaml::piece::ScalarStyle;
 use crate::yaml::resolve;
-use crate::yaml::{Duplicate, Error};
+use crate::yaml::{Duplicate, Error, RepeatedKeys};
 use merge::MergeKey;
 use route::{AliasCopies, AliasPath};
 
@@ -49,11 +50,12 @@ pub(super) struct Decoded {
 }
 
 /// Decodes `graph` into a typed tree.
-pub(super) fn decode(graph: &NodeGraph, source: SourceId) -> Decoded {
+pub(super) fn decode(graph: &NodeGraph, source: SourceId, repeated_keys: RepeatedKeys) -> Decoded {
     let merges = merge::merges(graph);
     let mut decoder = YamlDecoder {
         graph,
         source,
+        repeated_keys,
         found: Decoded::default(),
         merges: &merges,
         copies: AliasCopies::default(),
@@ -70,6 +72,7 @@ pub(super) fn decode(graph: &NodeGraph, source: SourceId) -> Decoded {
 struct YamlDecoder<'g, 't> {
     graph: &'g NodeGraph<'t>,
     source: SourceId,
+    repeated_keys: RepeatedKeys,
     found: Decoded,
     /// The merge keys, by their mapping.
     merges: &'g BTreeMap<GraphNodeId, MergeKey>,
@@ -111,6 +114,9 @@ impl YamlDecoder<'_, '_> {
                     items.push(self.node(item, route.deeper()));
                 }
                 Value::List(items)
+            }
+            GraphNodeShape::Map { .. } if self.repeated_keys != RepeatedKeys::Rejected => {
+                Value::Map(self.mapping_in_order(id, route))
             }
             // `len` counts both keys and values.
             GraphNodeShape::Map { len, .. } => {

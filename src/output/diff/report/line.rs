@@ -49,6 +49,21 @@ pub(crate) struct EditLine {
     sides: Option<[String; 3]>,
     /// Follows in parentheses, such as `from shop.env`.
     pub remarks: Vec<String>,
+    /// What the edit takes out of the stack file.
+    pub(super) removed: ValueKind,
+    /// What it puts there.
+    pub(super) added: ValueKind,
+}
+
+/// What one side of an edit contains, from the least to the most sensitive.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) enum ValueKind {
+    /// Ordinary text, or nothing.
+    #[default]
+    Plain,
+    Variable,
+    /// A secret that the report masks.
+    Secret,
 }
 
 impl Mark {
@@ -102,6 +117,8 @@ impl EditLine {
             whole_value: None,
             sides: None,
             remarks: Vec::new(),
+            removed: ValueKind::Plain,
+            added: ValueKind::Plain,
         }
     }
 

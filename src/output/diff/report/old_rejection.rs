@@ -6,20 +6,21 @@
 use std::collections::BTreeMap;
 
 use swarm_plan_core::plan::diff::{Object, Outcome};
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::analysis::verdict::{self, Blame};
 use crate::output::diff::ReviewedComparison;
 use crate::output::diff::report::effect::{Effect, EffectKind};
-use crate::output::diff::report::subject::ObjectKind;
+use crate::output::diff::report::subject::{ExistsIn, ObjectKind};
 use crate::output::diff::report::{ComparedStack, Problem};
 use crate::output::finding::HelpLine;
 use crate::rules::id;
 
 /// The help for files that something might complete before Docker gets them.
 const DECLARE_STEP: &str =
-    "if your deploy adds or edits files, set `files` or `rewritten-by` in swarm-plan.toml";
+    "if your deploy adds or edits files, describe it with `swarm-plan add`";
 
-/// What a deploy would do to each edited service if Docker accepted it, by the key of the service.
+/// What a deploy would do to each edited or removed service if Docker accepted it, by the key of the service.
 #[derive(Default)]
 pub(crate) struct EffectsIfAccepted(BTreeMap<String, Effect>);
 
@@ -38,7 +39,13 @@ impl EffectsIfAccepted {
                 .then(|| reviewed.effect_if_accepted(&accepted));
             change.key.clone().zip(effect)
         });
-        Self(effects.collect())
+
+        let orphans = reviewed.diff.left.iter().filter(|it| it.object == Object::Service);
+        let orphans = orphans.map(|orphan| {
+            let key = Namespace(reviewed.diff.name).strip(&orphan.name).to_owned();
+            (key, Effect::without_claim(ExistsIn::Old).followed_by(", but {will} keep running"))
+        });
+        Self(effects.chain(orphans).collect())
     }
 }
 
@@ -56,11 +63,19 @@ impl ComparedStack {
     /// Gives the rows of a stack that [`Self::is_still_rejected`] their `effects`, and says how to declare what might
     /// complete its files.
     pub(super) fn look_past_rejection(&mut self, effects: &EffectsIfAccepted) {
+        let findings = self.problems.iter().filter_map(|it| it.finding.as_ref());
+        let not_restarted: Vec<_> = findings
+            .filter(|it| it.rule == id::MOUNTED_CONFIG_CHANGED)
+            .filter_map(|it| it.service.as_deref())
+            .collect();
+
         for row in &mut self.rows {
-            let is_edited_service =
-                row.kind == ObjectKind::Service && row.effect.kind == EffectKind::Changed;
+            let is_edited_service = row.kind == ObjectKind::Service
+                && matches!(row.effect.kind, EffectKind::Changed | EffectKind::Dropped);
             match effects.0.get(&row.names[0]) {
                 Some(effect) if is_edited_service => row.effect = effect.clone(),
+                // Only rejected keys were edited. A guess at their effect must not contradict a finding.
+                _ if not_restarted.iter().any(|it| row.is_of_service(it)) => {}
                 _ => row.assume_accepted(),
             }
             row.effect.make_conditional();

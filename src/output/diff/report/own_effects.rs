@@ -72,7 +72,7 @@ impl ComparedChange {
 impl Problem {
     /// Whether the change introduces it. A failure without a finding has no age, so it counts unless the base failed too.
     pub(super) fn is_own(&self) -> bool {
-        let least = if self.finding.is_some() { Blame::Change } else { Blame::Deploy };
+        let least = if self.finding.is_some() { Blame::Change } else { Blame::Accepted };
         self.weight.blame() >= least
     }
 }

@@ -60,7 +60,7 @@ pub(crate) struct ComparedStack {
     pub problems: Vec<Problem>,
     /// Whether Docker rejects the previous version, and accepts this one.
     pub is_fixed: bool,
-    /// Why it rejects the previous version, if that is known.
+    /// A reason for which it rejects the previous version, and which the change removes.
     pub fixed_error: Option<&'static str>,
     /// The sentence that names the compared commit, if that is not the one that the user named.
     pub base_note: Option<String>,
@@ -196,7 +196,12 @@ impl ComparedStack {
         }));
 
         let rows = rows::as_written(writer);
-        let mut stack = Self { rows, problems, ..Self::new(about, label, StackState::Refused) };
+        let mut stack = Self {
+            rows,
+            problems,
+            fixed_error: rejected.fixed_error,
+            ..Self::new(about, label, StackState::Refused)
+        };
         if stack.is_still_rejected() {
             stack.look_past_rejection(&rejected.effects);
         }

@@ -6,7 +6,7 @@ use rustc_hash::FxHashSet;
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::output::diff::report::effect::{Effect, EffectKind};
-use crate::output::diff::report::line::{EditLine, Mark};
+use crate::output::diff::report::line::ValueKind;
 use crate::output::diff::report::rows::Row;
 use crate::output::diff::report::subject::{ExistsIn, ObjectKind};
 use crate::output::diff::report::{ComparedStack, StackState};
@@ -84,13 +84,8 @@ impl ComparedStack {
 
 impl Row {
     fn replaces_variable_with_secret(&self) -> bool {
-        let has = |side: Mark, text: &str| {
-            self.edits
-                .iter()
-                .flat_map(EditLine::pieces)
-                .any(|(mark, it)| mark == side && it.contains(text))
-        };
-        has(Mark::Removed, "$") && has(Mark::Added, "***")
+        self.edits.iter().any(|it| it.removed == ValueKind::Variable)
+            && self.edits.iter().any(|it| it.added == ValueKind::Secret)
     }
 }
 

@@ -59,7 +59,9 @@ pub(super) fn ending(verdict: &Verdict, counts: &Counts) -> Ending {
     // A repair is no news if the same stack fails for another reason.
     let fixed: Vec<_> =
         counts.stacks.iter().filter(|it| it.is_fixed && it.state != StackState::Fails).collect();
-    let mut repair = None;
+    let mut still_rejected = counts.stacks.iter().filter(|it| it.is_still_rejected());
+    let partial_repair = still_rejected.find_map(|it| it.fixed_error);
+    let mut repair = partial_repair.map(|it| format!("This change fixes another error: {it}."));
     if let Some(first) = fixed.first() {
         let names = counts.stack_names(&fixed.iter().map(|it| &it.label).collect::<Vec<_>>());
         let news = format!("Docker no longer rejects {names}");
@@ -217,7 +219,8 @@ fn new_findings(new: &[ProblemAssessment], verdict: &Verdict) -> Option<String> 
 /// Says which deploys fail. `causes` is the number of findings in the report that make them fail.
 fn failed_deploy(failure: &DeployFailure, counts: &Counts, causes: usize) -> String {
     let stacks = counts.stack_names(&failure.stacks);
-    let errors = format_count(causes.max(1), "error");
+    let noun = if failure.blame == Blame::Accepted { "accepted error" } else { "error" };
+    let errors = format_count(causes.max(1), noun);
     match (failure.blame, failure.effect) {
         (Blame::UnchangedStack | Blame::UnchangedGuess, effect) => {
             let (noun, them) =

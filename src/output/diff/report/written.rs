@@ -3,10 +3,11 @@
 use serde_json::Value;
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::secret::with_joined_lines;
+use swarm_plan_core::value::interpolation;
 
 use crate::change::settings::{self, Setting, SettingEdit, SettingValue};
 use crate::masking::mask::Mask;
-use crate::output::diff::report::line::{EditLine, Mark, Slot};
+use crate::output::diff::report::line::{EditLine, Mark, Slot, ValueKind};
 use crate::output::diff::report::subject::ExistsIn;
 use crate::rules::framework::change::{WrittenEdit, WrittenLine};
 
@@ -36,11 +37,47 @@ const KEYS_OF_NEW_SERVICE: [&str; 5] =
 const LABEL_KEYS: [&str; 2] = ["labels", "deploy.labels"];
 
 /// Returns the report's lines for one edit of a stack file, with its old and new value masked.
+pub(super) fn lines(edit: &SettingEdit, mask: &Mask) -> Vec<EditLine> {
+    let [removed, added] = [edit.old, edit.new].map(|side| {
+        let Some(setting) = side else { return ValueKind::Plain };
+        kind_of(setting, &masked(setting, &edit.key, edit.name.unwrap_or_default(), mask))
+    });
+
+    let mut lines = formatted(edit, mask);
+    for line in &mut lines {
+        line.removed = removed;
+        line.added = added;
+    }
+    lines
+}
+
+/// Classifies a `setting`, whose masked form is `shown`.
+fn kind_of(setting: &Setting, shown: &Value) -> ValueKind {
+    let kind = match (&setting.value, shown) {
+        (SettingValue::Text(text), Value::String(shown)) if text != shown => {
+            Some(ValueKind::Secret)
+        }
+        (SettingValue::Text(text), _) => {
+            let uses = interpolation::substitute(text, &|_| None).uses;
+            (!uses.is_empty()).then_some(ValueKind::Variable)
+        }
+        (SettingValue::List(items), Value::Array(shown)) => {
+            items.iter().zip(shown).map(|(item, shown)| kind_of(item, shown)).max()
+        }
+        (SettingValue::Map(entries), _) => {
+            entries.iter().map(|(name, it)| kind_of(it, &shown[name])).max()
+        }
+        _ => None,
+    };
+    kind.unwrap_or_default()
+}
+
+/// Masks the values of an edit, and lays them out.
 ///
 /// `edit.name` is set for a named entry, such as `DEBUG` under `environment`. The values then follow a prefix such as
 /// `DEBUG=`. A `Slot` formats the lines for a key and a prefix, and `flow` puts a value on one line, in YAML's flow
 /// style.
-pub(super) fn lines(edit: &SettingEdit, mask: &Mask) -> Vec<EditLine> {
+fn formatted(edit: &SettingEdit, mask: &Mask) -> Vec<EditLine> {
     let key = mask.redact(&edit.key);
     if !settings::is_harmless(&edit.key) && engine_path(&edit.key).is_none() {
         // The value could be a secret, and the mask doesn't know how to search this key, so show only the key.

@@ -75,6 +75,8 @@ pub(crate) struct NeighborCandidate {
     pub(crate) is_for_development: bool,
     /// The file and the line of the evidence.
     pub(crate) place: Option<(String, usize)>,
+    /// The images that replace those of its services in the search for variants, by service.
+    pub(crate) later_images: BTreeMap<String, String>,
 }
 
 /// How the stacks of a run relate to each other. All indexes are those of the members.
@@ -113,6 +115,7 @@ pub fn neighbors(
         is_listed: false,
         is_for_development: false,
         place: None,
+        later_images: BTreeMap::new(),
     };
 
     let load = |all: &[usize]| load(all).into_iter().map(Arc::new).collect();
@@ -204,7 +207,8 @@ fn load_members(
     let mut numbering = Numbering::default();
 
     for (at, stack) in wanted.iter().copied().zip(load(wanted)) {
-        traits[at] = Some(StackTraits::of(&members[at].home, &stack, &common, &mut numbering));
+        let NeighborCandidate { home, later_images, .. } = &members[at];
+        traits[at] = Some(StackTraits::of(home, &stack, later_images, &common, &mut numbering));
         stacks[at] = stack;
     }
     (stacks, traits)

@@ -1,7 +1,7 @@
 //! Guesses whether two stacks are variants of one, such as staging and production, of which a swarm
 //! runs only one. This matters only if no deploy command says where they go.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use rustc_hash::FxHashMap;
@@ -112,9 +112,11 @@ impl StackTraits {
     ///
     /// `home` has the stack's name, files and deploy script. `folder` is the directory that all compared stacks share,
     /// whose words would tell nothing. `numbers` replaces each text by a number, which is quicker to compare.
+    /// `later_images` take the place of the images of their services.
     pub(super) fn of(
         home: &Home,
         stack: &NeighborStack,
+        later_images: &BTreeMap<String, String>,
         folder: &Path,
         numbers: &mut Numbering,
     ) -> Self {
@@ -127,7 +129,9 @@ impl StackTraits {
         words.retain(|it| environment(it).is_none() && !VARIANTS.contains(&it.as_str()));
 
         let services = stack.services.iter().map(|NeighborService { service, .. }| {
-            let repository = image::image_repository_name(text(service.image.as_ref()));
+            let later = later_images.get(&service.name.value).map(String::as_str);
+            let repository =
+                image::image_repository_name(later.unwrap_or(text(service.image.as_ref())));
             (numbers.of(&service.name), numbers.of(repository))
         });
         let services: Vec<_> = services.collect::<BTreeSet<_>>().into_iter().collect();
@@ -248,6 +252,7 @@ impl StackTraits {
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeMap;
     use std::path::{Path, PathBuf};
 
     use swarm_plan_core::stack::neighbors::{NeighborStack, SameSwarmEvidence};
@@ -280,7 +285,8 @@ mod tests {
             let stack = NeighborStack::default();
             let folder = Path::new("/srv/live");
             let mut numbers = Numbering::default();
-            let mut traits = |it| StackTraits::of(it, &stack, folder, &mut numbers);
+            let mut traits =
+                |it| StackTraits::of(it, &stack, &BTreeMap::new(), folder, &mut numbers);
             let found = traits(&first).is_variant_of(&traits(&second), SameSwarmEvidence::Nodes);
             assert_eq!(found, expected, "{one:?} {other:?}");
         }

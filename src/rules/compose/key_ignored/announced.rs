@@ -200,7 +200,10 @@ fn network_mode(mode: &str) -> &'static str {
         "service" | "container" => {
             "tasks cannot share the network of another container, so this traffic does not \
              pass through it\n\
-             use that service as a proxy\n\
+             remove `network_mode`, put both services on one network, and replace `localhost` \
+             with the name of the other service\n\
+             if that is a VPN, enable its proxy and set it in this application; all other \
+             traffic bypasses the VPN\n\
              or run both applications in one image"
         }
         "none" => {

@@ -29,7 +29,23 @@ impl YamlCursor<'_> {
             return self.remove();
         }
 
-        // Of `ports: # none yet`, the comment stays. Without one, the whole line goes.
+        self.remove_line_of_key(key, end)
+    }
+
+    /// Removes the entry whose key is at `key`, if it has no value. A later entry replaces it in the tree, so it is read
+    /// from the text.
+    pub(crate) fn remove_replaced_empty_key(&self, key: Span) -> Option<Patch> {
+        let after_key = self.text.get(key.end()..self.entry_lines(key)?.end())?;
+        let mut lines = after_key.lines();
+        let value = lines.next()?.split(" #").next()?.trim_end();
+
+        let is_empty = matches!(value.strip_prefix(':')?.trim(), "" | "~" | "null" | "[]" | "{}")
+            && lines.map(str::trim).all(|it| it.is_empty() || it.starts_with('#'));
+        if is_empty { self.remove_line_of_key(key, key.end() + value.len()) } else { None }
+    }
+
+    /// Removes an entry that starts its line and has this `end`. Of `ports: # none yet`, the comment stays.
+    fn remove_line_of_key(&self, key: Span, end: usize) -> Option<Patch> {
         let rest_of_line = self.text.get(end..layout::line_end(self.text, end))?;
         let removed = match rest_of_line.find('#') {
             Some(comment) => self.span(key.start(), end + comment),
@@ -41,14 +57,15 @@ impl YamlCursor<'_> {
         Some(Patch::edit(removed, "").changing(key))
     }
 
-    /// Removes the later entry whose key is at `repeat`, if it has the same value as this one. The
+    /// Removes the other entry whose key is at `repeat`, if it has the same value as this one. The
     /// tree does not contain that entry, so it is read from the text.
     pub(crate) fn remove_identical_repeat(&self, repeat: Span) -> Option<Patch> {
         let key = self.key()?;
-        // What a repeat adds has been joined to this value, and would be lost.
+        // What a later repeat adds has been joined to this value, and would be lost.
         let mut own_entries = self.node().as_map().into_iter().flat_map(|it| &it.entries);
-        let is_joined =
-            |span: Span, via: Option<Span>| via.unwrap_or(span).start() > repeat.start();
+        let is_joined = |span: Span, via: Option<Span>| {
+            key.span < repeat && via.unwrap_or(span).start() > repeat.start()
+        };
         if is_joined(self.node().span(), self.node().place.via)
             || own_entries.any(|it| is_joined(it.key.span, it.key.via))
         {

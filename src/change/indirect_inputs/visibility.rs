@@ -1,0 +1,190 @@
+//! Decides which statements can see the value that a script gives to a variable.
+//!
+//! A `local` ends with its function, and any variable with its subshell or its process. Such a *block* passes the value
+//! to the functions and scripts that it calls, but never back to its caller.
+
+use std::ptr;
+use std::rc::Rc;
+use std::sync::Arc;
+
+use rustc_hash::{FxHashMap, FxHashSet};
+
+use crate::change::indirect_inputs::call_chain::ChainFile;
+use crate::change::indirect_inputs::names::words;
+use crate::change::indirect_inputs::outline::command::ParsedCommand;
+use crate::change::indirect_inputs::outline::lifetime::Lifetime;
+use crate::change::indirect_inputs::outline::{ScriptOutline, Statement};
+use crate::change::indirect_inputs::versions::FileVersions;
+use crate::change::indirect_inputs::{ChangeReach, DeployUnknowns};
+use crate::repository::discovery::path;
+use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
+
+/// The most statements that are followed for one deploy. Beyond them, a variable counts as visible everywhere.
+const MAX_STATEMENTS: usize = 20_000;
+
+/// The programs that copy variables from the environment to their output.
+const ENVIRONMENT_READERS: [&str; 4] = ["compose", "docker-compose", "envsubst", "printenv"];
+
+/// Identifies a statement by its address. [`ChangeReach`] keeps every outline alive.
+pub(super) type StatementId = *const Statement;
+
+/// All that runs while a block does.
+#[derive(Default)]
+pub(super) struct Audience {
+    pub statements: FxHashSet<StatementId>,
+    /// Whether the deploy might get the variables of the block.
+    pub has_deploy: bool,
+}
+
+/// Finds the audiences of the assignments in the call chain of one deploy.
+pub(super) struct Visibility<'a> {
+    reach: &'a ChangeReach,
+    unknowns: &'a DeployUnknowns,
+    scripts: FxHashMap<&'a str, &'a FileVersions>,
+    /// The statements of each function, with the paths of their files. Built on first use.
+    functions: Option<FxHashMap<&'a str, Vec<(&'a str, &'a Statement)>>>,
+    by_block: FxHashMap<*const [Statement], Option<Rc<Audience>>>,
+    remaining_statements: usize,
+}
+
+impl<'a> Visibility<'a> {
+    pub(super) fn new(
+        reach: &'a ChangeReach,
+        unknowns: &'a DeployUnknowns,
+        chain_files: &'a [(Arc<FileVersions>, &ChainFile)],
+    ) -> Self {
+        let scripts = chain_files.iter().map(|(file, _)| &**file).filter(|it| it.is_script);
+        Self {
+            reach,
+            unknowns,
+            scripts: scripts.map(|it| (it.path.as_str(), it)).collect(),
+            functions: None,
+            by_block: FxHashMap::default(),
+            remaining_statements: MAX_STATEMENTS,
+        }
+    }
+
+    /// Returns what can see an `assignment` in the `outline` of `file`, or `None` if anything might.
+    pub(super) fn audience(
+        &mut self,
+        assignment: &Statement,
+        outline: &'a ScriptOutline,
+        file: &'a str,
+        usage: &ChainFile,
+    ) -> Option<Rc<Audience>> {
+        let is_child = !usage.is_entry_point
+            && !usage.may_be_sourced
+            && detect_script_format(file) == Some(ScriptFormat::Shell);
+        // A script that only has lines such as `export TAG=1` is read as a file of settings.
+        let only_sets_variables =
+            !self.scripts.contains_key(file) && file.rsplit('.').next() == Some("sh");
+        let block = match &assignment.lifetime {
+            Lifetime::Block(indexes) => &outline.statements[indexes.clone()],
+            Lifetime::Process if is_child => &outline.statements[..],
+            Lifetime::Unlimited if is_child && only_sets_variables => &outline.statements[..],
+            Lifetime::Process | Lifetime::Unlimited => return None,
+        };
+
+        if let Some(known) = self.by_block.get(&ptr::from_ref(block)) {
+            return known.clone();
+        }
+        let audience = self.follow_calls(file, block, usage).map(Rc::new);
+        self.by_block.insert(ptr::from_ref(block), audience.clone());
+        audience
+    }
+
+    /// Collects the statements of a `block` of `file`, and of all that it calls. Returns `None` if that is not known.
+    fn follow_calls(
+        &mut self,
+        file: &'a str,
+        block: &'a [Statement],
+        usage: &ChainFile,
+    ) -> Option<Audience> {
+        // Without a known deploy command, any program might be the deploy.
+        let (deploy_script, _) = self.unknowns.deploy_command.as_ref()?;
+        // A caller of that script might get there through any program too, as in `npm run release`.
+        let mut audience = Audience {
+            has_deploy: usage.is_entry_point && file != deploy_script,
+            ..Audience::default()
+        };
+
+        let mut called_functions = FxHashSet::default();
+        let mut called_scripts = FxHashSet::default();
+        let mut pending: Vec<_> = block.iter().map(|it| (file, it)).collect();
+        while let Some((file, statement)) = pending.pop() {
+            self.remaining_statements = self.remaining_statements.checked_sub(1)?;
+            // `${!name}` can read any variable.
+            if statement.commands.iter().any(has_computed_program) || statement.text.contains("${!")
+            {
+                return None;
+            }
+            audience.statements.insert(ptr::from_ref(statement));
+
+            let referenced = self.reach.referenced_paths(file, statement);
+            audience.has_deploy |= !referenced.stacks.is_empty()
+                || referenced.files.contains(deploy_script)
+                || self.may_feed_deploy(statement);
+
+            let scripts =
+                referenced.files.iter().filter_map(|it| self.scripts.get(it.as_str()).copied());
+            pending.extend(
+                scripts
+                    .filter(|it| called_scripts.insert(it.path.as_str()))
+                    .flat_map(statements_of),
+            );
+            for name in possible_calls(statement).filter(|it| called_functions.insert(*it)) {
+                pending.extend_from_slice(self.function(name));
+            }
+        }
+        Some(audience)
+    }
+
+    /// Whether a statement deploys, or might store its environment in something that the deploy reads.
+    fn may_feed_deploy(&self, statement: &Statement) -> bool {
+        let may_feed = |command: &ParsedCommand| {
+            let is_docker_wrapper = command.runs_docker() && command.has_argument(&["$@", "$*"]);
+            let is_rewriter =
+                self.unknowns.rewriters.iter().any(|it| path::name(it) == command.program());
+            let is_log =
+                |file: &String| file.starts_with("/dev/") || file.rsplit('.').next() == Some("log");
+            let writes_file = !command.written_paths().iter().all(is_log);
+            command.is_deploy() || is_docker_wrapper || is_rewriter || writes_file
+        };
+        statement.commands.iter().any(may_feed)
+            || words(&statement.text).any(|(_, it)| ENVIRONMENT_READERS.contains(&it))
+    }
+
+    /// Returns the statements of the functions with this name, in any version of any script.
+    fn function(&mut self, name: &str) -> &[(&'a str, &'a Statement)] {
+        let functions = self.functions.get_or_insert_with(|| {
+            let mut functions: FxHashMap<_, Vec<_>> = FxHashMap::default();
+            for (file, statement) in self.scripts.values().copied().flat_map(statements_of) {
+                if let Some(name) = statement.scope.function.as_deref() {
+                    functions.entry(name).or_default().push((file, statement));
+                }
+            }
+            functions
+        });
+        functions.get(name).map_or(&[], Vec::as_slice)
+    }
+}
+
+/// Returns the statements of both versions of a script, each with its path.
+fn statements_of(script: &FileVersions) -> impl Iterator<Item = (&str, &Statement)> {
+    script.outlines().iter().flat_map(|it| &it.statements).map(|it| (script.path.as_str(), it))
+}
+
+/// Returns the words of a statement that might name a function, as both do in `retry release`.
+fn possible_calls(statement: &Statement) -> impl Iterator<Item = &str> {
+    let commands = statement.commands.iter().filter(|it| !it.is_message());
+    commands.flat_map(ParsedCommand::words).flat_map(|word| {
+        let has_substitution = word.contains(['(', '`']);
+        word.split(move |it| has_substitution && "()`|;& \n".contains(it))
+            .map(|it| it.trim_matches(['"', '\'']))
+    })
+}
+
+/// Whether a command might call any function, as `"$@"` and `eval "$step"` do.
+fn has_computed_program(command: &ParsedCommand) -> bool {
+    command.program().contains('$') || command.words().first().is_some_and(|it| it == "eval")
+}
