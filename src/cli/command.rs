@@ -97,6 +97,8 @@ pub(super) enum CliCommand {
     Rules(rules::Arguments),
     /// Explain an error message from Docker
     Explain(explain::Arguments),
+    /// List the JSON schemas, or print one
+    Schema(schema::Arguments),
     /// Create `swarm-plan.toml` and `nodes.yml`
     Init(init::Arguments),
     /// List a stack in `swarm-plan.toml`, with the settings it needs
@@ -109,8 +111,6 @@ pub(super) enum CliCommand {
         #[arg(long, hide = true)]
         stdio: bool,
     },
-    /// List the JSON schemas, or print one
-    Schema(schema::Arguments),
     /// Print the completion script for a shell
     Completions(completions::Arguments),
     /// Generate man pages

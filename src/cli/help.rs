@@ -125,10 +125,7 @@ const EXAMPLES: &[(&str, &[Example])] = &[
     ),
     ("lsp", &[("Configure your editor to run this command", "lsp")]),
     ("init", &[("Create the files in the current directory", "init")]),
-    (
-        "add",
-        &[("Pass the arguments of your `docker stack deploy`", "add -c base.yml -c prod.yml shop")],
-    ),
+    ("add", &[("Pass the arguments of your `docker stack deploy`", "add -c stack.yml shop")]),
     (
         "convert",
         &[

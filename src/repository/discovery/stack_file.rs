@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use memchr::memmem;
-use serde::de::IgnoredAny;
 use swarm_plan_core::shell::deploy::DeployArguments;
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::stack::assumed_nodes::text_shows_second_node as shows_second_node;
@@ -333,7 +332,7 @@ pub(crate) fn resembles_stack(path: &str, text: &str) -> bool {
 fn has_key(text: &str, key: &str) -> bool {
     let body = text.trim_start_matches('\u{feff}').trim_start();
     if body.starts_with('{')
-        && let Ok(object) = serde_json::from_str::<BTreeMap<String, IgnoredAny>>(body)
+        && let Ok(object) = serde_json::from_str::<BTreeMap<String, serde_json::Value>>(body)
     {
         return object.contains_key(key);
     }

@@ -40,6 +40,7 @@ pub(super) fn deployed(files: &[(&str, &str)]) -> Vec<DiscoveredStack> {
         &Tree::new("/repository".into(), paths, &memory),
         &super::StackDeclarations::default(),
         Vec::new(),
+        &[],
     )
     .stacks;
     stacks.retain(|it| !it.facts.routes.is_empty());

@@ -318,7 +318,9 @@ impl Revision {
         let links = self.entries()?.all().filter(|(_, entry)| entry.kind == EntryKind::Link);
         let is_linked_stack = |link: &&str| {
             super::walk::has_stack_name(link)
-                && self.link_target(link).is_ok_and(|it| self.lists(&normalize_path(&it)))
+                && self.link_target(link).is_ok_and(|it| {
+                    !super::walk::has_stack_name(&it) && self.lists(&normalize_path(&it))
+                })
         };
         files.extend(links.map(|(path, _)| path).filter(is_linked_stack).map(str::to_owned));
         if git::is_sparse(&self.root) {

@@ -189,13 +189,13 @@ pub(super) fn reason(text: &str) -> String {
 }
 
 /// Whether a link has a name such as `stack.yml`. Only such links are listed, because others would repeat their targets.
-pub(super) fn has_stack_name(link: &str) -> bool {
-    Path::new(link).file_name().and_then(discover::kind_of) == Some(discover::Kind::Stack)
+pub(super) fn has_stack_name(link: impl AsRef<Path>) -> bool {
+    link.as_ref().file_name().and_then(discover::kind_of) == Some(discover::Kind::Stack)
 }
 
-/// Whether a link below `root` is named like a stack, and leads to a file below `root`.
+/// Whether a link below `root` is named like a stack, and leads to a file below `root` that is not.
 pub(super) fn is_linked_stack(root: &Path, link: &str) -> bool {
-    has_stack_name(link) && link_target(root, link).is_some()
+    has_stack_name(link) && link_target(root, link).is_some_and(|it| !has_stack_name(&it))
 }
 
 /// Returns the path from `root` of the file that a path below it leads to, unless that is outside.

@@ -198,9 +198,9 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
     // The variable already takes a path, but was given the secret itself.
     if name.ends_with("_FILE") {
         let value = backticked_snippet(&secret_reference(image, name, "NAME"));
-        let content = format_step(image, name);
+        let format_hint = format_step(image, name);
         return format!(
-            "{CREATE_SECRET}{content}\nset {} to {value}; it takes a file",
+            "{CREATE_SECRET}{format_hint}\nset {} to {value}; it takes a file",
             backticked(name)
         );
     }

@@ -136,14 +136,14 @@ fn report_other_image(
     doubt: Assumption,
     context: &mut RuleContext,
 ) {
-    let content = format_step(image, file);
+    let format_hint = format_step(image, file);
     let file = backticked(file);
     let what = kind_of_value(name);
     let message =
         format!("{} is set to a path, which most applications use as the {what}", backticked(name));
 
     context.draft().assuming(doubt).report(value, message).help(format!(
-        "use {file} if the image supports it{content}\nor read the file in an entrypoint script"
+        "use {file} if the image supports it{format_hint}\nor read the file in an entrypoint script"
     ));
 }
 

@@ -59,7 +59,7 @@ use crate::models::services::{
     backticked_name, has_unknown_option, published_port_location, resolved_image_text,
 };
 use crate::models::traefik::{
-    TraefikSection, arguments, effective_startup_options, labels_of, proxy_of,
+    TraefikLabels, TraefikSection, arguments, effective_startup_options, labels_of, proxy_of,
     traefik_routing_table,
 };
 use crate::rules::advice::SuggestedAction;
@@ -327,7 +327,7 @@ fn check_published_page(service: &Named<Service>, stack: &Stack, context: &mut R
     let reads_node = false;
     let is_metrics = is_node_agent(&image.value, reads_node) || has_role(image, Role::Metrics);
     // Without the port, a route would still lead to the page.
-    let is_routed = labels_of(service, stack).is_some_and(|it| it.leads_to_tasks());
+    let is_routed = labels_of(service, stack).is_some_and(TraefikLabels::leads_to_tasks);
     let route = if is_routed {
         ", and make sure that its Traefik route requires authentication"
     } else {

@@ -18,7 +18,7 @@ use crate::rules::id;
 
 /// The help for files that something might complete before Docker gets them.
 const DECLARE_STEP: &str =
-    "if your deploy adds or edits files, describe it with `swarm-plan add`";
+    "if your deploy adds or edits files, run `swarm-plan add` with `-c` or `--rewritten-by`";
 
 /// What a deploy would do to each edited or removed service if Docker accepted it, by the key of the service.
 #[derive(Default)]

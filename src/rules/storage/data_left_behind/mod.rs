@@ -58,7 +58,7 @@
 //! If you are reverting a change like the one above, don't copy anything, because the earlier volume still has its
 //! data. With `--live`, the finding is info-level if your change undoes the last deployment.
 //!
-//! This rule needs an earlier version to compare with, so a plain `check` doesn't run it.
+//! This rule needs an earlier version to compare with, as in `diff`, the hook, the editor and `check --live`.
 //!
 //! ## Source
 //!

@@ -14,7 +14,7 @@ run check
 exits 0
 says 'deploy.sh:2'
 verdict '?'
-says 'discover = false'
+says 'swarm-plan add -c FILE NAME'
 printf 'discover = false\n[[stacks]]\nname = "shop"\nfiles = ["stack.yml"]\n' | put swarm-plan.toml
 run check
 verdict ✓

@@ -41,7 +41,7 @@ commit
 run check
 says wiki
 verdict not ✓
-says 'list stacks/wiki.yml under'
+says 'swarm-plan add -c stacks/wiki.yml NAME'
 echo 'exclude = ["stacks/wiki.yml"]' | put swarm-plan.toml
 run check
 verdict ✓
