@@ -11,7 +11,7 @@ for text, reason in [
     ("nodes:\n  alder: {firewal: [22]}\n", "line 2 has a mistake"),
     ("nodes: {alder: {\n", "has a mistake"),
     ("nodes: {alder: {}}\n---\nsecrets: []\n", "several YAML documents"),
-    ("nodes:\n  oak: {firewall: &open [22]}\n  alder: {firewall: *open}\n", "anchor.*nodes.oak"),
+    ("nodes:\n  oak: {firewall: &open [22]}\n  alder: {firewall: *open}\n  birch: {}\n  cedar: {}\n", "anchor.*nodes.oak"),
     ("nodes:\n  alder: {resources: &size {cpus: 1}, reserved: *size}\n", "other values"),
     ("services: {web: {image: nginx}}\n", "not an inventory"),
     (json.dumps(engine.nodes), "JSON"),

@@ -6,7 +6,7 @@ echo 'docker stack deploy --prune -c gate.yml edge' > deploy.sh
 commit
 run check -v; says 'stack names `ledger` and `wiki` were inferred from.*no deploy script.*run `swarm-plan init`'
 run check; exits 1; says 'live\.yml\.in'
-says 'placeholders.*rewritten-by'; lacks 'rewritten-by.*rewritten-by'; says '\.gitignore'
+says 'placeholders.*swarm-plan add -c ledger/stack.yml'; once 'swarm-plan add'
 
 run init; exits 0
 [ "$(wc -l < swarm-plan.toml)" -le 20 ] || fail "the settings do not fit on a screen"
@@ -16,4 +16,4 @@ run init; says 'kept .*discover = false'
 
 sed -i -e '/^# discover/,/^$/s/^# //' -e '1i placeholders = ["COPIES"]' swarm-plan.toml
 echo live.env > .gitignore
-run check -v; exits 0; says '3 stacks'; lacks 'inferred from|rewritten-by|gitignore'
+run check -v; exits 0; says '3 stacks'; lacks 'inferred from|swarm-plan add'
