@@ -27,7 +27,7 @@ def safe_fix_keeps_specs(trial: Trial) -> None:
     template = "services:\n  web:\n    image: example/web:1.@\n"
     template += "".join(f"    {key}: {trial.rng.choice(LOOKALIKES[key])}\n" for key in keys)
     # The repeated variable has a safe fix, which shows that the file was fixed at all.
-    template += "  cache:\n    image: example/cache:1.4\n    environment:\n      - TWICE=1\n      - TWICE=1\n"
+    template += "  cache:\n    image: example/cache:1.4\n    environment:\n      - TWICE=1\n      - TWICE=2\n"
     default = trial.rng.choice(["", "", ":-81"])
     stack = re.sub("@", lambda it: f"${{V{it.start()}{default}}}", template)
     values = {name: str(8000 + index) for index, name in enumerate(re.findall(r"V\d+", stack))}
