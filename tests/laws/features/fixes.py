@@ -26,8 +26,9 @@ def safe_fix_keeps_specs(trial: Trial) -> None:
     keys = trial.rng.sample(sorted(LOOKALIKES), 5)
     template = "services:\n  web:\n    image: example/web:1.@\n"
     template += "".join(f"    {key}: {trial.rng.choice(LOOKALIKES[key])}\n" for key in keys)
-    # The repeated variable has a safe fix, which shows that the file was fixed at all.
-    template += "  cache:\n    image: example/cache:1.4\n    environment:\n      - TWICE=1\n      - TWICE=2\n"
+    # The deprecated `external.name` has a safe fix, which shows that the file was fixed at all.
+    template += "  cache:\n    image: example/cache:1.4\n    networks: [edge]\n"
+    template += "networks:\n  edge:\n    external:\n      name: outer\n"
     default = trial.rng.choice(["", "", ":-81"])
     stack = re.sub("@", lambda it: f"${{V{it.start()}{default}}}", template)
     values = {name: str(8000 + index) for index, name in enumerate(re.findall(r"V\d+", stack))}
@@ -41,7 +42,7 @@ def safe_fix_keeps_specs(trial: Trial) -> None:
         raise Redraw
 
     trial.run(trial.program, "check", "--fix", "--show", "info")
-    if (trial.root / "stack.yml").read_text().count("TWICE") != 1:
+    if (trial.root / "stack.yml").read_text() == stack:
         raise Broken("no fix was applied")
     after = trial.run("docker", "stack", "config", "-c", "stack.yml", variables=values)
     if after.stdout != before.stdout:

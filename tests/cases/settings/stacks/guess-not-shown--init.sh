@@ -16,4 +16,4 @@ run init; says 'kept .*discover = false'
 
 sed -i -e '/^# discover/,/^$/s/^# //' -e '1i placeholders = ["COPIES"]' swarm-plan.toml
 echo live.env > .gitignore
-run check -v; exits 0; says '3 stacks'; lacks 'inferred from|swarm-plan add'
+run check -v; exits 0; says '3 stacks'; lacks 'inferred from|rewritten-by|gitignore|If your deploy'
