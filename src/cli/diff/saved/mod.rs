@@ -97,6 +97,7 @@ fn differences_from_saved(
     let saved: Value = read_json(&text).map_err(|it| not_a_saved_diff(&format!(": {it}")))?;
     let masked: Value = serde_json::from_str(&document.masked).unwrap_or_default();
     let unmasked: Value = serde_json::from_str(&document.unmasked).unwrap_or_default();
+    let saved = as_one_of_several(&saved, &masked).unwrap_or(saved);
     // `schema` names the kind and the version of the document, so this rejects other JSON files.
     if saved["schema"] != masked["schema"] {
         return Err(not_a_saved_diff(""));
@@ -118,6 +119,15 @@ fn differences_from_saved(
     };
     // Serde's message could quote a secret.
     differences.map_err(|_| not_a_saved_diff(""))
+}
+
+/// Gives the `saved` diff of a repository's only stack the shape of the `current` document, if that has several stacks.
+fn as_one_of_several(saved: &Value, current: &Value) -> Option<Value> {
+    let is_same =
+        |it: &&Value| it["name"] == saved["stack"] && it["diff"]["schema"] == saved["schema"];
+    let mut stack = current["stacks"].as_array()?.iter().find(is_same)?.clone();
+    stack["diff"] = saved.clone();
+    Some(serde_json::json!({"schema": current["schema"], "stacks": [stack]}))
 }
 
 fn differences_of_several(documents: &Counterparts<Value>) -> serde_json::Result<Vec<String>> {
