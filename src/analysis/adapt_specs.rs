@@ -7,7 +7,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
 use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::images::{self, with_tag};
-use swarm_plan_core::swarm::spec::Specs;
+use swarm_plan_core::swarm::spec::{Mode, Specs};
 
 use crate::analysis::prepare::DeployContext;
 use crate::deploy_tools::DeployFlags;
@@ -33,7 +33,11 @@ pub(super) fn adapt(
         // such as the order of its variables, so the running specs replace its own.
         for spec in specs.services.values_mut() {
             if let Some(service) = running.services.get(&spec.name) {
-                spec.clone_from(&service.spec);
+                let written = std::mem::replace(spec, service.spec.clone());
+                // The number of replicas differs only if `--scale` has set it.
+                if matches!(written.mode, Mode::Replicated(_)) {
+                    spec.mode = written.mode;
+                }
             }
         }
         return;

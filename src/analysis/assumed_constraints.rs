@@ -9,6 +9,7 @@ use std::sync::Arc;
 
 use swarm_plan_core::cluster::{Cluster, Node, TaskState};
 use swarm_plan_core::plan::{can_compete, node_local_storage};
+use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 use swarm_plan_core::swarm::unknown::ServiceUnknowns;
 use swarm_plan_core::swarm::unknown::is_key_of_one_node;
@@ -112,6 +113,8 @@ fn open_constraints(stacks: &[SimulatedStack], cluster: &Cluster) -> Vec<OpenCon
             // A second one would have to fit the first, so it stays out of the spec.
             if let Some(equality) = applicable.min_by_key(|(it, _)| !is_key_of_one_node(it)) {
                 users.entry(equality).or_default().push(key.clone());
+            } else if is_pinned_by_unknown_label(spec, &member.facts) {
+                users.entry(("node.hostname", key)).or_default().push(key.clone());
             }
         }
 
@@ -119,12 +122,20 @@ fn open_constraints(stacks: &[SimulatedStack], cluster: &Cluster) -> Vec<OpenCon
             let specs: Vec<_> = service_keys.iter().map(|it| &member.specs.services[it]).collect();
             let has_data = specs
                 .iter()
-                .any(|it| !node_local_storage(it, &member.facts.shared_paths).is_empty());
+                .any(|it| !node_local_storage(it, &member.facts.inventory.shared_paths).is_empty());
             let choices = choices(key, &specs, has_data, cluster, &open);
             open.push(OpenConstraint { stack, service_keys, choices });
         }
     }
     open
+}
+
+/// Whether a service has one task with local data, and needs a label that any node might have. Such a label is there to
+/// select one node.
+fn is_pinned_by_unknown_label(spec: &ServiceSpec, facts: &SpecFacts) -> bool {
+    facts.of(spec).needs_unknown_label
+        && matches!(&spec.mode, Mode::Replicated(it) if it.replicas.unwrap_or(1) == 1)
+        && !node_local_storage(spec, &facts.inventory.shared_paths).is_empty()
 }
 
 /// Returns a constraint for each value of `key` that is worth trying for these services, and at least one.

@@ -360,6 +360,16 @@ impl SimulationView for View<'_> {
         (!is_same).then_some(schedule)
     }
 
+    fn final_schedule(&self) -> &Schedule<'_> {
+        // The certain simulation lacks the stack's services of unknown size.
+        let simulation = if self.certain_schedule().is_some() {
+            self.in_swarm.simulation()
+        } else {
+            self.simulation
+        };
+        simulation.final_schedule()
+    }
+
     fn plan(&self) -> Option<Plan<'_>> {
         self.simulation
             .excess()

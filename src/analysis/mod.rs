@@ -45,7 +45,7 @@ pub(crate) mod requests;
 mod running_twin;
 pub mod settings;
 pub(crate) mod simulation;
-mod suppressions;
+pub(crate) mod suppressions;
 pub(crate) mod swarm;
 mod tool_findings;
 mod unparsed;

@@ -68,6 +68,8 @@ pub(crate) enum GapKind {
     RequiredPorts,
     /// Whether reservations fit on the nodes whose size the inventory omits. The names are those nodes.
     NodeSizes,
+    /// Constraints on labels and platforms, which the table of `docker node ls` omits. The names are their keys.
+    NodeLabels,
     /// The variables under `given` that are not set, although strict mode says that this is the machine that deploys.
     UnsetGiven,
 }
@@ -112,6 +114,7 @@ impl GapKind {
             Self::LostInputs => "restore it, unless this is intended",
             Self::RemovedFiles => "change or remove that command",
             Self::NodeSizes => "add `cpus` and `memory` to the inventory",
+            Self::NodeLabels => "not in `docker node ls`; use `swarm-plan nodes export`",
             Self::UnsetGiven => "listed under `given`, but not set here",
             Self::NewerEngine => "update swarm-plan",
             Self::RequiredPorts => "describe each `firewall` in nodes.yml",

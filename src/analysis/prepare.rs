@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, LazyLock, Mutex, OnceLock};
 
 use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::cluster::facts::InventoryFacts;
 use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::plan::diff::{self, Diff, ExtraDiffInputs};
 use swarm_plan_core::source::{Sources, normalize_path};
@@ -18,7 +19,6 @@ use swarm_plan_core::swarm::env_files::EnvFilePath;
 use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::swarm::{convert, manager, newer, unknown};
-use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::analysis::certainty::Uncertainty;
 use crate::analysis::contents::ContentLoading;
@@ -46,8 +46,8 @@ pub(crate) struct DeployContext<'a> {
     pub request: Request<'a>,
     /// The other stacks of the swarm, as far as they are known.
     pub neighbors: &'a Neighborhood,
-    /// The directories that all nodes mount.
-    pub shared_paths: &'a SharedPaths,
+    /// The facts that come with the nodes, such as the directories that all of them mount.
+    pub inventory_facts: &'a InventoryFacts,
     /// The place of the stack among the others of its swarm, if there are any and the nodes are known.
     pub in_swarm: Option<&'a StackInSwarm>,
     /// Whether the cluster of the request is the one that `in_swarm` was made for.
@@ -84,6 +84,8 @@ pub(crate) struct DeployContext<'a> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum PreparationDepth {
     Specs,
+    /// The configuration files that name other services, which decide the effect of a failure.
+    Configs,
     /// The files that the stack names, and the rest of the deploy, which rules need.
     Surroundings,
     /// The secrets in all these files, which some rules report and each report has to mask.
@@ -136,11 +138,13 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: DeployContext<'a>) -> 
 
     // `facts` collects what specs have no fields for, such as which of their values are unknown.
     let mut facts = SpecFacts::default();
-    facts.shared_paths.clone_from(context.shared_paths);
+    facts.inventory.clone_from(context.inventory_facts);
     let (mut specs, verdict) = convert(&mut stack, &mut facts, sources, &context);
 
     if context.depth >= PreparationDepth::Surroundings {
         read_surroundings(&mut stack, &context);
+    } else if context.depth == PreparationDepth::Configs {
+        read_configs(&mut stack, &context);
     }
     if context.depth >= PreparationDepth::Secrets {
         find_secrets(&mut stack, sources, &context);
@@ -332,34 +336,25 @@ fn read_surroundings(stack: &mut Stack, context: &DeployContext) {
     if may_load_dotenv(stack, context) {
         stack.beside.dotenv.clear();
     }
-    // The next three steps depend on each other through `stack.context`. `traefik::files` takes from `routing` the
-    // paths of the files that Traefik loads. `config::contents` needs those `config_targets` to find such a file if
-    // only its directory is mounted.
-    stack.context.routing =
-        crate::models::traefik::read(stack, &context.method.builds, request.disk);
-    stack.context.config_targets = crate::models::traefik::files(stack);
-
-    // `marked_configs` are the configuration files that start with a byte order mark.
-    let (config_contents, unread_configs, marked_configs) =
-        calls::config::contents(stack, request.disk);
+    read_configs(stack, context);
 
     // This replaces the whole context, so a field that was set earlier is lost unless it is copied here. The calls
     // among the fields still see the old context.
     stack.context = beside::StackContext {
-        config_contents,
-        unread_configs,
         is_established: context.node_signs.is_complete,
         nodes: context.inventory().nodes_of(stack),
-        shared_paths: context.shared_paths.clone(),
+        inventory: context.inventory_facts.clone(),
         builds: context.method.builds.clone(),
         engine: super::engine::newest(request.cluster, request.levels.engine),
-        marked_configs,
         existing_undeclared_networks: existing_undeclared_networks(stack, context),
         // The loader of the deploy has recorded these two.
         refused_commands: stack.context.refused_commands.clone(),
         has_working_command: stack.context.has_working_command,
         is_deployed_by_powershell: context.method.is_in_powershell,
-        // These two were set above, and the rules need them too.
+        // These were set by `read_configs`.
+        config_contents: std::mem::take(&mut stack.context.config_contents),
+        unread_configs: std::mem::take(&mut stack.context.unread_configs),
+        marked_configs: std::mem::take(&mut stack.context.marked_configs),
         config_targets: stack.context.config_targets.clone(),
         routing: stack.context.routing.clone(),
         neighborhood: context.neighbors.clone().into(),
@@ -381,6 +376,19 @@ fn read_surroundings(stack: &mut Stack, context: &DeployContext) {
     };
     stack.beside.data_path_port =
         request.cluster.and_then(|it| it.settings.data_path_port.as_ref()).map(|it| it.value);
+}
+
+/// Reads the configuration files of proxies and of other programs that name services.
+fn read_configs(stack: &mut Stack, context: &DeployContext) {
+    let Request { disk, stack_name, .. } = context.request;
+    stack_name.clone_into(&mut stack.context.stack_name);
+    // These steps depend on each other through `stack.context`. `traefik::files` takes from `routing` the paths of the
+    // files that Traefik loads. `config::contents` needs those to find such a file if only its directory is mounted.
+    stack.context.routing = crate::models::traefik::read(stack, &context.method.builds, disk);
+    stack.context.config_targets = crate::models::traefik::files(stack);
+    // `marked_configs` are the files that start with a byte order mark.
+    (stack.context.config_contents, stack.context.unread_configs, stack.context.marked_configs) =
+        calls::config::contents(stack, disk);
 }
 
 /// Returns the networks that services use without declaring them, and that the swarm has or a script creates.
@@ -407,12 +415,12 @@ impl<'a> DeployContext<'a> {
     pub(crate) fn plain(request: Request<'a>, neighbors: &'a Neighborhood) -> Self {
         // The context only borrows these, so the defaults have to outlive the call.
         static DOCKER: LazyLock<DeployMethod> = LazyLock::new(DeployMethod::default);
-        static NO_PATHS: LazyLock<SharedPaths> = LazyLock::new(SharedPaths::default);
+        static NO_FACTS: InventoryFacts = InventoryFacts::NONE;
 
         Self {
             request,
             neighbors,
-            shared_paths: &NO_PATHS,
+            inventory_facts: &NO_FACTS,
             method: &DOCKER,
             command_location: None,
             inventory_path: None,
@@ -430,6 +438,21 @@ impl<'a> DeployContext<'a> {
             is_export: false,
             depth: PreparationDepth::Secrets,
         }
+    }
+
+    /// Returns the context for a stack that only takes part in a simulation, so that no rule runs on it.
+    pub(crate) fn for_simulation(&self) -> Self {
+        let depth = if self.must_survive_failures() {
+            PreparationDepth::Configs
+        } else {
+            PreparationDepth::Specs
+        };
+        Self { depth, ..*self }
+    }
+
+    /// Whether the settings have `survive`, so that a check needs the effects of failures.
+    pub(crate) fn must_survive_failures(&self) -> bool {
+        !self.request.levels.policy().survive.is_empty()
     }
 
     /// The nodes of the deploy.

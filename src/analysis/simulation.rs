@@ -12,13 +12,14 @@ use swarm_plan_core::plan::{
     self, Assumptions, DeployedStacks, FrozenValue, Plan, Policy, Progress, Survive, WhatIf,
 };
 use swarm_plan_core::rollout::{DeadEnd, DeadEndKind};
-use swarm_plan_core::scheduler::{self, PlacementSearch, Schedule};
+use swarm_plan_core::scheduler::{self, PlacementSearch, Schedule, TaskDisposition};
 use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
 
 use crate::analysis::assumed_constraints;
 use crate::analysis::removed_services;
 use crate::analysis::swarm::SwarmMember;
+use crate::analysis::swarm::links::{self, StackLinks};
 
 /// A stack in a simulation.
 #[derive(Clone, Debug)]
@@ -49,6 +50,10 @@ struct Input {
     search: OnceLock<PlacementSearch>,
     /// The swarm after all deploys, if the schedule needs it.
     end: OnceLock<Cluster>,
+    /// The swarm with the tasks of the brief plan.
+    settled: OnceLock<Cluster>,
+    /// The links in the files of the stacks that run, but are not deployed from those files.
+    running_links: Vec<Arc<StackLinks>>,
 }
 
 self_cell!(
@@ -73,6 +78,7 @@ self_cell!(
 pub(crate) struct Simulation {
     input: Arc<Input>,
     schedule: OnceLock<OwnedSchedule>,
+    final_schedule: OnceLock<OwnedSchedule>,
     addresses: OnceLock<plan::AddressUsage>,
     brief: OnceLock<OwnedPlan>,
     full: OnceLock<OwnedPlan>,
@@ -91,6 +97,8 @@ pub(super) struct Ending {
     pub succeeds: bool,
     /// Whether tasks are replaced, and some task stays pending.
     has_stuck_update: bool,
+    /// Whether running tasks are replaced or removed.
+    stops_tasks: bool,
 }
 
 impl fmt::Debug for Simulation {
@@ -108,7 +116,11 @@ impl Simulation {
     /// All stacks are scheduled together, because they compete for the same nodes. The simulation starts without the
     /// services that the deploys remove, and without the finished tasks of jobs that run again. Nothing is scheduled
     /// yet: each result is computed on first use.
-    pub(super) fn new(parts: Vec<SimulatedStack>, before: &Cluster) -> Self {
+    pub(super) fn new(
+        parts: Vec<SimulatedStack>,
+        before: &Cluster,
+        running_links: &[Arc<StackLinks>],
+    ) -> Self {
         let members = || parts.iter().map(|it| &it.member);
         let removed = members().flat_map(|it| &it.removed).cloned().collect();
         let jobs = members().flat_map(|it| &it.jobs).cloned().collect();
@@ -129,11 +141,14 @@ impl Simulation {
             options: OnceLock::new(),
             search: OnceLock::new(),
             end: OnceLock::new(),
+            settled: OnceLock::new(),
+            running_links: running_links.to_vec(),
         });
 
         Self {
             input,
             schedule: OnceLock::new(),
+            final_schedule: OnceLock::new(),
             addresses: OnceLock::new(),
             brief: OnceLock::new(),
             full: OnceLock::new(),
@@ -155,7 +170,27 @@ impl Simulation {
         self.input.search()
     }
 
-    /// Where each task is at the end of the deploys, as in the plan.
+    /// Where each task runs once the deploys and their updates have ended, and the room that is left then.
+    pub(crate) fn final_schedule(&self) -> &Schedule<'_> {
+        if !self.simulates_running_tasks() || !self.ending().stops_tasks {
+            return self.schedule();
+        }
+        let schedule = || {
+            OwnedSchedule::new(Arc::clone(&self.input), |input| {
+                let settled = input.settled.get_or_init(|| self.brief_plan().settled_cluster());
+                scheduler::schedule(&input.stacks().specs(), settled, input.options())
+            })
+        };
+        self.final_schedule.get_or_init(schedule).borrow_dependent()
+    }
+
+    /// Whether tasks run before the deploys, and there are few enough for a plan.
+    fn simulates_running_tasks(&self) -> bool {
+        self.cluster().tasks.as_ref().is_some_and(|it| !it.is_empty()) && self.excess().is_none()
+    }
+
+    /// The placement of the new tasks. Running tasks keep their nodes unless an update is stuck, even if the deploy
+    /// replaces them. [`Self::final_schedule`] has their new nodes.
     pub(crate) fn schedule(&self) -> &Schedule<'_> {
         let schedule = || OwnedSchedule::new(Arc::clone(&self.input), |input| self.place(input));
         self.schedule.get_or_init(schedule).borrow_dependent()
@@ -163,11 +198,10 @@ impl Simulation {
 
     fn place<'a>(&self, input: &'a Input) -> Schedule<'a> {
         // One pass of the scheduler keeps the running tasks, so it misses an update that gets stuck.
-        let has_tasks = input.cluster.tasks.as_ref().is_some_and(|it| !it.is_empty());
-        let is_stuck = has_tasks && self.excess().is_none() && self.ending().has_stuck_update;
+        let is_stuck = self.simulates_running_tasks() && self.ending().has_stuck_update;
 
         let stacks = input.stacks();
-        let options = input.options.get_or_init(|| stacks.options(&input.networks, &input.cluster));
+        let options = input.options();
         let one_pass = stacks.schedule(input.search(), &input.cluster, options);
         if !is_stuck || self.only_other_stacks_wait(&one_pass) {
             return one_pass;
@@ -202,8 +236,11 @@ impl Simulation {
         *self.ending.get_or_init(|| {
             let plan = self.brief_plan();
             let has_pending = plan.services.iter().any(|it| it.waiting() > 0);
+            let mut tasks = plan.services.iter().flat_map(|it| &it.tasks);
             Ending {
                 succeeds: plan.succeeds(),
+                stops_tasks: !plan.updates.is_empty()
+                    || tasks.any(|it| it.fate == TaskDisposition::Removed),
                 has_stuck_update: has_pending && !plan.updates.is_empty(),
             }
         })
@@ -227,7 +264,28 @@ impl Simulation {
 
     /// The links between the services of its whole `plan`.
     pub(super) fn failure_model(&self, plan: &Plan) -> &FailureModel {
-        self.failure_model.get_or_init(|| FailureModel::new(plan, self.facts()))
+        self.failure_model.get_or_init(|| {
+            let deployed = self.input.parts.iter().filter_map(|it| it.member.links.as_ref());
+            FailureModel::new(
+                plan,
+                self.facts(),
+                &links::of_swarm(plan, deployed, &self.input.running_links),
+            )
+        })
+    }
+
+    /// Returns its whole `plan` as it is after `--down` or `--drain`, with the updates of the `shown` services.
+    pub(super) fn after_loss<'a>(
+        &self,
+        plan: &Plan<'a>,
+        shown: &FxHashSet<&str>,
+    ) -> Option<Plan<'a>> {
+        let request = self.input.request(NO_FAILURE, plan.assumptions);
+        let is_shown = |name: &str| shown.contains(name);
+        let mut after =
+            plan::after_loss(plan, &request, self.facts(), &self.input.stacks(), &is_shown)?;
+        after.keep(shown);
+        Some(after)
     }
 
     /// The whole plan, with the usual times.
@@ -273,8 +331,7 @@ impl Simulation {
 
     /// Returns why the update that the deploy starts for a service waits forever, although all its old tasks run.
     pub(super) fn stuck_update(&self, service: &str) -> Option<DeadEnd> {
-        let has_tasks = self.cluster().tasks.as_ref().is_some_and(|it| !it.is_empty());
-        if !has_tasks || self.excess().is_some() || self.ending().succeeds {
+        if !self.simulates_running_tasks() || self.ending().succeeds {
             return None;
         }
 
@@ -343,6 +400,9 @@ impl Simulation {
 }
 
 impl Input {
+    fn options(&self) -> &scheduler::Options {
+        self.options.get_or_init(|| self.stacks().options(&self.networks, &self.cluster))
+    }
     fn search(&self) -> &PlacementSearch {
         self.search.get_or_init(|| self.stacks().search(&self.networks, &self.cluster, &self.facts))
     }

@@ -19,7 +19,7 @@ use crate::rules::framework::suppression::{self, Directive, Silenced, Suppressio
 
 /// Returns the suppression comments in all stack files and env files, with former rule IDs replaced
 /// by current ones.
-pub(super) fn directives(sources: &Sources, stack: &Stack) -> Vec<Directive> {
+pub(crate) fn directives(sources: &Sources, stack: &Stack) -> Vec<Directive> {
     let mut found = Vec::new();
     for (id, source) in sources.all() {
         if !source.text.contains("swarm-plan:") {

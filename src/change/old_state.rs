@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use std::sync::{Arc, LazyLock, OnceLock};
 
 use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::cluster::pairing::copy_ids;
 use swarm_plan_core::cluster::running::{DeployedState, belongs_to_stack};
 use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::source::{Files, Sources};
@@ -54,6 +55,8 @@ pub(crate) struct OldState {
     swarm: OnceLock<Cluster>,
     /// The same with the other stacks of the swarm, if the state comes from stack files.
     earlier: OnceLock<EarlierSwarm>,
+    /// The nodes of a snapshot, if the deploy is placed on those of an inventory instead.
+    saved_nodes: Option<Cluster>,
 }
 
 /// An earlier version of the stack files.
@@ -147,7 +150,13 @@ impl OldState {
             fixed_rejection: None,
             swarm: OnceLock::new(),
             earlier: OnceLock::new(),
+            saved_nodes: None,
         }
+    }
+
+    /// Adds the nodes of its snapshot, so that its tasks can be found on the nodes of an inventory.
+    pub(crate) fn with_saved_nodes(self, nodes: Cluster) -> Self {
+        Self { saved_nodes: Some(nodes), ..self }
     }
 
     /// A revision, called `name`, that does not have the stack.
@@ -326,6 +335,9 @@ impl OldState {
     pub(super) fn swarm_before(&self, inputs: &DeployInputs) -> &Cluster {
         self.swarm.get_or_init(|| {
             let mut cluster = inputs.cluster.as_deref().cloned().unwrap_or_default();
+            if let Some(saved) = &self.saved_nodes {
+                copy_ids(saved, &mut cluster);
+            }
             // Stack files do not say where their tasks run, so that comes from a simulation.
             if let Some(earlier) = self.earlier(inputs) {
                 cluster = earlier.part(self.placed_specs(), cluster);

@@ -3,14 +3,14 @@
 use std::sync::Arc;
 
 use swarm_plan_core::cluster::snapshot::Snapshot;
-use swarm_plan_core::cluster::{Cluster, Kind, Problem, inventory};
+use swarm_plan_core::cluster::{Cluster, Kind, Problem};
 use swarm_plan_core::source::SourceId;
 
 use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
 use crate::cli::swarm_args::{EngineArgs, LiveArgs};
 use crate::cli::terminal;
-use crate::deploy::LiveSwarm;
+use crate::deploy::{LiveSwarm, ParsedNodes};
 use crate::remote::engine;
 
 /// The running swarm, if `--live` asks for it.
@@ -30,7 +30,7 @@ pub(super) fn asked_for(
     if live {
         let snapshot = snapshot(engine, global)?;
         let swarm =
-            LiveSwarm::as_inventory(cluster(&snapshot)?, &snapshot.source, engine.selection());
+            LiveSwarm::as_inventory(parse(&snapshot)?, &snapshot.source, engine.selection());
         return Ok(Some(Arc::new(swarm)));
     }
 
@@ -60,17 +60,21 @@ pub(super) fn snapshot(args: &EngineArgs, global: &GlobalArgs) -> Result<Snapsho
 
 /// Converts a snapshot to a cluster. Fails if the snapshot lacks the nodes.
 pub(super) fn cluster(snapshot: &Snapshot) -> Result<Cluster, Error> {
+    Ok(Arc::unwrap_or_clone(parse(snapshot)?.cluster))
+}
+
+fn parse(snapshot: &Snapshot) -> Result<ParsedNodes, Error> {
     if snapshot.nodes.is_none() {
         return Err(engine::Error::forbids("/nodes", &snapshot.source).into());
     }
 
     let text = serde_json::to_string(snapshot).map_err(std::io::Error::from)?;
-    let (cluster, problems) = inventory::read(SourceId::default(), &text);
+    let nodes = ParsedNodes::read(SourceId::default(), &text);
 
     // Duplicate nodes are not an error: Swarm keeps the old entry of a node that joined again.
     let is_broken = |it: &&Problem| matches!(it.kind, Kind::Syntax | Kind::BadSpec);
-    match problems.iter().find(is_broken) {
+    match nodes.problems.iter().find(is_broken) {
         Some(it) => Err(Error::usage(format!("cannot use {}: {}", snapshot.source, it.message()))),
-        None => Ok(cluster),
+        None => Ok(nodes),
     }
 }

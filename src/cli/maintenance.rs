@@ -31,18 +31,11 @@ pub(super) fn simulate<'a>(
         return Err(Error::usage("`--maintenance` needs your nodes: add `--live` or `-n FILE`"));
     }
 
-    // Only a running swarm shows which manager leads, and whether a restarted manager has to be unlocked.
-    let (leader, has_autolock) = if live.live {
-        let target = live.engine.target()?;
-        let mut session = Session::open(&target)?;
-        (session.leader()?, session.has_autolock()?)
-    } else {
-        (None, false)
-    };
-    // The plan identifies a node by its index.
-    let leader = leader.and_then(|id| plan.cluster.node(&id)).map(|it| it as u32);
+    // Only a running swarm shows whether a restarted manager has to be unlocked.
+    let has_autolock = live.live && Session::open(&live.engine.target()?)?.has_autolock()?;
+    let leader = facts.inventory.reported.leader;
 
-    let maintenance = plan.maintenance(facts, leader, &can_spread).ok_or_else(|| {
+    let maintenance = plan.maintenance(facts, &can_spread).ok_or_else(|| {
         Error::usage(
             "the swarm is too large for `--maintenance`; use `--drain NODE` for single nodes",
         )

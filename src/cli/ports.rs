@@ -219,7 +219,7 @@ impl Published {
     ) -> SwarmSection<SwarmPorts<'_>> {
         let simulation = self.planned.swarm.whole();
         let services: Vec<_> = self.specs.services.values().collect();
-        let schedules = [simulation.schedule()];
+        let schedules = [simulation.final_schedule()];
         let mut matrix = ports::matrix_of(
             self.only_stack(),
             &self.specs,
@@ -426,7 +426,7 @@ fn write_rules(
     // The stacks have at most one inventory between them, so the first has the nodes of all.
     let cluster = first.planned.swarm.whole().cluster();
     let schedules: Vec<_> =
-        with_real_nodes.iter().map(|it| it.planned.swarm.whole().schedule()).collect();
+        with_real_nodes.iter().map(|it| it.planned.swarm.whole().final_schedule()).collect();
     let services: Vec<_> = specs.services.values().collect();
     let mut matrix = ports::matrix_of(stack, &specs, cluster, &services, &schedules);
 

@@ -148,7 +148,7 @@ fn inventory_block(problem: &Problem, sources: &Sources) -> FindingBlock {
             .notes
             .push(format!("There is {cause} at {}.", FindingLocation::of(sources, cause.span)));
         block.help.push(HelpLine::new(cause.help()));
-    } else if let Some(help) = invalid_inventory::help(&problem.kind) {
+    } else if let Some(help) = invalid_inventory::help(problem, sources) {
         block.help = HelpLine::split(&help);
     }
     block

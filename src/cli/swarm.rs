@@ -61,8 +61,7 @@ pub(super) fn group(
 
     if live.live {
         for deploy in chosen.iter_mut().chain(&mut others) {
-            // Only the inventory says which directories all nodes mount, so read that before it is replaced.
-            deploy.read_unknown_to_swarm(&workspace);
+            deploy.keep_inventory(&workspace);
             // All stacks go to the one running swarm, so give them the same inventory. The empty path stands for that
             // swarm.
             deploy.swarm.nodes = Some(PathBuf::new());
@@ -93,6 +92,7 @@ pub(super) fn group(
             strongest,
             workspace: workspace.clone(),
             inventory: None,
+            repository: Arc::default(),
             needs_history: true,
             accepts_missing_objects: false,
         }
@@ -135,8 +135,9 @@ pub(super) fn nodes(
     }
 
     let mut nodes_only = StackDeploy::of_nodes(path.clone(), live);
-    nodes_only.swarm.firewalls = deploys.all.iter().find_map(|(it, _)| it.swarm.firewalls.clone());
-    let mut inputs = nodes_only.read()?;
+    nodes_only.swarm.replaced_inventory =
+        deploys.all.iter().find_map(|(it, _)| it.swarm.replaced_inventory.clone());
+    let mut inputs = nodes_only.read_from(&deploys.workspace)?;
     // `check_inventory` prints the mistakes, which `Told` says.
     if !refusal::check_inventory(&inputs) {
         return Err(Error::Told);
@@ -144,7 +145,9 @@ pub(super) fn nodes(
     let cluster = inputs.cluster.take().map(Arc::unwrap_or_clone).ok_or(Error::Told)?;
     // A mistake in the inventory can drop a value without making the file unusable.
     let is_fully_understood = !is_half_read(&inputs, deploys);
-    let shared_paths = inputs.deploy.swarm.shared_paths.clone();
+    for (deploy, _) in &mut deploys.all {
+        deploy.swarm.adopt_facts(&inputs.deploy.swarm.inventory);
+    }
     deploys.inventory = Some(inputs);
 
     // A running or saved swarm already shows what the other stacks use, so they need not be simulated.
@@ -154,9 +157,6 @@ pub(super) fn nodes(
 
     // At this point, only `--live` has no path.
     let Some(path) = path else { return Ok((cluster, NodeSource::Live)) };
-    for (deploy, _) in &mut deploys.all {
-        deploy.swarm.shared_paths.clone_from(&shared_paths);
-    }
 
     // An inventory can list only secrets and networks. Those are kept, and the nodes are assumed.
     if needs_assumed_nodes(&cluster, args) {
@@ -174,7 +174,8 @@ fn is_half_read(inventory: &DeployInputs, deploys: &SwarmDeploys) -> bool {
             .is_ok_and(|it| it.misses_details_in(inventory))
     };
     inventory.context().is_inventory_half_read
-        || inventory.has_node_table && deploys.all.iter().any(needs_more)
+        || inventory.deploy.swarm.inventory.reported.is_node_table
+            && deploys.all.iter().any(needs_more)
 }
 
 /// Whether an inventory leaves the nodes open, for example because it lists only secrets and networks.

@@ -14,7 +14,6 @@ use swarm_plan_core::stack::{FileObject, Stack};
 use swarm_plan_core::swarm::convert::Existing;
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::analysis::PreparationDepth;
 use crate::analysis::swarm::SwarmMember;
 use crate::analysis::{DeployContext, prepare};
 use crate::deploy::{DeployInputs, StackDeploy, Workspace};
@@ -183,7 +182,7 @@ fn member(inputs: &DeployInputs, mut sources: Sources, stack: Stack) -> SwarmMem
     let stack = Mutex::new(Some(stack));
     let prepared = prepare(
         &mut sources,
-        DeployContext { loaded: Some(&stack), depth: PreparationDepth::Specs, ..inputs.context() },
+        DeployContext { loaded: Some(&stack), ..inputs.context().for_simulation() },
     );
     SwarmMember::of(&prepared, &sources)
 }

@@ -61,9 +61,7 @@ pub(crate) struct DeployInputs {
     pub cluster: Option<Arc<Cluster>>,
     /// The mistakes in the inventory.
     pub inventory: Vec<cluster::Problem>,
-    /// Whether the nodes come from the output of `docker node ls`.
-    pub has_node_table: bool,
-    /// Whether the stack files mention a property of nodes that this table lacks, such as a label.
+    /// Whether the stack files mention a property of nodes that `docker node ls` lacks, such as a label.
     pub needs_node_details: bool,
     /// The networks, secrets and configs that exist when the deploy starts.
     pub existing: Existing,
@@ -110,7 +108,7 @@ impl DeployInputs {
     /// this stack asks for something that `docker node ls` does not print.
     pub(crate) fn misses_details_in(&self, inventory: &Self) -> bool {
         inventory.inventory.iter().any(|it| it.kind.loses_value())
-            || inventory.has_node_table && self.needs_node_details
+            || inventory.deploy.swarm.inventory.reported.is_node_table && self.needs_node_details
     }
 
     /// The request that analyzes this deploy.
@@ -137,7 +135,7 @@ impl DeployInputs {
         DeployContext {
             request: self.request(),
             neighbors: &deploy.swarm.neighbors,
-            shared_paths: &deploy.swarm.shared_paths,
+            inventory_facts: &deploy.swarm.inventory,
             method: &deploy.source.method,
             command_location: match &deploy.source.origin {
                 Some(Origin::Deployed { path, line }) => Some((path, *line)),

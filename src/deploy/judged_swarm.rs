@@ -14,8 +14,9 @@ use crate::analysis::outcome::{self, DeployStatus, StatusFinding};
 use crate::analysis::swarm::{StackInSwarm, SwarmMember, SwarmModel};
 use crate::analysis::{self, DeployAnalysis, DeployContext, JudgmentScope, PreparedDeploy};
 use crate::deploy::rejected_files::RejectedFiles;
-use crate::deploy::shared_simulation::member_of;
+use crate::deploy::shared_simulation::{links_of_running, member_of};
 use crate::deploy::{DeployInputs, InputError, StackDeploy, Workspace};
+use crate::models::services::known_replica_count;
 use crate::repository::discovery::DeployEvidence;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
@@ -31,6 +32,8 @@ pub(crate) struct SwarmDeploys {
     pub workspace: Workspace,
     /// The inputs of their nodes, once those have been read. The stacks' own inputs leave them out.
     pub inventory: Option<DeployInputs>,
+    /// All stacks of the repository, if the command needs the routes of those that only run.
+    pub repository: Arc<[StackDeploy]>,
     /// Whether the command reports manual changes, which takes a search of the Git history.
     pub needs_history: bool,
     /// Whether to judge a stack that only lacks external objects. It still fails, but its placement and ports are known.
@@ -84,6 +87,12 @@ impl SwarmDeploys {
         let known_cluster = if nodes_are_assumed { None } else { Some(&*cluster) };
         let strongest_evidence = self.strongest;
 
+        let from_files = self.chosen().filter(|it| it.source.exported.is_none());
+        let from_files: Vec<_> = from_files.map(StackDeploy::stack_name).collect();
+        let only_running =
+            self.repository.iter().filter(|it| !from_files.contains(&it.stack_name()));
+        let running_links = links_of_running(only_running, &cluster, &self.workspace);
+
         // The stacks compete for the same nodes, so the first pass collects the specs of all of them.
         let mut entries = Vec::new();
         let mut to_judge = Vec::new();
@@ -98,10 +107,11 @@ impl SwarmDeploys {
 
             let inputs = deploy.read_for(&cluster, &self.workspace)?;
             let (mut sources, stack) = self.load(&inputs);
+            let nodes = self.locate_nodes(known_cluster, &mut sources)?;
             // `prepare` takes the stack out of the mutex instead of parsing it again.
             let stack = Mutex::new(Some(stack));
             let context =
-                DeployContext { loaded: Some(&stack), ..self.context(&inputs, known_cluster) };
+                DeployContext { loaded: Some(&stack), ..self.context(&inputs, nodes.as_deref()) };
             let prepared = analysis::prepare(&mut sources, context);
             // A verdict is the error with which Docker rejects the deploy.
             if let Some(verdict) = prepared.verdict.clone() {
@@ -116,7 +126,8 @@ impl SwarmDeploys {
                 }
             }
 
-            let member = member_of(&prepared, &sources, nodes_are_assumed);
+            let mut member = member_of(&prepared, &sources, nodes_are_assumed);
+            self.mark_scaled_up(&mut member, &inputs);
             let entry = inputs.deploy.entry(member, strongest_evidence);
             let index_in_swarm = entries.len();
             to_judge.push((index_in_swarm, Arc::clone(&entry.member), inputs));
@@ -124,9 +135,9 @@ impl SwarmDeploys {
         }
 
         // The second pass judges each chosen stack in the complete swarm.
-        let swarm = SwarmModel::new(entries, Arc::clone(&cluster));
+        let swarm = SwarmModel::new(entries, Arc::clone(&cluster), running_links);
         for (index, member, inputs) in to_judge {
-            self.judge_in_swarm(&inputs, member, &swarm, index, known_cluster, &mut on_judged);
+            self.judge_in_swarm(&inputs, member, &swarm, index, known_cluster, &mut on_judged)?;
         }
         Ok((swarm, rejected))
     }
@@ -143,8 +154,9 @@ impl SwarmDeploys {
         index: usize,
         known_cluster: Option<&Cluster>,
         on_judged: impl FnOnce(JudgedStack),
-    ) {
+    ) -> Result<(), InputError> {
         let (mut sources, stack) = self.load(inputs);
+        let nodes = self.locate_nodes(known_cluster, &mut sources)?;
         // `prepare` takes the stack out of the mutex instead of parsing it again.
         let stack = Mutex::new(Some(stack));
         let in_swarm = StackInSwarm::new(swarm, index);
@@ -153,14 +165,19 @@ impl SwarmDeploys {
             in_swarm: Some(&in_swarm),
             // `swarm` was built for these same nodes, so its simulation can be reused.
             can_reuse_simulation: true,
-            ..self.context(inputs, known_cluster)
+            ..self.context(inputs, nodes.as_deref())
         };
         let prepared = &analysis::prepare(&mut sources, context);
 
         let scope = JudgmentScope { rules: RulesToRun::Plan, simulation: None };
-        let judgment = &analysis::judge(prepared, &sources, scope);
+        let mut judgment = analysis::judge(prepared, &sources, scope);
+        let ignores = &inputs.deploy.options.inherited_ignores;
+        judgment
+            .report
+            .findings
+            .retain(|it| !ignores.iter().any(|ignore| ignore.silences(it, &prepared.stack)));
         // These findings make the deploy a risk or a failure.
-        let status_findings = &status_findings(judgment);
+        let status_findings = &status_findings(&judgment);
 
         // A stack that Docker rejects gets here if it only lacks external objects. Its deploy still fails.
         let is_rejected = prepared.verdict.is_some();
@@ -179,6 +196,38 @@ impl SwarmDeploys {
             index,
             status: worst_status,
         });
+        Ok(())
+    }
+
+    /// Adds the description of the `known` nodes to the sources of one stack, and returns them with their locations there.
+    /// Findings and ignore comments in the inventory then work as in `check`.
+    fn locate_nodes(
+        &self,
+        known: Option<&Cluster>,
+        sources: &mut Sources,
+    ) -> Result<Option<Arc<Cluster>>, InputError> {
+        let Some((known, inventory)) = known.zip(self.inventory.as_ref()) else { return Ok(None) };
+        let Some(read) = inventory.deploy.clone().read_nodes(&self.workspace, sources)? else {
+            return Ok(None);
+        };
+        let mut located = Arc::clone(&read.cluster);
+        // These are the nodes of `--add`.
+        for added in known.nodes.iter().skip(located.nodes.len()) {
+            Arc::make_mut(&mut located).nodes.push(added.clone());
+        }
+        Ok(Some(located))
+    }
+
+    /// Marks the services to which `--scale` gives more replicas than their file does.
+    fn mark_scaled_up(&self, member: &mut SwarmMember, inputs: &DeployInputs) {
+        for (key, count) in &inputs.deploy.options.replicas {
+            let (_, written) = &*self.workspace.parse_cache.load_shared(inputs);
+            let has_enough =
+                written.service(key).is_some_and(|it| known_replica_count(it) >= Some(*count));
+            if let Some(spec) = member.specs.services.get(key) {
+                member.facts.entry(spec).is_scaled_up = !has_enough;
+            }
+        }
     }
 
     /// Loads a chosen stack, with the numbers of replicas that `--scale` sets.
@@ -251,8 +300,7 @@ fn status_findings<'a>(judgment: &'a DeployAnalysis) -> Vec<StatusFinding<'a>> {
     status_findings
 }
 
-/// Returns the findings for which a deploy certainly fails, without those in the inventory, which is
-/// not among the `sources`.
+/// Returns the findings for which a deploy certainly fails, without those that are about the inventory.
 fn errors(prepared: &PreparedDeploy, sources: &Sources) -> Vec<TrackedFinding> {
     let scope = JudgmentScope { rules: RulesToRun::Verdict, simulation: None };
     let mut findings = analysis::judge(prepared, sources, scope).report.findings;

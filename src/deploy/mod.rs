@@ -24,6 +24,7 @@ pub(crate) mod export;
 pub(crate) mod exposed_ports;
 pub(crate) mod fix_safety;
 pub(crate) mod footprint;
+pub(crate) mod inherited_ignores;
 mod inputs;
 pub(crate) mod inventory_update;
 pub(crate) mod judged_swarm;
@@ -52,7 +53,7 @@ pub(crate) use parse_cache::ParseCache;
 pub(crate) use paths::{full_path, make_names_relative, relativize_path};
 pub(crate) use read::{SharedFileSource, Workspace, directory_of, is_stdin, read_text};
 pub(crate) use source::DeploySource;
-pub(crate) use swarm::LiveSwarm;
+pub(crate) use swarm::{LiveSwarm, ParsedNodes};
 pub(crate) use swarm_context::SwarmContext;
 pub(crate) use variables::ChangedVariable;
 

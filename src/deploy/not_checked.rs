@@ -16,6 +16,7 @@ use crate::analysis::not_checked::{Gap, GapKind, GapWeight, NotChecked};
 use crate::deploy::lookups;
 use crate::deploy::{DeployInputs, relativize_path};
 use crate::models::calls;
+use crate::models::constraints::parsed_constraints;
 use crate::models::traefik;
 use crate::repository::discovery::SkippedInventory;
 use crate::rules::inventory::required_port_closed;
@@ -72,6 +73,11 @@ impl DeployInputs {
                 services.map(|it| Namespace(&self.name).qualify(&it.name.value)),
             );
         }
+
+        let constraints =
+            stack.services.iter().flat_map(parsed_constraints).map(|it| it.constraint);
+        let untested = constraints.filter(|it| self.deploy.swarm.inventory.omits(&it.key));
+        gaps.add(GapKind::NodeLabels, untested.map(|it| it.key_part.text.clone()));
 
         if let (Some(SkippedInventory::Foreign(path)), None) =
             (&self.deploy.swarm.skipped_nodes, &self.cluster)

@@ -81,6 +81,7 @@ impl StackDeploy {
         self.options.levels.clone_from(&new.options.levels);
 
         self.swarm.nodes.clone_from(&new.swarm.nodes);
+        self.swarm.replaced_inventory.clone_from(&new.swarm.replaced_inventory);
         self.swarm.neighbors.clone_from(&new.swarm.neighbors);
         self.swarm.in_swarm.clone_from(&new.swarm.in_swarm);
         self.swarm.created_earlier.clone_from(&new.swarm.created_earlier);

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use swarm_plan_core::value::day::Day;
 
 use crate::analysis::settings::Levels;
+use crate::deploy::inherited_ignores::InheritedIgnore;
 use crate::deploy::lookups::ImageLookups;
 use crate::deploy_tools::DeployFlags;
 use crate::repository::discovery::{ProjectSettings, SettingsFile};
@@ -16,6 +17,8 @@ use crate::repository::discovery::{ProjectSettings, SettingsFile};
 pub(crate) struct RunOptions {
     /// The numbers of replicas that `plan --scale` sets, by the keys of the services.
     pub replicas: BTreeMap<String, u64>,
+    /// For a stack that was exported from the swarm, the ignore comments in its files.
+    pub inherited_ignores: Vec<InheritedIgnore>,
     /// The settings that apply.
     pub settings: Option<Arc<SettingsFile>>,
     /// The rules that run, and their severities.

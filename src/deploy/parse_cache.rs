@@ -5,26 +5,17 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use rustc_hash::FxHashMap;
-use swarm_plan_core::cluster::{Cluster, Problem};
 use swarm_plan_core::source::{SourceId, Sources};
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::analysis;
 use crate::deploy::footprint::{CreatedObjects, Footprint, LoadPurpose};
-use crate::deploy::{DeployInputs, StackDeploy, Workspace};
+use crate::deploy::{DeployInputs, ParsedNodes, StackDeploy, Workspace};
 use crate::repository::discovery::DeployId;
 use crate::repository::disk::{AccessRecord, RecordingFiles};
 
 /// The size in bytes of all stack files that a cache keeps in parsed form, which is about 20 times as large.
 const MAX_CACHED_BYTES: usize = 12 << 20;
-
-/// A parsed inventory or swarm.
-pub(super) struct ParsedNodes {
-    pub cluster: Arc<Cluster>,
-    pub problems: Vec<Problem>,
-    pub shared_paths: SharedPaths,
-}
 
 /// The latest text of an inventory, by its name and by the source that its spans refer to.
 type Inventories = FxHashMap<(String, SourceId), (String, Arc<ParsedNodes>)>;
@@ -213,7 +204,8 @@ impl StackDeploy {
             && self.source.unknown.candidates.is_some() == other.source.unknown.candidates.is_some()
             && self.options.levels.object_names() == other.options.levels.object_names()
             && self.swarm.live.is_some() == other.swarm.live.is_some()
-            && (self.swarm.live.is_none() || self.swarm.firewalls == other.swarm.firewalls)
+            && (self.swarm.live.is_none()
+                || self.swarm.replaced_inventory == other.swarm.replaced_inventory)
             && self.swarm.nodes == other.swarm.nodes
             && self.source.origin == other.source.origin
             && self.options.strict == other.options.strict

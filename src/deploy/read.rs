@@ -6,7 +6,8 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use swarm_plan_core::cluster::Cluster;
-use swarm_plan_core::cluster::inventory::{is_node_table, read_with_shared_paths};
+use swarm_plan_core::cluster::facts::{InventoryFacts, ReportedFacts};
+use swarm_plan_core::cluster::pairing::ManualSettings;
 use swarm_plan_core::source::{Files, SourceId, Sources};
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::stack::environment::Environment;
@@ -15,8 +16,9 @@ use swarm_plan_core::value::client::DockerClient;
 use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::deploy::footprint::CreatedObjects;
-use crate::deploy::parse_cache::{ParseCache, ParsedNodes};
-use crate::deploy::swarm_context::{FirewallFile, NodeSource};
+use crate::deploy::parse_cache::ParseCache;
+use crate::deploy::swarm::{ParsedNodes, ReplacedInventory};
+use crate::deploy::swarm_context::NodeSource;
 use crate::deploy::{DeployInputs, InputError, StackDeploy, variables};
 use crate::masking::mask::stream;
 use crate::remote::engine::may_hide_objects;
@@ -44,11 +46,7 @@ pub(crate) struct Workspace {
 impl Workspace {
     /// Parses the inventory with this `name`, or returns the cached result.
     fn parse_nodes(&self, name: &str, source: SourceId, text: &str) -> Arc<ParsedNodes> {
-        self.parse_cache.nodes(name, source, text, || {
-            let mut shared_paths = SharedPaths::default();
-            let (cluster, problems) = read_with_shared_paths(source, text, &mut shared_paths);
-            ParsedNodes { cluster: Arc::new(cluster), problems, shared_paths }
-        })
+        self.parse_cache.nodes(name, source, text, || ParsedNodes::read(source, text))
     }
 
     /// The disk and the variables of this process.
@@ -196,9 +194,7 @@ impl StackDeploy {
         // From here on, all output masks the secret variables of this stack.
         stream::add_stack(&name, &environment, &sources);
 
-        let inventory = sources.all().nth(files.len());
         let inputs = DeployInputs {
-            has_node_table: inventory.is_some_and(|(_, it)| is_node_table(&it.text)),
             needs_node_details: files
                 .iter()
                 .any(|it| mentions_node_details(&sources.get(*it).text)),
@@ -238,21 +234,38 @@ impl StackDeploy {
         Ok(files)
     }
 
-    /// Reads the running swarm or the inventory, and adds its text to the sources.
-    fn read_nodes(
+    /// Reads the swarm of this deploy, and adds the texts that describe it to the sources.
+    pub(super) fn read_nodes(
         &mut self,
         workspace: &Workspace,
         sources: &mut Sources,
     ) -> Result<Option<Arc<ParsedNodes>>, InputError> {
-        if let Some(swarm) = self.swarm.live.clone() {
-            self.read_unknown_to_swarm(workspace);
-            return Ok(Some(swarm.nodes(sources, self.swarm.firewalls.as_deref())));
+        let nodes = match self.swarm.live.clone() {
+            Some(swarm) => {
+                self.keep_inventory(workspace);
+                Some(swarm.nodes(sources))
+            }
+            None => self.read_node_file(workspace, sources)?,
+        };
+        let Some(mut nodes) = nodes else { return Ok(None) };
+        if let Some(file) = &self.swarm.replaced_inventory {
+            nodes = nodes.completed_by(file, sources);
         }
+        self.swarm.inventory.clone_from(&nodes.facts);
+        Ok(Some(nodes))
+    }
 
+    /// Reads the inventory or the snapshot, and adds its text to the sources.
+    fn read_node_file(
+        &self,
+        workspace: &Workspace,
+        sources: &mut Sources,
+    ) -> Result<Option<Arc<ParsedNodes>>, InputError> {
         let Some(path) = &self.swarm.nodes else { return Ok(None) };
         let Some(text) = workspace.text(path, &*workspace.inventories)? else { return Ok(None) };
         let source = sources.add(path.display().to_string(), text);
-        let nodes = self.parse_nodes(source, &sources.get(source).text, workspace);
+        let nodes =
+            workspace.parse_nodes(&path.to_string_lossy(), source, &sources.get(source).text);
         // Each command that needs the nodes quotes their problems.
         if !nodes.problems.is_empty() {
             stream::add_located(sources, &swarm_plan_core::hidden::in_inventory(source, sources));
@@ -274,10 +287,7 @@ impl StackDeploy {
     /// Reads the nodes only to learn the version of the managers.
     fn read_client_of_managers(&self, workspace: &Workspace) -> Option<DockerClient> {
         let path = match self.swarm.node_source()? {
-            NodeSource::Live(swarm) => {
-                let nodes = swarm.nodes(&mut Sources::default(), self.swarm.firewalls.as_deref());
-                return nodes.cluster.client();
-            }
+            NodeSource::Live(swarm) => return swarm.cluster(&mut Sources::default()).client(),
             // A stream can be read only once.
             NodeSource::File(path) if is_stdin(&path) || disk::is_handed_over(&path) => {
                 return None;
@@ -290,19 +300,6 @@ impl StackDeploy {
         workspace.parse_nodes(&path.to_string_lossy(), SourceId::default(), &text).cluster.client()
     }
 
-    /// Parses the text of the inventory, and keeps its `shared-paths`.
-    fn parse_nodes(
-        &mut self,
-        source: SourceId,
-        text: &str,
-        workspace: &Workspace,
-    ) -> Arc<ParsedNodes> {
-        let name = self.swarm.nodes.as_ref().map(|it| it.to_string_lossy()).unwrap_or_default();
-        let nodes = workspace.parse_nodes(&name, source, text);
-        self.swarm.shared_paths.extend(&nodes.shared_paths);
-        nodes
-    }
-
     /// Returns the `shared-paths` in the inventories of `deploys`, for advice about a whole running swarm.
     pub(crate) fn read_shared_paths<'a>(
         deploys: impl IntoIterator<Item = &'a Self>,
@@ -310,15 +307,14 @@ impl StackDeploy {
         let workspace = Workspace::disk();
         let mut shared_paths = SharedPaths::default();
         for mut deploy in deploys.into_iter().cloned() {
-            deploy.read_unknown_to_swarm(&workspace);
-            shared_paths.extend(&deploy.swarm.shared_paths);
+            deploy.keep_inventory(&workspace);
+            shared_paths.extend(&deploy.swarm.inventory.shared_paths);
         }
         shared_paths
     }
 
-    /// Keeps the `shared-paths` and the firewalls of the inventory, before a swarm or a snapshot replaces it. Docker does
-    /// not know them. An inventory that cannot be read has none.
-    pub(crate) fn read_unknown_to_swarm(&mut self, workspace: &Workspace) {
+    /// Keeps what only the inventory knows, such as zones and `shared-paths`, before a live swarm or a snapshot replaces it.
+    pub(crate) fn keep_inventory(&mut self, workspace: &Workspace) {
         // A stream can be read only once.
         let file =
             self.swarm.nodes.as_ref().filter(|it| !is_stdin(it) && !disk::is_handed_over(it));
@@ -326,12 +322,19 @@ impl StackDeploy {
         let name = file.display().to_string();
         match read_from(file, &*workspace.inventories) {
             Ok(text) => {
-                let listed = self.parse_nodes(SourceId::default(), &text, workspace);
-                if listed.cluster.nodes.iter().any(|it| it.firewall.is_some()) {
-                    self.swarm.firewalls = Some(Arc::new(FirewallFile { name, text }));
+                let listed = workspace.parse_nodes(&name, SourceId::default(), &text);
+                let facts =
+                    InventoryFacts { reported: ReportedFacts::default(), ..listed.facts.clone() };
+                let mut settings = listed.cluster.nodes.iter().map(|it| ManualSettings::of(it));
+                if facts != InventoryFacts::NONE
+                    || settings.any(|it| it != ManualSettings::default())
+                {
+                    self.swarm.inventory = facts;
+                    self.swarm.replaced_inventory =
+                        Some(Arc::new(ReplacedInventory { name, text }));
                 }
             }
-            Err(error) => error.log("the inventory's `shared-paths` and firewalls are unknown"),
+            Err(error) => error.log("the inventory cannot complete the swarm"),
         }
     }
 }

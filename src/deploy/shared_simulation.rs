@@ -14,6 +14,7 @@ use swarm_plan_core::stack::nodes::NodeSigns;
 
 use crate::analysis::PreparationDepth;
 use crate::analysis::inventory::{Inventory, assume, keep_on_managers};
+use crate::analysis::swarm::links::StackLinks;
 use crate::analysis::swarm::{StackInSwarm, SwarmEntry, SwarmMember, SwarmModel};
 use crate::analysis::{DeployContext, PreparedDeploy, prepare};
 use crate::deploy::{StackDeploy, Workspace, is_stdin};
@@ -68,8 +69,8 @@ impl StackDeploy {
             &mut sources,
             DeployContext {
                 loaded: Some(&stack),
-                // No rules run, so the search for the stack's other files and its secrets is skipped.
-                depth: PreparationDepth::Specs,
+                // No rules run, so the search for the stack's secrets is skipped.
+                depth: PreparationDepth::Configs,
                 ..inputs.context_on(cluster)
             },
         );
@@ -84,12 +85,27 @@ pub(super) fn member_of(
     are_assumed: bool,
 ) -> SwarmMember {
     let mut member = SwarmMember::of(prepared, sources);
-    member.add_called_hosts(prepared, sources);
+    member.links.get_or_insert_with(|| Arc::new(StackLinks::of(prepared, sources)));
     member.has_assumed_nodes = are_assumed;
     if are_assumed {
         keep_on_managers(&prepared.stack, &mut member.specs);
     }
     member
+}
+
+/// Reads the routes of those `deploys` that run in `cluster`. The swarm does not show the files of their proxies.
+pub(super) fn links_of_running<'a>(
+    deploys: impl Iterator<Item = &'a StackDeploy>,
+    cluster: &Cluster,
+    workspace: &Workspace,
+) -> Vec<Arc<StackLinks>> {
+    let Some(swarm) = &cluster.running else { return Vec::new() };
+    let running = deploys.filter(|it| swarm.services_of(&it.stack_name()).next().is_some());
+    let nodes_are_assumed = false;
+    let read = |it: &StackDeploy| {
+        it.without_lookups().member(cluster, nodes_are_assumed, workspace)?.links
+    };
+    in_parallel(running.collect(), read).into_iter().flatten().collect()
 }
 
 /// Builds one simulated swarm from `deploys`, on the nodes of the first one that the user has chosen. Returns each
@@ -119,7 +135,9 @@ pub(super) fn join_swarm(
     }
 
     // A deploy without stack files reads only the nodes. The stack's own check reports it if that fails.
-    let nodes_only = StackDeploy::of_nodes(chosen.swarm.nodes.clone(), chosen.swarm.live.clone());
+    let mut nodes_only =
+        StackDeploy::of_nodes(chosen.swarm.nodes.clone(), chosen.swarm.live.clone());
+    nodes_only.swarm.replaced_inventory.clone_from(&chosen.swarm.replaced_inventory);
     let Ok(mut node_inputs) = nodes_only.read_from(workspace) else { return no_places() };
     let Some(cluster) = node_inputs.cluster.take() else { return no_places() };
     let includes_running_stacks = match Inventory::new(Some(&cluster), chosen.source.node_signs) {
@@ -128,14 +146,6 @@ pub(super) fn join_swarm(
         Inventory::Given(_) => false,
         // The cluster lists no nodes to place tasks on.
         Inventory::Assumed(_) => return no_places(),
-    };
-
-    // The inventory file lists the directories that all nodes mount, such as `/mnt/nfs`. With `--live`, `node_inputs`
-    // comes from the swarm instead, and `chosen` already has that list.
-    let shared_paths = if chosen.swarm.live.is_some() {
-        &chosen.swarm.shared_paths
-    } else {
-        &node_inputs.deploy.swarm.shared_paths
     };
 
     // If the cluster shows what really runs, the files of the stacks that were not chosen are not needed.
@@ -151,13 +161,19 @@ pub(super) fn join_swarm(
             return deploy.entry(member, strongest_evidence);
         }
         let mut deploy = deploy.clone();
-        deploy.swarm.shared_paths.clone_from(shared_paths);
+        deploy.swarm.adopt_facts(&node_inputs.deploy.swarm.inventory);
         // An unreadable stack joins without services.
         let member = deploy.member(&cluster, nodes_are_assumed, workspace).unwrap_or_default();
         deploy.entry(member, strongest_evidence)
     });
 
-    let swarm = SwarmModel::new(entries, cluster);
+    let running_links = if chosen.options.levels.policy().survive.is_empty() {
+        Vec::new()
+    } else {
+        let others = deploys.iter().filter(|(_, is_chosen)| !is_chosen).map(|(it, _)| *it);
+        links_of_running(others, &cluster, workspace)
+    };
+    let swarm = SwarmModel::new(entries, cluster, running_links);
     let mut places: Vec<Option<StackInSwarm>> = no_places();
     for (position, index) in joining_indexes.into_iter().enumerate() {
         places[index] = Some(StackInSwarm::new(&swarm, position));

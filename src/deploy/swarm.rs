@@ -1,21 +1,63 @@
-//! A running swarm that replaces the inventory. It is read once and shared by all stacks.
+//! Builds the swarm of a deploy: from an inventory, or from a live swarm or a snapshot that the inventory completes.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use swarm_plan_core::cluster::pairing::copy_firewalls;
-use swarm_plan_core::cluster::running::DeployedState;
+use swarm_plan_core::cluster::facts::InventoryFacts;
+use swarm_plan_core::cluster::pairing::copy_manual_settings;
 use swarm_plan_core::cluster::snapshot::Snapshot;
-use swarm_plan_core::cluster::{Cluster, Reachability, Service, export, inventory};
-use swarm_plan_core::source::{Named, SourceId, Sources};
-use swarm_plan_core::value::constraint::Role;
-use swarm_plan_core::value::shared_paths::SharedPaths;
+use swarm_plan_core::cluster::{Cluster, Problem, export, inventory};
+use swarm_plan_core::source::{SourceId, Sources};
 
-use crate::deploy::parse_cache::{ParseCache, ParsedNodes};
-use crate::deploy::swarm_context::FirewallFile;
+use crate::deploy::parse_cache::ParseCache;
 use crate::deploy_tools::command::SwarmSelection;
 
-/// The state of a running swarm.
+/// A parsed inventory, snapshot or live swarm.
+#[derive(Debug)]
+pub(crate) struct ParsedNodes {
+    pub cluster: Arc<Cluster>,
+    pub problems: Vec<Problem>,
+    pub facts: InventoryFacts,
+    /// The results of [`Self::completed_by`].
+    completed: ParseCache,
+}
+
+/// An inventory whose nodes a live swarm or a snapshot has replaced. It still supplies what Docker does not know.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct ReplacedInventory {
+    /// Its path, as the user sees it.
+    pub name: String,
+    pub text: String,
+}
+
+impl ParsedNodes {
+    /// Parses a description of a swarm in any format.
+    pub(crate) fn read(source: SourceId, text: &str) -> Self {
+        let (cluster, facts, problems) = inventory::read_with_facts(source, text);
+        Self { cluster: Arc::new(cluster), problems, facts, completed: ParseCache::default() }
+    }
+
+    /// Returns these nodes with the zones, firewalls and other manual keys of an inventory, which is added to the sources.
+    pub(super) fn completed_by(
+        &self,
+        file: &ReplacedInventory,
+        sources: &mut Sources,
+    ) -> Arc<Self> {
+        let source = sources.add(&file.name, file.text.as_str());
+        self.completed.nodes(&file.name, source, &file.text, || {
+            let listed = Self::read(source, &file.text);
+            let mut cluster = Cluster::clone(&self.cluster);
+            copy_manual_settings(&listed.cluster, &mut cluster);
+            Self {
+                cluster: Arc::new(cluster),
+                problems: self.problems.clone(),
+                facts: InventoryFacts { reported: self.facts.reported.clone(), ..listed.facts },
+                completed: ParseCache::default(),
+            }
+        })
+    }
+}
+
+/// The state of a running swarm. It is read once, and shared by all stacks.
 #[derive(Debug)]
 pub(crate) struct LiveSwarm {
     /// The address of the manager.
@@ -24,32 +66,23 @@ pub(crate) struct LiveSwarm {
     pub selection: Arc<SwarmSelection>,
     /// The text that findings about the nodes point into.
     text: String,
-    /// The complete services, which an inventory only summarizes.
-    services: Vec<Named<Service>>,
-    /// The reachability of each manager whose state contradicts it, by its id. An inventory does not say that.
-    reachability: BTreeMap<String, Reachability>,
-    /// The state that a deploy is compared with, unless the text has it.
-    running: Option<Box<DeployedState>>,
+    /// All that the Engine has reported, unless the text has it.
+    reported: Option<ParsedNodes>,
     parsed: ParseCache,
 }
 
 impl LiveSwarm {
     /// A swarm whose findings quote the inventory that `nodes export` would write.
     pub(crate) fn as_inventory(
-        cluster: Cluster,
+        reported: ParsedNodes,
         source: &str,
         selection: Arc<SwarmSelection>,
     ) -> Self {
-        let managers = cluster.nodes.iter().filter(|it| it.role.value == Role::Manager);
         Self {
             name: source.to_owned(),
             selection,
-            text: export::inventory(&cluster, source),
-            reachability: managers
-                .filter_map(|it| Some((it.id.value.clone(), it.reachability()?)))
-                .collect(),
-            services: cluster.services.unwrap_or_default(),
-            running: cluster.running,
+            text: export::inventory(&reported.cluster, source),
+            reported: Some(reported),
             parsed: ParseCache::default(),
         }
     }
@@ -62,59 +95,26 @@ impl LiveSwarm {
             name: snapshot.source.clone(),
             selection,
             text,
-            services: Vec::new(),
-            reachability: BTreeMap::new(),
-            running: None,
+            reported: None,
             parsed: ParseCache::default(),
         }
     }
 
     /// The swarm as a cluster. Adds its text to the sources.
     pub(crate) fn cluster(&self, sources: &mut Sources) -> Arc<Cluster> {
-        Arc::clone(&self.nodes(sources, None).cluster)
+        Arc::clone(&self.nodes(sources).cluster)
     }
 
-    /// Like [`Self::cluster`], with the problems of its description, and with the `firewalls` of an inventory.
-    pub(super) fn nodes(
-        &self,
-        sources: &mut Sources,
-        firewalls: Option<&FirewallFile>,
-    ) -> Arc<ParsedNodes> {
+    /// Like [`Self::cluster`], with the facts and the problems of its description.
+    pub(super) fn nodes(&self, sources: &mut Sources) -> Arc<ParsedNodes> {
         let source = sources.add(&self.name, self.text.as_str());
-        let Some(FirewallFile { name, text }) = firewalls else {
-            return self.parsed.nodes("", source, "", || self.parse(source));
-        };
-
-        // Nodes that are read without a stack are later used with each stack's sources, of which only the first is sure
-        // to exist.
-        let is_alone = source == SourceId::default();
-        let file = if is_alone { source } else { sources.add(name, text.as_str()) };
-        self.parsed.nodes(name, source, text, || {
-            let (listed, _) = inventory::read(file, text);
-            let mut nodes = self.parse(source);
-            copy_firewalls(&listed, Arc::make_mut(&mut nodes.cluster));
+        self.parsed.nodes("", source, "", || {
+            let mut nodes = ParsedNodes::read(source, &self.text);
+            if let Some(reported) = &self.reported {
+                export::restore_omitted(Arc::make_mut(&mut nodes.cluster), &reported.cluster);
+                nodes.facts.clone_from(&reported.facts);
+            }
             nodes
         })
-    }
-
-    fn parse(&self, source: SourceId) -> ParsedNodes {
-        let (mut cluster, problems) = inventory::read(source, &self.text);
-        for service in cluster.services.iter_mut().flatten() {
-            let found = self.services.iter().find(|it| it.name.value == service.name.value);
-            if let Some(found) = found {
-                service.value = found.value.clone();
-            }
-        }
-
-        for node in &mut cluster.nodes {
-            if let Some(reachability) = self.reachability.get(&node.id.value) {
-                node.value.set_reachability(*reachability);
-            }
-        }
-
-        if self.running.is_some() {
-            cluster.running.clone_from(&self.running);
-        }
-        ParsedNodes { cluster: Arc::new(cluster), problems, shared_paths: SharedPaths::default() }
     }
 }

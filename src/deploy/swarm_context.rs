@@ -4,12 +4,13 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use swarm_plan_core::cluster::facts::InventoryFacts;
 use swarm_plan_core::stack::neighborhood::Neighborhood;
-use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::analysis::swarm::StackInSwarm;
 use crate::deploy::LiveSwarm;
 use crate::deploy::footprint::CreatedObjects;
+use crate::deploy::swarm::ReplacedInventory;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::repository::discovery::SkippedInventory;
 
@@ -31,12 +32,12 @@ pub(crate) struct SwarmContext {
     pub live: Option<Arc<LiveSwarm>>,
     /// What [`Self::without_nodes`] has removed. The version of the managers still decides how the files are read.
     pub omitted_nodes: Option<NodeSource>,
-    /// The inventory that the running swarm replaces, if it describes firewalls.
-    pub firewalls: Option<Arc<FirewallFile>>,
+    /// The inventory that a live swarm or a snapshot replaces, if it has something that Docker does not know.
+    pub replaced_inventory: Option<Arc<ReplacedInventory>>,
     /// The options that select the swarm, if the command has read it without setting `live`.
     pub selection: Option<Arc<SwarmSelection>>,
-    /// The directories that all nodes mount. Reading the deploy adds those of the inventory.
-    pub shared_paths: SharedPaths,
+    /// The facts that come with the nodes, once those have been read.
+    pub inventory: InventoryFacts,
     /// The other stacks of the swarm, as far as they are known.
     pub neighbors: Neighborhood,
     /// What the deploys of those stacks create before this one runs.
@@ -56,18 +57,19 @@ pub(crate) enum NodeSource {
     Live(Arc<LiveSwarm>),
 }
 
-/// An inventory that is only needed for its firewalls, which Docker does not know.
-#[derive(Debug, PartialEq, Eq)]
-pub(crate) struct FirewallFile {
-    /// Its path, as the user sees it.
-    pub name: String,
-    pub text: String,
-}
-
 impl SwarmContext {
     /// Returns the context for a caller that only needs the stack.
     pub(super) fn without_nodes(self) -> Self {
         Self { omitted_nodes: self.node_source(), nodes: None, live: None, in_swarm: None, ..self }
+    }
+
+    /// Takes the facts of nodes that were read for several stacks. Those of its own replaced inventory stay.
+    pub(crate) fn adopt_facts(&mut self, facts: &InventoryFacts) {
+        if self.replaced_inventory.is_some() {
+            self.inventory.reported.clone_from(&facts.reported);
+        } else {
+            self.inventory.clone_from(facts);
+        }
     }
 
     /// Returns where the nodes can be read, even if they are omitted.

@@ -188,6 +188,7 @@ pub(crate) mod id {
     pub(crate) const UNUSED_IGNORE: &str = suppressions::unused_ignore::RULE.id;
     pub(crate) const LOCAL_VOLUME_ON_SEVERAL_NODES: &str =
         placement::local_volume_on_several_nodes::RULE.id;
+    pub(crate) const MANAGERS_IN_ONE_ZONE: &str = super::inventory::managers_in_one_zone::RULE.id;
     pub(crate) const YAML_SYNTAX: &str = refusals::YAML_SYNTAX.id;
 }
 

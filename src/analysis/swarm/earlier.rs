@@ -13,7 +13,7 @@ use swarm_plan_core::swarm::spec::{Mode, ServiceSpec, Specs};
 use crate::analysis::inventory::assume;
 use crate::analysis::removed_services::ServiceRemoval;
 use crate::analysis::swarm::{StackInSwarm, SwarmEntry, SwarmMember, SwarmModel};
-use crate::analysis::{DeployContext, PreparationDepth, PreparedDeploy, prepare};
+use crate::analysis::{DeployContext, PreparedDeploy, prepare};
 
 /// What is known about a swarm before a change.
 #[derive(Debug)]
@@ -83,7 +83,7 @@ impl SwarmModel {
             base.entries.len() == entries.len()
                 && base.entries.iter().zip(&entries).all(|(one, other)| one.is_placed_like(other))
         });
-        of_base.unwrap_or_else(|| Self::new(entries, Arc::clone(&self.before)))
+        of_base.unwrap_or_else(|| Self::new(entries, Arc::clone(&self.before), Vec::new()))
     }
 
     fn transition(&self) -> &Transition {
@@ -187,7 +187,7 @@ impl EarlierSwarm {
         Self::with_room_for(earlier, today.in_swarm, nodes, || match today.in_swarm {
             Some(it) => added_tasks(earlier, &it.member().specs),
             None if earlier.services.values().any(plan::can_compete) => {
-                let context = DeployContext { depth: PreparationDepth::Specs, ..*today };
+                let context = today.for_simulation();
                 added_tasks(earlier, &prepare(&mut sources.clone(), context).specs)
             }
             None => Vec::new(),

@@ -7,6 +7,7 @@
 //! its `StackInSwarm`. `earlier` builds the state of the swarm before a change.
 
 pub(crate) mod earlier;
+pub(crate) mod links;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
@@ -20,13 +21,14 @@ use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::{Problem, Stack, Step};
 use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::Specs;
+use swarm_plan_core::value::constraint::{self, Key, Operator};
 
 use crate::analysis::problems::lacks_file_object;
 use crate::analysis::removed_services::ServiceRemoval;
 use crate::analysis::simulation::{SimulatedStack, Simulation};
+use crate::analysis::swarm::links::StackLinks;
 use crate::analysis::unparsed::UnparsedLines;
 use crate::analysis::{PreparedDeploy, removed_services};
-use crate::models::calls::Balancing;
 use crate::rules;
 
 /// The services and requirements that a deploy adds to its swarm.
@@ -43,6 +45,8 @@ pub(crate) struct SwarmMember {
     /// The keys of the services whose unknown values decide how much room they take.
     pub(super) uncertain: BTreeSet<String>,
     pub facts: SpecFacts,
+    /// Finding these takes time, and only the effect of a failure depends on them, so a check needs them only for `survive`.
+    pub links: Option<Arc<StackLinks>>,
     /// The services that are removed before any is created.
     pub(super) removed: BTreeSet<String>,
     /// Which services of an earlier version would be among them.
@@ -90,6 +94,9 @@ impl SwarmMember {
             name: context.request.stack_name.to_owned(),
             uncertain: uncertain_services(stack, &specs),
             facts: prepared.facts.clone(),
+            links: context
+                .must_survive_failures()
+                .then(|| Arc::new(StackLinks::of(prepared, sources))),
             removed: prepared.removed.clone(),
             clearance: ServiceRemoval::of(context),
             jobs: removed_services::started_jobs(&specs, context),
@@ -97,33 +104,35 @@ impl SwarmMember {
             min_available: policy.min_available.clone(),
             specs,
         };
-        if !member.survive.is_empty() {
-            member.add_called_hosts(prepared, sources);
+        for spec in member.specs.services.values().filter(|it| member.jobs.contains(&it.name)) {
+            member.facts.entry(spec).is_started_job = true;
+        }
+        if member.facts.inventory.reported.is_node_table {
+            member.omit_untestable_placement();
         }
         member
     }
 
-    /// Records the hosts that each service needs. Finding them takes time, and only the effect of a failure depends on them.
-    pub(crate) fn add_called_hosts(&mut self, prepared: &PreparedDeploy, sources: &Sources) {
-        let calls = prepared.calls(sources);
-        for (key, spec) in &self.specs.services {
-            let needed = calls
-                .of(key)
-                .iter()
-                .filter(|it| it.is_connection() && it.balancing != Balancing::Scrape);
-            self.facts.entry(spec).called_hosts = Some(needed.map(|it| it.host.clone()).collect());
+    /// Removes the platforms and the constraints that the table of `docker node ls` cannot test, since any node might
+    /// meet them.
+    fn omit_untestable_placement(&mut self) {
+        for spec in self.specs.services.values_mut() {
+            let Some(placement) = &mut spec.task_template.placement else { continue };
+            placement.platforms.clear();
+            let is_untestable = |text: &mut String| {
+                constraint::read(text).is_ok_and(|it| self.facts.inventory.omits(&it.key))
+            };
+            let omitted: Vec<_> = placement.constraints.extract_if(.., is_untestable).collect();
+            let mut omitted = omitted.iter().filter_map(|it| constraint::read(it).ok());
+            self.facts.entry(spec).needs_unknown_label = omitted
+                .any(|it| it.operator == Operator::Equal && !matches!(it.key, Key::Os | Key::Arch));
         }
     }
 
     fn is_like(&self, other: &Self) -> bool {
         (&self.specs.services, &self.uncertain, &self.removed)
             == (&other.specs.services, &other.uncertain, &other.removed)
-            && (self.survive.is_empty()
-                || self
-                    .specs
-                    .services
-                    .values()
-                    .all(|it| self.facts.of(it).called_hosts == other.facts.of(it).called_hosts))
+            && self.links.iter().zip(&other.links).all(|(own, other)| own.has_hosts_of(other))
     }
 
     /// The full names of its services.
@@ -172,6 +181,8 @@ pub(crate) struct SwarmModel {
     before: Arc<Cluster>,
     /// The indexes of the stacks that are judged, if the others just take room.
     focus: Option<BTreeSet<usize>>,
+    /// The links in the files of the stacks that run, but are not deployed from those files.
+    running_links: Vec<Arc<StackLinks>>,
     past: earlier::SwarmBeforeChange,
     /// The simulation of all stacks.
     whole: OnceLock<Simulation>,
@@ -181,14 +192,27 @@ pub(crate) struct SwarmModel {
 
 impl SwarmModel {
     /// Takes the stacks in the order of their deploys.
-    pub(crate) fn new(entries: Vec<SwarmEntry>, before: Arc<Cluster>) -> Arc<Self> {
-        Self::with_focus(entries, before, None)
+    pub(crate) fn new(
+        entries: Vec<SwarmEntry>,
+        before: Arc<Cluster>,
+        running_links: Vec<Arc<StackLinks>>,
+    ) -> Arc<Self> {
+        Self::build(entries, before, None, running_links)
     }
 
     fn with_focus(
+        entries: Vec<SwarmEntry>,
+        before: Arc<Cluster>,
+        focus: Option<BTreeSet<usize>>,
+    ) -> Arc<Self> {
+        Self::build(entries, before, focus, Vec::new())
+    }
+
+    fn build(
         mut entries: Vec<SwarmEntry>,
         before: Arc<Cluster>,
         focus: Option<BTreeSet<usize>>,
+        running_links: Vec<Arc<StackLinks>>,
     ) -> Arc<Self> {
         if let [only] = &mut entries[..] {
             only.is_weak = false;
@@ -199,6 +223,7 @@ impl SwarmModel {
             entries,
             before,
             focus,
+            running_links,
             past,
             whole: OnceLock::new(),
             certain: OnceLock::new(),
@@ -218,7 +243,7 @@ impl SwarmModel {
             includes_unknown_sizes,
             is_shown: self.focus.as_ref().is_none_or(|it| it.contains(&at)),
         });
-        Simulation::new(parts.collect(), &self.before)
+        Simulation::new(parts.collect(), &self.before, &self.running_links)
     }
 
     /// The indexes of the stacks with the strongest evidence.
@@ -239,25 +264,25 @@ impl SwarmModel {
         self.certain.get_or_init(certain).as_ref().unwrap_or_else(|| self.whole())
     }
 
-    /// Returns the plan for the `shown` stacks. If the user `has_selected` them, the failures leave out the services that
-    /// they do not need.
+    /// Returns the plan for the `shown` stacks.
     pub(crate) fn plan<'a>(
         &'a self,
         shown: &[usize],
-        has_selected: bool,
-        what_if: &'a WhatIf,
-        assumptions: Assumptions,
+        question: PlanQuestion<'a>,
         watch: &dyn Fn(Progress),
     ) -> ShownPlan<'a> {
+        let PlanQuestion { has_selected, what_if, assumptions, asks_for_room } = question;
         let names = shown.iter().flat_map(|at| self.entries[*at].member.names()).collect();
         let rows = |simulation: &'a Simulation| {
             let mut plan = simulation.plan_with(Some(what_if), assumptions, watch);
-            let mut failures = FailureModel::new(&plan, simulation.facts());
+            let after_loss =
+                if asks_for_room { simulation.after_loss(&plan, &names) } else { None };
+            let mut failures = simulation.failure_model(&plan).clone();
             if has_selected || shown.len() < self.entries.len() {
                 failures.select(&mut plan, &names);
             }
             plan.keep(&names);
-            ShownPlan { plan, failures, is_certain: true }
+            ShownPlan { plan, after_loss, failures, is_certain: true }
         };
 
         let whole = rows(self.whole());
@@ -268,9 +293,22 @@ impl SwarmModel {
     }
 }
 
+/// The options of `plan` that decide what is simulated.
+#[derive(Clone, Copy)]
+pub(crate) struct PlanQuestion<'a> {
+    /// Whether the user has selected stacks. The failures then leave out the services that those do not need.
+    pub has_selected: bool,
+    pub what_if: &'a WhatIf,
+    pub assumptions: Assumptions,
+    /// Whether the report has capacities or updates, which need a second simulation after the loss of nodes.
+    pub asks_for_room: bool,
+}
+
 /// The part of a swarm's plan that a report shows.
 pub(crate) struct ShownPlan<'a> {
     pub plan: Plan<'a>,
+    /// The swarm after `--down` or `--drain`, if the report asks for its room and it has a quorum.
+    pub after_loss: Option<Plan<'a>>,
     pub failures: FailureModel,
     /// Whether its problems remain without the stacks that have weak evidence.
     pub is_certain: bool,
@@ -330,7 +368,8 @@ impl StackInSwarm {
             Some(on_same_cluster) => Arc::clone(&on_same_cluster.swarm.before),
             None => Arc::new(cluster.clone()),
         };
-        Self::new(&SwarmModel::with_focus(entries, before, Some([index].into())), index)
+        let running_links = known.map(|it| it.swarm.running_links.clone()).unwrap_or_default();
+        Self::new(&SwarmModel::build(entries, before, Some([index].into()), running_links), index)
     }
 
     fn entry(&self) -> &SwarmEntry {

@@ -317,7 +317,7 @@ fn apply_options(deploy: &mut StackDeploy, args: &Arguments, options: &StackArgs
     deploy.options.levels.engine = args.engine;
     deploy.options.requested_flags = args.deploy.flags(args.prune);
     if args.live.live {
-        deploy.read_unknown_to_swarm(&Workspace::of(Arc::new(args.judged.checkout.clone())));
+        deploy.keep_inventory(&Workspace::of(Arc::new(args.judged.checkout.clone())));
         deploy.swarm.nodes = None;
     }
 }

@@ -18,6 +18,7 @@ use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::pair::{OldSideSource, StackPair};
 use crate::cli::diff::saved::{self, CurrentChanges};
 use crate::cli::error::Error;
+use crate::cli::live;
 use crate::cli::plan as planning;
 use crate::cli::{refusal, terminal};
 use crate::deploy::footprint::LoadedStack;
@@ -369,7 +370,15 @@ fn old_state(
     let workspace = Workspace::of(workspace.inventories.clone());
     match old {
         OldSideSource::Live(snapshot) => of_swarm(&snapshot, &snapshot.source),
-        OldSideSource::Snapshot(snapshot, path) => of_swarm(&snapshot, &path.display().to_string()),
+        OldSideSource::Snapshot(snapshot, path) => {
+            let state = of_swarm(&snapshot, &path.display().to_string())?;
+            let has_other_nodes = args.stack.nodes.is_some() && snapshot.nodes.is_some();
+            Ok(if has_other_nodes {
+                state.with_saved_nodes(live::cluster(&snapshot)?)
+            } else {
+                state
+            })
+        }
         OldSideSource::Revision { deploy: None, name, .. } => Ok(OldState::absent(&name)),
         OldSideSource::Revision { deploy: Some(mut deploy), files, name } => {
             deploy.options.lookups = new.deploy.options.lookups.clone();

@@ -238,8 +238,9 @@ fn read_swarm_as_old_side(
             Error::usage(format!("{} is not a snapshot: {reason}", path_for_display(path)))
         })?;
         for deploy in deploys {
-            // Only the inventory says which directories all nodes mount, so read that before it is replaced.
-            deploy.read_unknown_to_swarm(&deploy::Workspace::disk());
+            if args.stack.nodes.is_none() {
+                deploy.keep_inventory(&deploy::Workspace::disk());
+            }
             deploy.swarm.nodes = Some(args.stack.nodes.as_ref().unwrap_or(path).clone());
         }
         return Ok(OldSideSource::Snapshot(Arc::new(snapshot), path.clone()));

@@ -37,7 +37,7 @@ pub(in crate::cli) struct Arguments {
     #[arg(long, conflicts_with_all = ["down", "drain", "show"])]
     pub maintenance: bool,
     /// Simulate additional nodes. For example, `2x4cpu8GiB,storage=ssd` adds 2 labeled nodes with 4
-    /// CPUs and 8 GiB each
+    /// CPUs and 8 GiB each, and `2cpu4GiB,manager` adds a manager
     #[arg(long, value_name = "SPEC")]
     pub add: Vec<String>,
     /// Simulate another number of replicas, such as `web=12`

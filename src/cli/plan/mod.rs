@@ -13,6 +13,8 @@ mod simulate;
 pub(super) use arguments::{Arguments, assumptions};
 pub(super) use named_nodes::check_policy;
 
+use std::sync::Arc;
+
 use crate::analysis::not_checked::{GapWeight, NotChecked};
 use crate::cli::args::GlobalArgs;
 use crate::cli::check::{no_stacks, skipped_files};
@@ -24,6 +26,9 @@ use crate::cli::plan::simulate::SimulatedSwarm;
 use crate::cli::project::OpenProjects;
 use crate::cli::terminal::Terminal;
 use crate::cli::{choose, running_stacks, swarm};
+use crate::deploy::footprint::LoadedStack;
+use crate::deploy::inherited_ignores::InheritedIgnore;
+use crate::deploy::report::requirements;
 use crate::deploy::{StackDeploy, Workspace};
 use crate::repository::phase::Phase;
 
@@ -34,13 +39,34 @@ pub(super) fn run(
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let mut projects = OpenProjects::new(global)?;
-    let mut deploys = choose_stacks(args, global, &mut projects)?;
-    scale::apply(&args.scale, &mut deploys, &Workspace::of(projects.texts.clone()))?;
+    let chosen = choose_stacks(args, global, &mut projects)?;
+    let others = projects.others(&chosen, args.stack.nodes.as_ref());
+    let workspace = Workspace::of(projects.texts.clone());
+
+    // With `--maintenance` or an option such as `--drain`, a node goes away. That affects what runs now, and not what
+    // the files would deploy.
+    let mut deploys = if args.live.live && (args.maintenance || args.names_nodes()) {
+        from_what_runs(&chosen, args, &mut projects, global)?
+    } else {
+        chosen.clone()
+    };
+    scale::apply(&args.scale, &mut deploys, &workspace)?;
 
     let swarms = swarm::group(deploys, &args.stack, &args.live, &mut projects);
     let mut prepared = Vec::new();
-    for (deploys, failures) in with_named_nodes(swarms, args)? {
+    let repository: Arc<[_]> = chosen.iter().chain(&others).cloned().collect();
+    for (mut deploys, failures) in with_named_nodes(swarms, args)? {
+        deploys.repository = Arc::clone(&repository);
         prepared.push(prepare(deploys, &failures, args, global, &mut projects)?);
+    }
+    for entry in requirements::unmatched(&chosen, &others, &workspace) {
+        let runs = prepared
+            .iter()
+            .any(|it| it.planned.swarm.whole().cluster().service(entry.key).is_some());
+        if !runs && let Some(swarm) = prepared.iter_mut().find(|it| !it.planned.accepted.is_empty())
+        {
+            swarm.planned.add_unmatched(&entry);
+        }
     }
 
     let unread =
@@ -67,7 +93,7 @@ fn unread_stacks(projects: &mut OpenProjects) -> Result<NotChecked, Error> {
 /// Returns the stacks that `plan` simulates, with the deploy flags of the command line. Fails if no stack is found.
 ///
 /// These normally come from the selected stack files. With `--live`, they are exported from the swarm instead if there
-/// are no files, or if the user asks what happens without a node.
+/// are no files.
 fn choose_stacks(
     args: &Arguments,
     global: &GlobalArgs,
@@ -88,19 +114,13 @@ fn choose_stacks(
     for deploy in &mut deploys {
         deploy.options.requested_flags = args.deploy.flags(args.prune);
     }
-
-    // With `--maintenance` or an option such as `--drain`, a node goes away. That affects what runs now, and not what
-    // the files would deploy.
-    if args.live.live && (args.maintenance || args.names_nodes()) {
-        return from_what_runs(deploys, args, projects, global);
-    }
     Ok(deploys)
 }
 
 /// Replaces the deploys of the files with the stacks as they run, which is what a node takes with it. If none
 /// of them runs, the plan can only be that of their first deploy.
 fn from_what_runs(
-    chosen: Vec<StackDeploy>,
+    chosen: &[StackDeploy],
     args: &Arguments,
     projects: &mut OpenProjects,
     global: &GlobalArgs,
@@ -112,11 +132,16 @@ fn from_what_runs(
     let mut running = running_stacks::as_they_run(is_wanted, &args.live.engine, projects, global)?;
     for deploy in &mut running {
         let Some(files) = of_files(&deploy.stack_name()) else { continue };
-        // The swarm does not know the settings, or which directories the nodes share.
+        // The swarm does not know the ignore comments, the settings or the inventory. Files that cannot be read have no
+        // effect on what runs.
+        if let Ok(loaded) =
+            LoadedStack::read(files.without_nodes(), &Workspace::of(projects.texts.clone()))
+        {
+            deploy.options.inherited_ignores = InheritedIgnore::all(&loaded.stack, &loaded.sources);
+        }
         deploy.options.levels = files.options.levels.clone();
-        deploy.swarm.shared_paths.clone_from(&files.swarm.shared_paths);
         deploy.swarm.nodes.clone_from(&files.swarm.nodes);
     }
 
-    Ok(if running.is_empty() { chosen } else { running })
+    Ok(if running.is_empty() { chosen.to_vec() } else { running })
 }

@@ -65,6 +65,14 @@ pub(super) fn prepare(
 
     for text in &args.add {
         plan::add_nodes(&mut cluster, text).map_err(|it| Error::usage(format!("--add {it}")))?;
+        if let Some(label) =
+            text.split(',').find(|it| it.trim().trim_start_matches("node.") == "role=manager")
+        {
+            terminal::complain(&format!(
+                "`{label}` adds a worker with that label; to add a manager, write `--add {}`",
+                text.replace(label, "manager")
+            ));
+        }
     }
     if cluster.nodes.is_empty() {
         terminal::complain("the inventory has no nodes");

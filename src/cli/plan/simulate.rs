@@ -8,13 +8,15 @@ use swarm_plan_core::swarm::unknown::ServiceUnknowns;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::outcome::{self, DeployStatus, PlanBasis};
-use crate::analysis::swarm::ShownPlan;
+use crate::analysis::swarm::{PlanQuestion, ShownPlan};
 use crate::analysis::verdict::{Entry, Policy, ProblemAssessment, Verdict};
 use crate::cli::args::GlobalArgs;
 use crate::cli::error::{Error, path_for_display};
 use crate::cli::plan::arguments::{Arguments, assumptions};
 use crate::cli::plan::prepare::PreparedSwarm;
-use crate::output::{AssumedNodes, DisprovedPart, ReportedFinding, SwarmPlan};
+use crate::output::{
+    AssumedNodes, DisprovedPart, PlanFormat, PlanSection, ReportedFinding, SwarmPlan,
+};
 use crate::remote::progress::TransientProgressBar;
 use crate::repository::phase::Phase;
 
@@ -22,6 +24,7 @@ use crate::repository::phase::Phase;
 pub(super) struct SimulatedSwarm<'p> {
     prepared: &'p PreparedSwarm,
     plan: Plan<'p>,
+    after_loss: Option<Plan<'p>>,
     failures: FailureModel,
     /// The problems of the stacks in the plan.
     pub entries: Vec<Entry>,
@@ -59,7 +62,7 @@ impl<'p> SimulatedSwarm<'p> {
         if planned.accepted.is_empty() {
             return Ok(None);
         }
-        let ShownPlan { plan, failures, is_certain: is_simulation_certain } =
+        let ShownPlan { plan, after_loss, failures, is_certain: is_simulation_certain } =
             simulate(prepared, args, global)?;
 
         // The status starts from the problems of the plan, such as a pending task, and two flags then bound it. Without
@@ -103,6 +106,7 @@ impl<'p> SimulatedSwarm<'p> {
         Ok(Some(Self {
             prepared,
             plan,
+            after_loss,
             failures,
             entries,
             status: verdict.status(),
@@ -137,6 +141,7 @@ impl<'p> SimulatedSwarm<'p> {
 
         SwarmPlan {
             plan: &self.plan,
+            after_loss: self.after_loss.as_ref(),
             facts: planned.swarm.whole().facts(),
             failures: &self.failures,
             selection,
@@ -178,13 +183,16 @@ fn simulate<'p>(
     let show = |it: plan::Progress| bar.show(label(it.stage), it.done, it.of);
 
     let accepted: Vec<usize> = planned.accepted.iter().map(|it| it.index).collect();
-    let mut shown = planned.swarm.plan(
-        &accepted,
-        args.selects_stacks(),
+    let is_about_room =
+        |it: &PlanSection| matches!(it, PlanSection::Capacity | PlanSection::Updates);
+    let question = PlanQuestion {
+        has_selected: args.selects_stacks(),
         what_if,
-        assumptions(&args.assume)?,
-        &show,
-    );
+        assumptions: assumptions(&args.assume)?,
+        asks_for_room: PlanFormat::from(args.format) == PlanFormat::Markdown
+            || args.sections(global).iter().any(is_about_room),
+    };
+    let mut shown = planned.swarm.plan(&accepted, question, &show);
     shown.plan.stack = title;
     Ok(shown)
 }

@@ -55,6 +55,15 @@ pub(super) fn nodes(root: &yaml::Node) -> (Cluster, Vec<Problem>) {
     (cluster, problems)
 }
 
+/// Returns the index in `cluster` of the node that a list of nodes marks as the leader.
+pub(super) fn leader(list: &yaml::Node, cluster: &Cluster) -> Option<u32> {
+    let leads = |item: &&yaml::Node| {
+        at(item, "ManagerStatus.Leader").is_some_and(|it| matches!(it.value, Value::Bool(true)))
+    };
+    let id = text(list.as_list()?.iter().find(leads)?, "ID");
+    cluster.node(&id).map(|it| it as u32)
+}
+
 fn named(item: &yaml::Node) -> Named<Node> {
     let mut node = node(item);
     let advertised = text(item, "ManagerStatus.Addr").parse::<SocketAddr>();

@@ -9,6 +9,8 @@
 pub mod drift;
 mod encoded;
 pub mod export;
+#[doc(hidden)]
+pub mod facts;
 pub mod firewall;
 pub mod hide;
 pub mod inspect;

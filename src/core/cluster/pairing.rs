@@ -7,6 +7,29 @@ use crate::source::Named;
 /// The keys of a node that only its owner knows.
 pub const MANUAL_KEYS: [&str; 5] = ["zone", "host", "reserved", "mtu", "firewall"];
 
+/// The values of the [`MANUAL_KEYS`] of a node, without their locations.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub struct ManualSettings<'a> {
+    zone: Option<&'a String>,
+    host: Option<&'a String>,
+    reserved: [Option<&'a i64>; 2],
+    mtu: Option<&'a u32>,
+    has_firewall: bool,
+}
+
+impl<'a> ManualSettings<'a> {
+    /// Returns the settings of a node. The default value means that it has none.
+    pub fn of(node: &'a Node) -> Self {
+        Self {
+            zone: node.zone.as_deref(),
+            host: node.host.as_deref(),
+            reserved: [node.reserved_nano_cpus.as_deref(), node.reserved_memory_bytes.as_deref()],
+            mtu: node.mtu.as_deref(),
+            has_firewall: node.firewall.is_some(),
+        }
+    }
+}
+
 /// A reason to take an entry and a live node for the same machine.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Likeness {
@@ -86,11 +109,30 @@ pub fn pair_nodes(file: &Cluster, live: &Cluster) -> Vec<Option<usize>> {
     pairs
 }
 
-/// Gives the nodes of `live` their firewalls from the inventory `file`. Findings about them then point into that file.
-pub fn copy_firewalls(file: &Cluster, live: &mut Cluster) {
+/// Gives the nodes of the inventory `file` the IDs by which the tasks of `live` refer to them.
+pub fn copy_ids(live: &Cluster, file: &mut Cluster) {
+    let pairs = pair_nodes(file, live);
+    for (entry, index) in file.nodes.iter_mut().zip(pairs) {
+        if let Some(index) = index {
+            entry.value.id.value.clone_from(&live.nodes[index].id.value);
+        }
+    }
+}
+
+/// Gives the nodes of `live` their [`MANUAL_KEYS`] from the inventory `file`. Findings about these then point into that
+/// file.
+pub fn copy_manual_settings(file: &Cluster, live: &mut Cluster) {
     let pairs = pair_nodes(file, live);
     for (entry, index) in file.nodes.iter().zip(&pairs) {
-        let (Some(mut firewall), Some(index)) = (entry.firewall.clone(), *index) else { continue };
+        let Some(index) = *index else { continue };
+        let node = &mut live.nodes[index].value;
+        node.zone.clone_from(&entry.zone);
+        node.host.clone_from(&entry.host);
+        node.reserved_nano_cpus.clone_from(&entry.reserved_nano_cpus);
+        node.reserved_memory_bytes.clone_from(&entry.reserved_memory_bytes);
+        node.mtu.clone_from(&entry.mtu);
+
+        let Some(mut firewall) = entry.firewall.clone() else { continue };
 
         // A rule names a node as the file does, which need not be by its hostname.
         for rule in &mut firewall.allow {

@@ -8,9 +8,10 @@ use crate::plan::OneShot;
 use crate::plan::assumptions::TaskConditions;
 use crate::plan::service::{Service, is_running};
 use crate::plan::{Plan, Policy, Quorum, load};
-use crate::scheduler::{INSUFFICIENT_RESOURCES, Next, NodeLossSimulator, Options};
+use crate::scheduler::{INSUFFICIENT_RESOURCES, Next, NodeLossSimulator, Options, PORT_IN_USE};
 use crate::sentence::Sentence;
-use crate::swarm::local_data::node_local_storage;
+use crate::swarm::facts::SpecFacts;
+use crate::swarm::local_data::{is_named_volume, node_local_storage};
 use crate::swarm::spec::{Mode, ServiceSpec};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -81,33 +82,53 @@ pub enum Outcome {
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PendingCause {
-    /// Eligible nodes exist, but none has room for another task.
-    NodesFull,
     NoEligibleNode,
+    /// Another task has one of its ports in host mode.
+    HostPort,
+    /// The nodes have reached its `max_replicas_per_node`.
+    ReplicaLimit,
+    /// The nodes lack the CPUs, the memory or a generic resource that it reserves.
+    Resources,
+    /// Its cluster volume is not available on the nodes.
+    Volume,
 }
 
 /// How a node is lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum LossKind {
     Down,
+    /// The leader of the managers is among the nodes that go down.
+    LeaderDown,
     Drained,
 }
 
-impl Outcome {
+impl DisplacedTask {
     /// Returns why the task stays pending, if it does.
+    ///
+    /// Swarm tests resources before constraints, so its message can blame the memory of a node that the task could not
+    /// use anyway. Ports and the limit of replicas are tested after both, and therefore take precedence.
     #[doc(hidden)]
     pub fn pending_cause(&self) -> Option<PendingCause> {
-        match self {
-            Self::Pending(_, true) => Some(PendingCause::NodesFull),
-            Self::Pending(_, false) => Some(PendingCause::NoEligibleNode),
-            _ => None,
-        }
+        let Outcome::Pending(message, has_eligible_node) = &self.outcome else { return None };
+        Some(if !has_eligible_node {
+            PendingCause::NoEligibleNode
+        } else if message.contains(PORT_IN_USE) {
+            PendingCause::HostPort
+        } else if self.is_limited {
+            PendingCause::ReplicaLimit
+        } else if self.outcome.lacks_resources() {
+            PendingCause::Resources
+        } else {
+            PendingCause::Volume
+        })
     }
+}
 
-    /// Whether a node turns the task away because of its reservations. [`PendingCause::NodesFull`] also covers other
-    /// limits, such as a host port that is taken.
-    pub(super) fn lacks_resources(&self) -> bool {
-        matches!(self, Self::Pending(message, _) if message.contains(INSUFFICIENT_RESOURCES))
+impl Outcome {
+    /// Whether some node turns the task away because of its reservations, although it has an eligible node.
+    #[doc(hidden)]
+    pub fn lacks_resources(&self) -> bool {
+        matches!(self, Self::Pending(message, true) if message.contains(INSUFFICIENT_RESOURCES))
     }
 
     /// Returns Swarm's message if the task stays pending.
@@ -136,6 +157,8 @@ pub struct Hit {
 /// The time until Swarm marks an unresponsive node as down, in milliseconds: three heartbeats of
 /// five seconds.
 const DETECTION_DELAY: u64 = 15_000;
+/// The same if the leader is lost: an election of about 15 seconds, after which the new leader waits six heartbeats.
+const LEADER_DETECTION_DELAY: u64 = 45_000;
 /// The default `restart_policy.delay`, in milliseconds.
 const DEFAULT_RESTART_DELAY: u64 = 5_000;
 
@@ -184,6 +207,14 @@ impl Plan<'_> {
         moved.map(|it| it.published_port).filter(|it| *it > 0).collect()
     }
 
+    /// Whether a task is replaced on a node that lacks one of its named volumes. Bind mounts do not count, because the
+    /// nodes can mount a network file system at that path.
+    #[doc(hidden)]
+    pub fn starts_with_empty_volume(&self, task: &DisplacedTask) -> bool {
+        let spec = self.services[task.service].spec;
+        task.leaves_data() && task.left_behind.iter().any(|it| is_named_volume(it, spec))
+    }
+
     /// Returns the first task that takes a port in host mode to another node in [`Plan::what_if`].
     #[doc(hidden)]
     pub fn first_moved_port(&self) -> Option<&DisplacedTask> {
@@ -200,14 +231,31 @@ pub(super) struct FailureSimulator<'t, 'a> {
     standing: NodeLossSimulator<'t>,
     /// The running tasks of each node, as pairs of service index and task index.
     tasks: Vec<Vec<(usize, usize)>>,
-    /// Values for each service that are the same for every loss.
-    facts: Vec<LossFacts>,
+    /// The number of running tasks of each service.
+    running: Vec<usize>,
+    facts: &'t [LossFacts],
 }
 
-/// Precomputed values of a service.
-struct LossFacts {
-    running: usize,
+/// The facts about a service that are the same for every loss, wherever its tasks run.
+pub(super) struct LossFacts {
+    /// Whether its tasks have ended before a node fails, as those of a migration have.
+    has_finished: bool,
     left_behind: Vec<String>,
+}
+
+impl LossFacts {
+    /// Returns the facts about each service.
+    pub(super) fn of_all(services: &[Service], facts: &SpecFacts) -> Vec<Self> {
+        let of = |service: &Service| Self {
+            has_finished: match service.one_shot(services) {
+                // The swarm can have a job that really runs.
+                Some(OneShot::Job) => facts.of(service.spec).is_started_job,
+                other => other.is_some(),
+            },
+            left_behind: node_local_storage(service.spec, &facts.inventory.shared_paths),
+        };
+        services.iter().map(of).collect()
+    }
 }
 
 /// The budget for all failures together: their number times the number of nodes and tasks.
@@ -222,7 +270,7 @@ const MAX_PAIRED_MANAGERS: usize = 30;
 /// If there are too many losses, those of single workers are skipped first. A loss that the policy
 /// covers is never skipped.
 pub(super) fn candidates(cluster: &Cluster, size: usize, policy: &Policy) -> (Vec<Lost>, usize) {
-    let mut losses = zone_and_host_losses(cluster);
+    let mut losses = zone_and_host_losses(cluster, policy);
 
     let managers = Quorum::of(cluster).reachable;
     losses.extend(managers.iter().map(|it| Lost::Node(*it)));
@@ -245,14 +293,13 @@ pub(super) fn candidates(cluster: &Cluster, size: usize, policy: &Policy) -> (Ve
     (losses, left_out)
 }
 
-/// Returns the loss of each zone if there are several, and of each host that runs several nodes.
-fn zone_and_host_losses(cluster: &Cluster) -> Vec<Lost> {
+/// Returns the loss of each zone, and of each host that runs several nodes. The only zone is lost only if the policy
+/// asks for that.
+fn zone_and_host_losses(cluster: &Cluster, policy: &Policy) -> Vec<Lost> {
     let zones: BTreeSet<&str> =
         cluster.nodes.iter().filter_map(|it| Some(it.zone.as_ref()?.value.as_str())).collect();
-    let mut losses = Vec::new();
-    if zones.len() > 1 {
-        losses.extend(zones.into_iter().map(|it| Lost::Zone(it.to_owned())));
-    }
+    let mut losses: Vec<_> = zones.iter().map(|it| Lost::Zone((*it).to_owned())).collect();
+    losses.retain(|it| zones.len() > 1 || policy.covering(it, cluster).is_some());
 
     let mut hosts: BTreeMap<&str, usize> = BTreeMap::new();
     for host in cluster.nodes.iter().filter_map(|it| it.host.as_ref()) {
@@ -286,12 +333,13 @@ fn outcome(mode: &Mode, has_quorum: bool, kind: LossKind, next: Option<&Next>) -
 
 /// Returns the running tasks of each node, as pairs of service index and task index. A task that runs once has
 /// ended before a node fails.
-fn running_tasks_by_node(services: &[Service], nodes: usize) -> Vec<Vec<(usize, usize)>> {
+fn running_tasks_by_node(
+    services: &[Service],
+    facts: &[LossFacts],
+    nodes: usize,
+) -> Vec<Vec<(usize, usize)>> {
     let mut by_node = vec![Vec::new(); nodes];
-    let lasting = services
-        .iter()
-        .enumerate()
-        .filter(|(_, it)| matches!(it.one_shot(services), None | Some(OneShot::Job)));
+    let lasting = services.iter().enumerate().filter(|(index, _)| !facts[*index].has_finished);
     for (service_index, service) in lasting {
         for (task_index, task) in service.tasks.iter().enumerate() {
             if is_running(task)
@@ -307,22 +355,17 @@ fn running_tasks_by_node(services: &[Service], nodes: usize) -> Vec<Vec<(usize, 
 impl<'t, 'a> FailureSimulator<'t, 'a> {
     /// Prepares to simulate losses in `settled`, the cluster as it is after the deploy.
     ///
-    /// It computes what all losses share: the running tasks on each node, and the local volumes and directories
-    /// that each service leaves behind if its task moves. `standing` is the scheduler that places the replacements.
+    /// `facts` has an item for each of the `services`. `standing` is the scheduler that places the replacements.
     pub(super) fn new(
         settled: &'t Cluster,
         services: &'t [Service<'a>],
+        facts: &'t [LossFacts],
         options: &'t Options,
         quorum: &'t Quorum,
         conditions: TaskConditions<'t>,
     ) -> Self {
         let specs: Vec<&ServiceSpec> = services.iter().map(|it| it.spec).collect();
-        let tasks = running_tasks_by_node(services, settled.nodes.len());
-
-        let facts = |it: &Service| {
-            let left_behind = node_local_storage(it.spec, &conditions.facts.shared_paths);
-            LossFacts { running: it.running(), left_behind }
-        };
+        let tasks = running_tasks_by_node(services, facts, settled.nodes.len());
 
         Self {
             settled,
@@ -331,7 +374,8 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
             conditions,
             standing: NodeLossSimulator::new(&specs, settled, options),
             tasks,
-            facts: services.iter().map(facts).collect(),
+            running: services.iter().map(Service::running).collect(),
+            facts,
         }
     }
 
@@ -384,7 +428,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
     ) {
         let Some(&(index, _)) = tasks.first() else { return };
         let service = &self.services[index];
-        let LossFacts { running: before, left_behind } = &self.facts[index];
+        let (before, left_behind) = (&self.running[index], &self.facts[index].left_behind);
         let mut moved_count = 0;
         let mut lost_count = 0;
 
@@ -426,7 +470,11 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
         let is_finished = matches!(service.spec.mode, Mode::GlobalJob(_)) && lost_count == *before;
         if lost_count > 0 && !is_finished {
             let at_once = before - lost_count;
-            let slowest = if down.is_empty() { LossKind::Drained } else { LossKind::Down };
+            let slowest = match self.conditions.facts.inventory.reported.leader {
+                Some(leader) if down.contains(&leader) => LossKind::LeaderDown,
+                _ if down.is_empty() => LossKind::Drained,
+                _ => LossKind::Down,
+            };
             let back_after = (moved_count > 0).then(|| self.back_after(service.spec, slowest));
             let after = at_once + moved_count;
             failure.hits.push(Hit { service: index, before: *before, at_once, after, back_after });
@@ -442,6 +490,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
             .map_or(DEFAULT_RESTART_DELAY, |it| u64::try_from(it).unwrap_or_default() / 1_000_000);
         let (noticed, delay) = match kind {
             LossKind::Down => (DETECTION_DELAY, delay),
+            LossKind::LeaderDown => (LEADER_DETECTION_DELAY, delay),
             LossKind::Drained => (0, usual.stop),
         };
         noticed.saturating_add(delay.max(usual.prepare)).saturating_add(usual.start)

@@ -7,9 +7,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashSet;
 
+use crate::cluster::TaskState;
 use crate::cluster::running::shortfall::{constraints, matches};
-use crate::plan::needs::{self, Links};
+use crate::plan::needs::{self, KnownLinks, Links};
 use crate::plan::{Breach, DisplacedTask, Failure, Hit, Lost, Outcome, Plan, Service, reserves};
+use crate::scheduler::is_restarted;
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::local_data::node_local_storage;
 
@@ -34,7 +36,7 @@ impl Outage {
         let moves = failure.moves_of(hit.service);
         Some(match hit.after {
             _ if mode.is_job() => return None,
-            _ if moves.iter().any(DisplacedTask::starts_with_empty_volume) => Self::WithoutData,
+            _ if moves.iter().any(|it| plan.starts_with_empty_volume(it)) => Self::WithoutData,
             _ if moves.iter().any(DisplacedTask::leaves_data) => Self::WithoutHostPath,
             0 if moves.iter().any(|it| it.outcome == Outcome::NotRestarted) => Self::NotRestarted,
             0 => Self::UntilNodeReturns,
@@ -49,15 +51,10 @@ impl Outage {
 }
 
 impl DisplacedTask {
-    fn leaves_data(&self) -> bool {
-        matches!(self.outcome, Outcome::To(_)) && !self.left_behind.is_empty()
-    }
-
-    /// Whether it is replaced on a node that lacks one of its named volumes. Bind mounts do not count, because the nodes
-    /// can mount a network file system at that path.
+    /// Whether it is replaced on a node that lacks its data.
     #[doc(hidden)]
-    pub fn starts_with_empty_volume(&self) -> bool {
-        self.leaves_data() && self.left_behind.iter().any(|it| !it.starts_with(['/', '$']))
+    pub fn leaves_data(&self) -> bool {
+        matches!(self.outcome, Outcome::To(_)) && !self.left_behind.is_empty()
     }
 }
 
@@ -67,8 +64,8 @@ pub struct GuessedPlacement {
     /// The sorted nodes on which it can be.
     nodes: Vec<u32>,
     pub has_data: bool,
-    /// Whether a constraint with an unknown value keeps it on that node.
-    pub is_pinned: bool,
+    /// Whether Swarm would not replace it: because of its restart policy, or of a constraint with an unknown value.
+    pub stays_down: bool,
 }
 
 impl GuessedPlacement {
@@ -90,24 +87,56 @@ impl GuessedPlacement {
         } else {
             nodes_for_any_value(service, assumed, plan)
         };
-        if let Some(reserved) =
-            service.spec.task_template.resources.as_ref().and_then(|it| it.reservations.as_ref())
-        {
-            nodes.retain(|node| {
-                let load = &plan.loads[*node as usize];
-                load.cpus.total.is_none_or(|it| it >= reserved.nano_cpus)
-                    && load.memory.total.is_none_or(|it| it >= reserved.memory_bytes)
-            });
-        }
+        nodes.retain(|node| is_large_enough(*node, service, plan));
         nodes.sort_unstable();
-        let has_data = !node_local_storage(service.spec, &facts.shared_paths).is_empty();
-        (nodes.len() > 1).then_some(Self { nodes, has_data, is_pinned })
+        let stays_down = is_pinned || !is_restarted(service.spec, TaskState::Running);
+        let has_data = !node_local_storage(service.spec, &facts.inventory.shared_paths).is_empty();
+        (nodes.len() > 1).then_some(Self { nodes, has_data, stays_down })
     }
 
     /// Whether the service would not recover from the loss of its real node.
     pub fn is_at_risk(&self) -> bool {
-        self.has_data || self.is_pinned
+        self.has_data || self.stays_down
     }
+}
+
+/// Returns the CPUs, the memory and the number of generic resources that each task of a service reserves.
+fn reservations(service: &Service) -> [i64; 3] {
+    let reserved =
+        service.spec.task_template.resources.as_ref().and_then(|it| it.reservations.as_ref());
+    reserved.map_or([0; 3], |it| [it.nano_cpus, it.memory_bytes, it.generic_resources.len() as i64])
+}
+
+/// Whether a task of the service would fit on a node that runs nothing else.
+fn is_large_enough(node: u32, service: &Service, plan: &Plan) -> bool {
+    let [cpus, memory, _] = reservations(service);
+    let load = &plan.loads[node as usize];
+    load.cpus.total.is_none_or(|it| it >= cpus) && load.memory.total.is_none_or(|it| it >= memory)
+}
+
+/// Whether a task of `service` stays pending after a failure, and one of the `rivals` reserves the same kind of resource
+/// on a node that it could use.
+fn is_crowded_out(service: usize, rivals: &[usize], plan: &Plan, failure: &Failure) -> bool {
+    if !failure.moves_of(service).iter().any(|it| it.outcome.lacks_resources()) {
+        return false;
+    }
+
+    let waiting = &plan.services[service];
+    let could_use = |node: u32| {
+        !failure.nodes.contains(&node)
+            && is_large_enough(node, waiting, plan)
+            && matches(&plan.cluster.nodes[node as usize], constraints(waiting.spec))
+    };
+    rivals.iter().any(|&index| {
+        let rival = &plan.services[index];
+        let mut amounts = reservations(rival).into_iter().zip(reservations(waiting));
+        let new_nodes = failure.moves_of(index).iter().filter_map(|it| match it.outcome {
+            Outcome::To(node) => Some(node),
+            _ => None,
+        });
+        amounts.any(|(held, needed)| held > 0 && needed > 0)
+            && rival.tasks.iter().filter_map(|it| it.node).chain(new_nodes).any(could_use)
+    })
 }
 
 /// Returns the nodes that a service can run on if its `assumed` constraints get other values.
@@ -145,6 +174,8 @@ pub struct FailureModel {
     /// One for each service of the plan.
     links: Vec<Links>,
     guessed: BTreeMap<usize, GuessedPlacement>,
+    /// The services whose tasks neither the inventory nor the swarm lists.
+    unlisted: BTreeSet<usize>,
     /// The services that are not selected, and that no selected one needs.
     unrelated: BTreeSet<usize>,
     /// The failures that stop one of those.
@@ -153,14 +184,16 @@ pub struct FailureModel {
 
 impl FailureModel {
     /// Takes the plan of a whole swarm, before it is narrowed to some stacks.
-    pub fn new(plan: &Plan, facts: &SpecFacts) -> Self {
+    pub fn new(plan: &Plan, facts: &SpecFacts, links: &KnownLinks) -> Self {
         let listed: FxHashSet<_> =
             plan.cluster.tasks.iter().flatten().map(|it| it.service.value.as_str()).collect();
         let unlisted = plan.services.iter().enumerate().filter(|(_, it)| !listed.contains(it.name));
         let guessed = unlisted
+            .clone()
             .filter_map(|(index, it)| Some((index, GuessedPlacement::of(it, plan, facts)?)));
         Self {
-            links: needs::links(&plan.services, facts),
+            links: needs::links(&plan.services, links),
+            unlisted: unlisted.map(|(index, _)| index).collect(),
             guessed: guessed.collect(),
             ..Self::default()
         }
@@ -176,17 +209,15 @@ impl FailureModel {
 
         let mut failures = std::mem::take(&mut plan.failures);
         let mut what_if = plan.what_if.take();
-        let competes = selected.iter().any(|it| reserves(plan.services[*it].spec));
+        let rivals: Vec<_> =
+            selected.iter().copied().filter(|it| reserves(plan.services[*it].spec)).collect();
         for failure in failures.iter_mut().chain(&mut what_if) {
             let mut shown = FxHashSet::default();
             for hit in &failure.hits {
                 let stops =
                     Outage::of(plan, failure, hit).is_some_and(|it| it != Outage::FewerTasks);
-                // The selected services may have taken the room that another one lacks.
-                let is_crowded_out = competes
-                    && failure.moves_of(hit.service).iter().any(|it| it.outcome.lacks_resources());
                 if selected.contains(&hit.service)
-                    || is_crowded_out
+                    || is_crowded_out(hit.service, &rivals, plan, failure)
                     || concerned.contains(&hit.service)
                         && (stops || has_only_closed_ports(plan, failure, hit))
                 {
@@ -206,24 +237,41 @@ impl FailureModel {
         plan.what_if = what_if;
     }
 
-    /// Returns these services with their proxies, and with all that they call, also through others. A proxy keeps its
-    /// routes without what it calls itself, such as the Docker API.
+    /// Returns these services with their proxies, what their routes need, and all that they call, also through others. A
+    /// proxy keeps its routes without what it calls itself, such as the Docker API.
     pub fn with_needs(&self, services: &BTreeSet<usize>) -> BTreeSet<usize> {
-        let mut needed = services.clone();
-        let mut open = services.iter().copied().collect::<Vec<_>>();
-        while let Some(service) = open.pop() {
-            open.extend(self.callees_of(service).filter(|it| needed.insert(*it)));
-        }
-        needed.extend(services.iter().flat_map(|it| self.proxies_of(*it)));
+        let direct =
+            services.iter().flat_map(|it| self.callees_of(*it)).chain(services.iter().copied());
+        let mut needed = self.reachable(direct.collect(), |it| it.callees.iter());
+        // One proxy can be behind another.
+        needed.extend(self.reachable(services.clone(), |it| it.proxies.iter()));
         needed
     }
 
-    /// Returns the services that a service calls itself.
-    pub fn callees_of(&self, service: usize) -> impl Iterator<Item = usize> {
-        self.links.get(service).into_iter().flat_map(|it| &it.callees).copied()
+    /// Returns the `found` services, and all that one kind of link leads to from them.
+    fn reachable<'m, I: Iterator<Item = &'m usize>>(
+        &'m self,
+        mut found: BTreeSet<usize>,
+        follow: impl Fn(&'m Links) -> I,
+    ) -> BTreeSet<usize> {
+        let mut open: Vec<_> = found.iter().copied().collect();
+        while let Some(service) = open.pop() {
+            let next = self.links.get(service).into_iter().flat_map(&follow);
+            open.extend(next.filter(|it| found.insert(**it)));
+        }
+        found
     }
 
-    /// Returns the services that call a service themselves.
+    /// Returns the services that a service calls itself, or that its routes need.
+    pub fn callees_of(&self, service: usize) -> impl Iterator<Item = usize> {
+        self.links
+            .get(service)
+            .into_iter()
+            .flat_map(|it| it.callees.union(&it.route_needs))
+            .copied()
+    }
+
+    /// Returns the services that call a service themselves, or whose routes need it.
     pub fn callers_of(&self, service: usize) -> impl Iterator<Item = usize> {
         self.links.get(service).into_iter().flat_map(|it| &it.callers).copied()
     }
@@ -236,6 +284,11 @@ impl FailureModel {
     /// Returns the facts about a service whose node is only the plan's choice.
     pub fn guessed(&self, service: usize) -> Option<&GuessedPlacement> {
         self.guessed.get(&service)
+    }
+
+    /// Whether the nodes of a service come from the simulation, and not from a list of its real tasks.
+    pub fn has_assumed_nodes(&self, service: usize) -> bool {
+        self.unlisted.contains(&service)
     }
 
     /// Returns the effect of one of the plan's failures, or of a step of its maintenance.
@@ -287,7 +340,8 @@ fn has_only_closed_ports(plan: &Plan, failure: &Failure, hit: &Hit) -> bool {
             .any(|it| matches!(it.outcome, Outcome::Pending(..)))
 }
 
-fn host_ports(service: &Service) -> BTreeSet<u32> {
+/// Returns the ports that a service publishes in host mode.
+pub fn host_ports(service: &Service) -> BTreeSet<u32> {
     let ports = service.spec.endpoint_spec.iter().flat_map(|it| &it.ports);
     ports
         .filter(|it| !it.is_ingress() && it.published_port > 0)

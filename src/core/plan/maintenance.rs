@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cluster::{Availability, Cluster, NodeStatus};
 use crate::plan::assumptions::TaskConditions;
-use crate::plan::failure::FailureSimulator;
+use crate::plan::failure::{FailureSimulator, LossFacts};
 use crate::plan::{
     DisplacedTask, Failure, Lost, Outcome, Plan, Quorum, Service, budget, is_running, place,
 };
@@ -56,16 +56,13 @@ pub struct MaintenanceStep {
 impl Plan<'_> {
     /// Simulates draining and restoring each node in turn, as for a reboot, in the swarm as it is after the deploy.
     ///
-    /// Each step starts from the result of the one before. `leader` is the index of the leading manager, if that is
-    /// known. It comes last, so that the managers elect a new leader only once. Returns `None` if the swarm is too
-    /// large.
+    /// Each step starts from the result of the one before. Returns `None` if the swarm is too large.
     ///
     /// `can_spread` says whether a forced update does no harm to a service, given the tasks that the drain would move.
     #[doc(hidden)]
     pub fn maintenance(
         &self,
         facts: &SpecFacts,
-        leader: Option<u32>,
         can_spread: &dyn Fn(&Service, &[DisplacedTask]) -> bool,
     ) -> Option<Maintenance> {
         // Each node is one step, and each step visits all nodes and tasks.
@@ -74,9 +71,11 @@ impl Plan<'_> {
             return None;
         }
 
+        let loss_facts = LossFacts::of_all(&self.services, facts);
         let mut swarm = Swarm {
+            loss_facts: &loss_facts,
             services: self.services.clone(),
-            settled: place::settled_cluster(&self.services, self.cluster, &BTreeMap::new()),
+            settled: self.settled_cluster(),
             options: Options::of(&Specs::default(), self.cluster),
             restarts: BTreeMap::new(),
             given_up: BTreeSet::new(),
@@ -85,7 +84,7 @@ impl Plan<'_> {
 
         // An interrupted maintenance continues with the node that it has drained. `activated` is `Some` for a drained
         // node that a service waits for, so such nodes come first.
-        let mut nodes = order(self.cluster, leader);
+        let mut nodes = order(self.cluster, facts.inventory.reported.leader);
         nodes.sort_by_cached_key(|node| swarm.activated(*node).is_none());
 
         let mut steps = Vec::new();
@@ -165,6 +164,7 @@ fn crowding(placement: &TasksPerNode) -> usize {
 #[derive(Clone)]
 struct Swarm<'a> {
     services: Vec<Service<'a>>,
+    loss_facts: &'a [LossFacts],
     /// The nodes with the tasks of `services`.
     settled: Cluster,
     options: Options,
@@ -191,7 +191,8 @@ impl Swarm<'_> {
     /// Returns the effect of draining a node on the services that keep running.
     fn simulate_drain(&self, node: u32, quorum: &Quorum, conditions: TaskConditions) -> Failure {
         let Self { services, settled, options, .. } = self;
-        let mut simulator = FailureSimulator::new(settled, services, options, quorum, conditions);
+        let mut simulator =
+            FailureSimulator::new(settled, services, self.loss_facts, options, quorum, conditions);
         let mut drain = simulator.lose(Lost::Asked { down: Vec::new(), drain: vec![node] });
 
         // The simulator has left out the other one-shots.
@@ -282,9 +283,9 @@ impl Swarm<'_> {
             apply_moves(&mut self.services[moves[0].service], moves);
         }
 
-        let drained = place::settled_cluster(&self.services, &self.settled, &BTreeMap::new());
+        self.settled.tasks = Some(place::settled_tasks(&self.services, &self.settled));
         let specs: Vec<&ServiceSpec> = self.services.iter().map(|it| it.spec).collect();
-        let schedule = scheduler::schedule(&specs, &drained, &self.options);
+        let schedule = scheduler::schedule(&specs, &self.settled, &self.options);
 
         for (index, (service, scheduled)) in
             self.services.iter_mut().zip(schedule.services).enumerate()
@@ -292,7 +293,8 @@ impl Swarm<'_> {
             service.tasks = scheduled.tasks;
             service.tasks.retain(|task| !self.given_up.contains(&(index, task.slot)));
         }
-        self.settled = place::settled_cluster(&self.services, &drained, &BTreeMap::new());
+        drop(schedule.state);
+        self.settled.tasks = Some(place::settled_tasks(&self.services, &self.settled));
     }
 }
 

@@ -18,6 +18,7 @@
 //! [`Policy`]: crate::plan::Policy
 
 mod address;
+mod after_loss;
 mod assume;
 mod assumptions;
 mod budget;
@@ -42,7 +43,8 @@ mod lookup;
 pub mod maintenance;
 #[doc(hidden)]
 pub mod moved;
-mod needs;
+#[doc(hidden)]
+pub mod needs;
 mod one_shot;
 mod order;
 mod order_dependent_recovery;
@@ -77,6 +79,8 @@ pub use crate::swarm::local_data::{
 #[doc(hidden)]
 pub use address::AddressUsage;
 pub use address::{Addresses, INGRESS, addresses_of};
+#[doc(hidden)]
+pub use after_loss::after_loss;
 #[doc(hidden)]
 pub use assume::assume;
 pub use assumptions::{Assumptions, WITHDRAWAL, usual};
@@ -326,6 +330,12 @@ impl<'a> Plan<'a> {
             breaches: Vec::new(),
             is_abridged: true,
         }
+    }
+
+    /// Returns the swarm in which the tasks run as planned.
+    #[doc(hidden)]
+    pub fn settled_cluster(&self) -> Cluster {
+        place::settled_cluster(&self.services, self.cluster, &std::collections::BTreeMap::new())
     }
 
     /// Returns the deployed global services that match no node, and so have no task.

@@ -1,15 +1,39 @@
 //! Finds which services of a swarm need each other, across stacks, and including those that only the swarm lists.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashMap;
 
 use crate::image::has_role;
 use crate::image::program::Role;
 use crate::plan::Service;
-use crate::swarm::facts::SpecFacts;
 use crate::swarm::lifetime::{has_host, has_route};
 use crate::swarm::spec::ServiceSpec;
+
+/// The links that the files of a swarm's stacks show, by the full names of the services. For a service without files,
+/// they are inferred from its spec.
+#[derive(Debug, Default)]
+pub struct KnownLinks {
+    /// The hosts that each service connects to according to its variables and its command.
+    pub in_settings: BTreeMap<String, Vec<String>>,
+    /// The hosts that each service connects to according to its configuration files.
+    pub in_configs: BTreeMap<String, Vec<String>>,
+    /// The services whose labels each proxy may read. A proxy that is absent may read all.
+    pub read_by_proxy: BTreeMap<String, BTreeSet<String>>,
+    pub routes: Vec<RouteLinks>,
+}
+
+/// The services that take part in one route.
+#[derive(Debug, Default)]
+pub struct RouteLinks {
+    pub proxy: String,
+    /// The service whose labels define the route, unless a file of the proxy does.
+    pub owner: Option<String>,
+    /// The hosts to which the proxy forwards the requests.
+    pub backends: Vec<String>,
+    /// The hosts that must approve each request, as with Traefik's forwardAuth.
+    pub logins: Vec<String>,
+}
 
 /// The links of one service. All numbers are indexes into the services of a plan.
 #[derive(Clone, Debug, Default)]
@@ -18,6 +42,8 @@ pub(super) struct Links {
     pub(super) callers: BTreeSet<usize>,
     /// The proxies that can forward its routes.
     pub(super) proxies: Vec<usize>,
+    /// The other services that its routes need. Its callers within the swarm work without them.
+    pub(super) route_needs: BTreeSet<usize>,
 }
 
 /// A reverse proxy that takes its routes from the labels or variables of other services.
@@ -59,11 +85,12 @@ impl Proxy {
 }
 
 /// Returns the links of each service.
-pub(super) fn links(services: &[Service], facts: &SpecFacts) -> Vec<Links> {
+pub(super) fn links(services: &[Service], known: &KnownLinks) -> Vec<Links> {
     let mut links = vec![Links::default(); services.len()];
     let names = DnsNames::of(services);
     for (caller, service) in services.iter().enumerate() {
-        let hosts = called_hosts(service.spec, facts, &names);
+        let mut hosts = hosts_in_settings(service.spec, known, &names);
+        hosts.extend(known.in_configs.get(service.name).into_iter().flatten().map(String::as_str));
         for callee in
             hosts.into_iter().flat_map(|it| names.resolve(it, service)).filter(|it| *it != caller)
         {
@@ -78,19 +105,59 @@ pub(super) fn links(services: &[Service], facts: &SpecFacts) -> Vec<Links> {
         for (own, service) in
             links.iter_mut().zip(services).filter(|(_, it)| kind.is_asked_for_by(it.spec))
         {
-            own.proxies.extend(
-                proxies.iter().filter(|it| may_share_network(service.spec, services[**it].spec)),
-            );
+            let serves = |proxy: &Service| {
+                may_share_network(service.spec, proxy.spec)
+                    && known
+                        .read_by_proxy
+                        .get(proxy.name)
+                        .is_none_or(|it| it.contains(service.name))
+            };
+            own.proxies.extend(proxies.iter().filter(|it| serves(&services[**it])));
         }
+    }
+    for route in &known.routes {
+        add_route(route, &names, &mut links);
     }
     links
 }
 
-/// Returns the hosts that the files of a service name, or else the service names in its variables and arguments.
-fn called_hosts<'a>(spec: &'a ServiceSpec, facts: &'a SpecFacts, names: &DnsNames) -> Vec<&'a str> {
-    let without_tasks = |host: &'a str| host.strip_prefix("tasks.").unwrap_or(host);
-    if let Some(hosts) = &facts.of(spec).called_hosts {
-        return hosts.iter().map(|it| without_tasks(it)).collect();
+/// Gives the backends of a route their proxy, and records what else the route needs.
+fn add_route(route: &RouteLinks, names: &DnsNames, links: &mut [Links]) {
+    let Some(proxy) = names.index_of(&route.proxy) else { return };
+    let resolve = |hosts: &[String]| -> Vec<usize> {
+        let found = hosts.iter().flat_map(|it| names.resolve(it, &names.services[proxy]));
+        found.filter(|it| *it != proxy).collect()
+    };
+    let (backends, logins) = (resolve(&route.backends), resolve(&route.logins));
+
+    let mut needs = Vec::new();
+    for &backend in &backends {
+        if !links[backend].proxies.contains(&proxy) {
+            links[backend].proxies.push(proxy);
+        }
+        needs.extend(logins.iter().map(|login| (backend, *login)));
+    }
+    if let Some(owner) = route.owner.as_ref().and_then(|it| names.index_of(it)) {
+        needs.extend(backends.iter().chain(&logins).map(|needed| (owner, *needed)));
+    }
+    for (user, needed) in needs.into_iter().filter(|(user, needed)| user != needed) {
+        links[user].route_needs.insert(needed);
+        links[needed].callers.insert(user);
+    }
+}
+
+fn without_tasks(host: &str) -> &str {
+    host.strip_prefix("tasks.").unwrap_or(host)
+}
+
+/// Returns the hosts that the stack file of a service names, or else the service names in its variables and arguments.
+fn hosts_in_settings<'a>(
+    spec: &'a ServiceSpec,
+    known: &'a KnownLinks,
+    names: &DnsNames,
+) -> Vec<&'a str> {
+    if let Some(hosts) = known.in_settings.get(&spec.name) {
+        return hosts.iter().map(String::as_str).collect();
     }
 
     let container = &spec.task_template.container_spec;
@@ -121,9 +188,14 @@ impl<'p, 'a> DnsNames<'p, 'a> {
         Self { services, owners }
     }
 
+    /// Returns the service with this full name.
+    fn index_of(&self, name: &str) -> Option<usize> {
+        self.owners.get(name)?.iter().copied().find(|it| self.services[*it].name == name)
+    }
+
     /// Returns the services that a `caller` means by a `host`. One in its own stack takes precedence.
     fn resolve(&self, host: &str, caller: &Service) -> Vec<usize> {
-        let owners = self.owners.get(host).into_iter().flatten().copied();
+        let owners = self.owners.get(without_tasks(host)).into_iter().flatten().copied();
         let reachable = owners.filter(|it| may_share_network(caller.spec, self.services[*it].spec));
         let (own_stack, _) = stack_and_key(caller);
         let (own, others): (Vec<_>, Vec<_>) =

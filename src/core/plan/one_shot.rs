@@ -18,6 +18,8 @@ pub enum OneShot {
     Job,
     /// It runs after each deploy that changes it, as `manage.py migrate` does.
     Once,
+    /// It is meant to run once, but its restart policy starts it again even after it succeeds.
+    Repeats,
     /// swarm-cronjob starts it, or its restart policy does, with a `delay` such as `24h`.
     Scheduled,
 }
@@ -37,7 +39,7 @@ impl OneShot {
         let kind = if is_cron_job(spec) || restarts_on_schedule(spec, expectation) {
             Self::Scheduled
         } else if expectation.lifetime == Lifetime::OneShot {
-            Self::Once
+            if expectation.always_restarts { Self::Repeats } else { Self::Once }
         } else {
             return None;
         };

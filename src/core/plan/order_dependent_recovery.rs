@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::plan::{Outcome, Plan, budget, place};
+use crate::plan::{Outcome, Plan, budget};
 use crate::scheduler::{Next, NodeLossSimulator, Options, TieBreaker};
 use crate::swarm::spec::{ServiceSpec, Specs};
 
@@ -33,7 +33,7 @@ impl Plan<'_> {
             return Vec::new();
         }
 
-        let settled = place::settled_cluster(&self.services, self.cluster, &BTreeMap::new());
+        let settled = self.settled_cluster();
         let specs: Vec<&ServiceSpec> = self.services.iter().map(|it| it.spec).collect();
         let options = Options::of(&Specs::default(), self.cluster);
         let mut lost = failure.nodes.clone();

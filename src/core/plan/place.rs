@@ -320,7 +320,7 @@ pub(super) fn settled_cluster(
 ///
 /// Later simulations, such as the loss of a node, start from these. Pending tasks are left out, because scheduling
 /// the services again recreates them.
-fn settled_tasks(services: &[Service], cluster: &Cluster) -> Vec<Task> {
+pub(super) fn settled_tasks(services: &[Service], cluster: &Cluster) -> Vec<Task> {
     let names: FxHashSet<&str> = services.iter().map(|it| it.name).collect();
     let mut tasks: Vec<Task> = Vec::new();
     for task in cluster.tasks.iter().flatten() {

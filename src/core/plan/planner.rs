@@ -2,7 +2,7 @@
 
 use crate::plan::assumptions::TaskConditions;
 use crate::plan::deploy::{DeployInput, ExistingServices};
-use crate::plan::failure::{self, FailureSimulator};
+use crate::plan::failure::{self, FailureSimulator, LossFacts};
 use crate::plan::fix::PendingFixes;
 use crate::plan::place::{self, PlacedServices};
 use crate::plan::{
@@ -89,8 +89,8 @@ impl<'p, 'a> Planner<'p, 'a> {
             && !plan.is_abridged
         {
             let cluster = self.request.cluster;
-            let positions = self.stacks.positions();
-            let shared_paths = &self.conditions.facts.shared_paths;
+            let positions = self.stacks.positions(self.conditions.facts);
+            let shared_paths = &self.conditions.facts.inventory.shared_paths;
             plan.order_waits = order::waits(wanted, cluster, options, order);
             plan.order_remedies =
                 order::remedies(wanted, &positions, cluster, options, order, shared_paths);
@@ -181,8 +181,15 @@ impl<'p, 'a> Planner<'p, 'a> {
         plan.failures_left_out = left_out;
 
         let PlacedServices { settled, services, .. } = placed;
-        let mut simulator =
-            FailureSimulator::new(settled, services, &self.options, &plan.quorum, self.conditions);
+        let facts = LossFacts::of_all(services, self.conditions.facts);
+        let mut simulator = FailureSimulator::new(
+            settled,
+            services,
+            &facts,
+            &self.options,
+            &plan.quorum,
+            self.conditions,
+        );
         let of = candidates.len();
         for (done, lost) in candidates.into_iter().enumerate() {
             watch(Progress { stage: Stage::Losses, done, of });

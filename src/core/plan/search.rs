@@ -15,7 +15,7 @@ impl<'a> DeployedStacks<'a> {
     /// `specs` has the networks of all stacks.
     pub fn search(&self, specs: &Specs, cluster: &Cluster, facts: &SpecFacts) -> PlacementSearch {
         let options = self.options(specs, cluster);
-        search(&self.specs(), &self.positions(), cluster, &options, facts)
+        search(&self.specs(), &self.positions(facts), cluster, &options, facts)
     }
 
     /// Places the new tasks as in the best trial of `search`.
@@ -44,7 +44,13 @@ impl<'a> DeployedStacks<'a> {
         services.push(upcoming.iter().map(|spec| (spec.name.as_str(), spec)).collect());
         let all = DeployedStacks { sequences: vec![0; services.len()], services };
         let options = Options { deploy: Deploy::Sequential, ..options.clone() };
-        let found = search(&all.specs(), &all.positions(), cluster, &options, SpecFacts::NONE);
+        let found = search(
+            &all.specs(),
+            &all.positions(SpecFacts::NONE),
+            cluster,
+            &options,
+            SpecFacts::NONE,
+        );
         if !found.best_pending().is_empty() || !found.has_worse_trial() {
             return None;
         }

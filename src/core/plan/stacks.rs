@@ -5,6 +5,7 @@ use rustc_hash::FxHashSet;
 use crate::cluster::Cluster;
 use crate::plan::{Breach, INGRESS, Plan, Service, is_pending};
 use crate::scheduler::{self, Demand, DeployPosition, NetworkDrivers, Options};
+use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::{ServiceSpec, Specs};
 
 /// The services that are deployed to a swarm.
@@ -38,11 +39,20 @@ impl<'a> DeployedStacks<'a> {
     }
 
     /// Returns when each of the [`Self::specs`] is deployed.
-    pub(super) fn positions(&self) -> Vec<DeployPosition> {
+    pub(super) fn positions(&self, facts: &SpecFacts) -> Vec<DeployPosition> {
         let mut positions = Vec::new();
         for (stack, (services, &sequence)) in self.services.iter().zip(&self.sequences).enumerate()
         {
-            positions.extend(services.iter().map(|_| DeployPosition { stack, sequence }));
+            positions.extend(services.iter().map(|(_, spec)| {
+                if facts.of(spec).is_scaled_up {
+                    DeployPosition {
+                        stack: self.services.len(),
+                        sequence: DeployPosition::AFTER_ALL,
+                    }
+                } else {
+                    DeployPosition { stack, sequence }
+                }
+            }));
         }
         positions
     }

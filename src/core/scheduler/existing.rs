@@ -85,7 +85,7 @@ pub(super) fn tasks<'a>(
 }
 
 /// Whether Swarm replaces a task that has ended in `state` or has lost its node.
-pub(super) fn is_restarted(spec: &ServiceSpec, state: TaskState) -> bool {
+pub(crate) fn is_restarted(spec: &ServiceSpec, state: TaskState) -> bool {
     let policy = spec.task_template.restart_policy.as_ref();
     match policy.map_or("", |it| it.condition.as_str()) {
         "none" => false,

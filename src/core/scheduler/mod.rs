@@ -62,12 +62,13 @@ mod volumes;
 pub use choice::TieBreaker;
 pub use demand::{Demand, GenericDemand, HostPort, NetworkDrivers};
 pub(crate) use empty_cluster::EmptyCluster;
+pub(crate) use existing::is_restarted;
 pub(crate) use existing::take_free_slot;
 pub(crate) use explain::no_suitable_node;
 pub use explain::{Refusal, Room, Verdict};
 pub use filter::{Candidate, Filter, UnmetNodeRequirement};
 pub use filters::ALL as FILTERS;
-pub(crate) use filters::INSUFFICIENT_RESOURCES;
+pub(crate) use filters::{INSUFFICIENT_RESOURCES, PORT_IN_USE};
 pub use generic::{Left, Named, Pool};
 pub use group::Pass;
 #[cfg(test)]

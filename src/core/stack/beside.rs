@@ -7,6 +7,7 @@ use std::sync::OnceLock;
 
 use indexmap::IndexSet;
 
+use crate::cluster::facts::InventoryFacts;
 use crate::image::build::Builds;
 use crate::image::quirks::keeps_newline;
 use crate::memo::Memo;
@@ -23,7 +24,6 @@ use crate::value::env_file;
 use crate::value::keyword::MountType;
 use crate::value::release::Version;
 use crate::value::sha256::sha256;
-use crate::value::shared_paths::SharedPaths;
 
 /// Facts about `.env` and the files of the stack's configs and secrets.
 #[derive(Clone, Debug, Default)]
@@ -71,8 +71,8 @@ pub struct StackContext {
     /// The name of a running stack with the same services, if the name of this one is a guess.
     pub running_twin: Option<String>,
     pub nodes: SwarmNodes,
-    /// The directories that all nodes mount.
-    pub shared_paths: SharedPaths,
+    /// The facts that come with the nodes, such as the directories that all of them mount.
+    pub inventory: InventoryFacts,
     /// The images that scripts of the repository build.
     pub builds: Builds,
     /// The version of Docker that the user asks about, or else the newest one on the nodes.

@@ -78,13 +78,17 @@ impl SwarmNodes {
     /// Whether a service must have a task on another node than the manager that deploys it.
     pub fn force_off_manager(&self, service: &Named<Service>) -> bool {
         let is_spread = service.is_global() || nodes_for_replicas(service) > 1;
-        let needs_worker = match self {
+        !self.are_for_development()
+            && (self.confine_to_workers(service)
+                || is_spread && self.has_several_nodes_for(service) == HoldsOnNodes::Yes)
+    }
+
+    /// Whether only workers meet the constraints of a service.
+    pub fn confine_to_workers(&self, service: &Named<Service>) -> bool {
+        match self {
             Self::Known { on_workers, .. } => on_workers.contains(&service.name.value),
             Self::Assumed(_) => excludes_managers(service),
-        };
-        !self.are_for_development()
-            && (needs_worker
-                || is_spread && self.has_several_nodes_for(service) == HoldsOnNodes::Yes)
+        }
     }
 
     /// Whether the swarm has a worker.

@@ -3,19 +3,19 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use crate::cluster::facts::InventoryFacts;
 use crate::stack::Stack;
 use crate::swarm::env_files::EnvFilePath;
 use crate::swarm::spec::{HealthConfig, ServiceSpec};
 use crate::swarm::unknown::ServiceUnknowns;
-use crate::value::shared_paths::SharedPaths;
 
 /// The facts about the services of one or more deploys.
 #[derive(Clone, Debug, Default)]
 pub struct SpecFacts {
     /// The facts about each service, by its name in the swarm.
     services: BTreeMap<String, ServiceFacts>,
-    /// The directories that a task finds on every node.
-    pub shared_paths: SharedPaths,
+    /// The facts that come with the nodes, such as the directories that all of them mount.
+    pub inventory: InventoryFacts,
     /// For the earlier side of a comparison, its stack with the contents of its configuration files.
     pub stack: Option<Arc<Stack>>,
 }
@@ -38,8 +38,12 @@ pub struct ServiceFacts {
     pub written: Option<Box<(ServiceSpec, ServiceUnknowns)>>,
     /// The constraints that a simulation has added to the spec, in place of those with unknown values.
     pub assumed_constraints: Vec<String>,
-    /// The hosts without which it does not work, if its files were read. These include the hosts in its configs.
-    pub called_hosts: Option<Vec<String>>,
+    /// Whether its spec omits a label that a node must have, because the labels of the nodes are not known.
+    pub needs_unknown_label: bool,
+    /// Whether it is a job that the deploy runs, which has finished by the time that a node fails.
+    pub is_started_job: bool,
+    /// Whether `--scale` gives it more replicas. It then gets only the room that the other services leave.
+    pub is_scaled_up: bool,
     /// Its env files, if it comes from a stack file.
     pub env_files: Option<Vec<EnvFilePath>>,
 }
@@ -51,7 +55,9 @@ static NO_FACTS: ServiceFacts = ServiceFacts {
     lacks_image: false,
     unknown: None,
     written: None,
-    called_hosts: None,
+    needs_unknown_label: false,
+    is_started_job: false,
+    is_scaled_up: false,
     env_files: None,
     assumed_constraints: Vec::new(),
 };
@@ -66,7 +72,7 @@ impl ServiceFacts {
 impl SpecFacts {
     /// No facts about any service.
     pub const NONE: &Self =
-        &Self { services: BTreeMap::new(), shared_paths: SharedPaths::NONE, stack: None };
+        &Self { services: BTreeMap::new(), inventory: InventoryFacts::NONE, stack: None };
 
     /// Returns the facts about a service.
     pub fn of(&self, spec: &ServiceSpec) -> &ServiceFacts {
@@ -82,6 +88,11 @@ impl SpecFacts {
     pub fn extend(&mut self, other: &Self) {
         self.services
             .extend(other.services.iter().map(|(name, facts)| (name.clone(), facts.clone())));
-        self.shared_paths.extend(&other.shared_paths);
+        // The stacks of a swarm have one inventory, but a stack that could not be read has no facts.
+        if self.inventory == InventoryFacts::NONE {
+            self.inventory.clone_from(&other.inventory);
+        }
+        // Stacks with different inventories can still be deployed to one live swarm.
+        self.inventory.shared_paths.extend(&other.inventory.shared_paths);
     }
 }

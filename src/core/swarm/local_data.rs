@@ -126,6 +126,12 @@ pub fn node_local_storage(spec: &ServiceSpec, shared: &SharedPaths) -> Vec<Strin
     found
 }
 
+/// Whether an item of [`node_local_storage`] is a named volume, and not a path of the node.
+pub(crate) fn is_named_volume(storage: &str, spec: &ServiceSpec) -> bool {
+    let mut mounts = spec.task_template.container_spec.mounts.iter();
+    mounts.any(|it| it.source == storage && host_directory(it).is_none())
+}
+
 /// Returns the mounts of writable volumes that exist separately on each node, except those whose
 /// name is a template, which are meant to.
 pub fn local_volumes(spec: &ServiceSpec) -> impl Iterator<Item = &Mount> {

@@ -11,8 +11,8 @@ mod editor;
 mod nodes;
 mod objects;
 
-use swarm_plan_core::cluster::pairing::pair_nodes;
-use swarm_plan_core::cluster::{Cluster, Kind, Node, export, inventory};
+use swarm_plan_core::cluster::pairing::{ManualSettings, pair_nodes};
+use swarm_plan_core::cluster::{Cluster, Kind, export, inventory};
 use swarm_plan_core::source::{Source, SourceId, Span};
 use swarm_plan_core::yaml;
 use thiserror::Error;
@@ -150,15 +150,11 @@ impl Comparison {
 
     /// Whether each remaining node still has what only its owner knows. An alias can tie that to an edited value.
     fn keeps_manual_settings_of(&self, earlier: &Self) -> bool {
-        let settings = |node: &Node| {
-            let places = [&node.zone, &node.host].map(|it| it.as_deref().cloned());
-            let reserves = [&node.reserved_nano_cpus, &node.reserved_memory_bytes]
-                .map(|it| it.as_deref().copied());
-            (places, reserves, node.mtu.as_deref().copied(), node.firewall.is_some())
-        };
         self.file.nodes.iter().zip(&self.pairs).all(|(node, pair)| {
             let index = earlier.pairs.iter().position(|it| it == pair);
-            index.is_none_or(|it| settings(&earlier.file.nodes[it]) == settings(node))
+            index.is_none_or(|it| {
+                ManualSettings::of(&earlier.file.nodes[it]) == ManualSettings::of(node)
+            })
         })
     }
 

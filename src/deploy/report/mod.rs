@@ -12,7 +12,7 @@ mod batch;
 mod duplicate_findings;
 mod encrypted_files;
 mod finding;
-mod requirements;
+pub(crate) mod requirements;
 mod shared_ignores;
 mod stack;
 

@@ -1,28 +1,42 @@
 //! Finds the entries of `min-available` that match no service. No single stack can tell, since all share the settings.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
+use std::collections::BTreeSet;
 
-use swarm_plan_core::source::{SourceId, Span};
+use swarm_plan_core::source::{SourceId, Sources, Span};
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::analysis::partial::finding_in_file;
+use crate::analysis::settings::Levels;
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::report::{RepositoryFinding, RepositoryReport, StacksToCheck};
-use crate::deploy::{StackDeploy, relativize_path};
+use crate::deploy::{StackDeploy, Workspace, relativize_path};
 use crate::repository::discovery::SettingsFile;
 use crate::rules;
+use crate::rules::framework::finding::TrackedFinding;
 
 /// An entry of `min-available` that applies to nothing.
 pub(crate) struct UnmatchedRequirement<'a> {
     pub settings: &'a SettingsFile,
     pub key: &'a str,
+    /// The severities of a stack that has these settings.
+    levels: &'a Levels,
 }
 
 impl UnmatchedRequirement<'_> {
     /// Returns the one-based line of the key in the settings.
     pub(crate) fn line(&self) -> usize {
         self.settings.sources.get(SourceId::default()).line_of(self.offset()) + 1
+    }
+
+    /// Returns the warning about it, unless its rule is off. Adds the settings to the sources.
+    pub(crate) fn finding(&self, sources: &mut Sources) -> Option<TrackedFinding> {
+        let source = sources
+            .add(relativize_path(self.settings.path.clone()).display().to_string(), self.text());
+        let start = self.offset();
+        let length = if self.text()[start..].starts_with(self.key) { self.key.len() } else { 0 };
+        let finding =
+            rules::unmatched_requirement(self.key, Span::new(source, start, start + length));
+        finding_in_file(finding, sources, self.levels)
     }
 
     fn text(&self) -> &str {
@@ -45,56 +59,66 @@ impl UnmatchedRequirement<'_> {
     }
 }
 
+/// Returns the entries in the settings of the `chosen` stacks that match no service of those or of the `others`.
+pub(crate) fn unmatched<'a>(
+    chosen: &'a [StackDeploy],
+    others: &[StackDeploy],
+    workspace: &Workspace,
+) -> Vec<UnmatchedRequirement<'a>> {
+    let mut entries = Vec::new();
+    let mut seen = BTreeSet::new();
+    for deploy in chosen {
+        let Some(settings) = deploy.options.settings.as_deref() else { continue };
+        if seen.insert(&settings.path) {
+            let keys = settings.settings.plan.min_available.keys();
+            entries.extend(keys.map(|key| UnmatchedRequirement {
+                settings,
+                key,
+                levels: &deploy.options.levels,
+            }));
+        }
+    }
+    if entries.is_empty() {
+        return entries;
+    }
+
+    let names: Option<Vec<_>> =
+        chosen.iter().chain(others).map(|it| service_names(it, workspace)).collect();
+    let Some(names) = names else { return Vec::new() };
+    entries.retain(|entry| !names.iter().any(|it| it.contains(entry.key)));
+    entries
+}
+
+/// Returns the keys and full names of a stack's services, and those in its inventory. Returns `None` if some might be
+/// hidden, as by a syntax error, or because the stack was not found by searching the repository.
+fn service_names(deploy: &StackDeploy, workspace: &Workspace) -> Option<BTreeSet<String>> {
+    if !deploy.is_repeatable() || deploy.source.origin.is_none() {
+        return None;
+    }
+    // The check of the stack itself reports this error.
+    let LoadedStack { inputs, stack, .. } =
+        LoadedStack::read(deploy.without_lookups(), workspace).ok()?;
+    if stack.is_broken() || stack.unknown.partial.is_some() {
+        return None;
+    }
+
+    let keys = stack.services.iter().map(|it| &it.name.value);
+    let listed = inputs
+        .cluster
+        .iter()
+        .flat_map(|it| it.services.iter().flatten())
+        .map(|it| it.name.value.clone());
+    Some(
+        keys.flat_map(|it| [it.clone(), Namespace(&inputs.name).qualify(it)])
+            .chain(listed)
+            .collect(),
+    )
+}
+
 impl StacksToCheck {
     /// Returns the entries in the settings of the chosen stacks that match no service of any stack.
     pub(crate) fn unmatched_requirements(&self) -> Vec<UnmatchedRequirement<'_>> {
-        let all_settings = self.chosen.iter().filter_map(|it| it.options.settings.as_deref());
-        let with_entries: BTreeMap<&Path, _> = all_settings
-            .filter(|it| !it.settings.plan.min_available.is_empty())
-            .map(|it| (it.path.as_path(), it))
-            .collect();
-        if with_entries.is_empty() {
-            return Vec::new();
-        }
-
-        let names: Option<Vec<_>> =
-            self.chosen.iter().chain(&self.others).map(|it| self.service_names(it)).collect();
-        let Some(names) = names else { return Vec::new() };
-        let entries = with_entries.into_values().flat_map(|settings| {
-            settings
-                .settings
-                .plan
-                .min_available
-                .keys()
-                .map(move |key| UnmatchedRequirement { settings, key })
-        });
-        entries.filter(|entry| !names.iter().any(|it| it.contains(entry.key))).collect()
-    }
-
-    /// Returns the keys and full names of a stack's services, and those in its inventory. Returns `None` if some might be
-    /// hidden, as by a syntax error, or because the stack was not found by searching the repository.
-    fn service_names(&self, deploy: &StackDeploy) -> Option<BTreeSet<String>> {
-        if !deploy.is_repeatable() || deploy.source.origin.is_none() {
-            return None;
-        }
-        // The check of the stack itself reports this error.
-        let LoadedStack { inputs, stack, .. } =
-            LoadedStack::read(deploy.without_lookups(), &self.workspace).ok()?;
-        if stack.is_broken() || stack.unknown.partial.is_some() {
-            return None;
-        }
-
-        let keys = stack.services.iter().map(|it| &it.name.value);
-        let listed = inputs
-            .cluster
-            .iter()
-            .flat_map(|it| it.services.iter().flatten())
-            .map(|it| it.name.value.clone());
-        Some(
-            keys.flat_map(|it| [it.clone(), Namespace(&inputs.name).qualify(it)])
-                .chain(listed)
-                .collect(),
-        )
+        unmatched(&self.chosen, &self.others, &self.workspace)
     }
 
     /// Adds a warning about each unmatched entry to the report of the first stack that has its settings.
@@ -108,16 +132,7 @@ impl StacksToCheck {
                 continue;
             };
 
-            let source = stack
-                .sources
-                .add(relativize_path(path.clone()).display().to_string(), entry.text());
-            let start = entry.offset();
-            let length =
-                if entry.text()[start..].starts_with(entry.key) { entry.key.len() } else { 0 };
-            let finding =
-                rules::unmatched_requirement(entry.key, Span::new(source, start, start + length));
-            let judged =
-                finding_in_file(finding, &stack.sources, &self.chosen[stack.index].options.levels);
+            let judged = entry.finding(&mut stack.sources);
             stack.findings.extend(judged.map(|it| RepositoryFinding::new(it, &stack.label)));
             report.settle(&self.baselines);
         }

@@ -67,6 +67,11 @@ pub(crate) fn first_host(text: &str) -> Option<&str> {
     all.find(|it| !it.is_guess || !it.scheme.is_empty()).map(|it| &text[it.host])
 }
 
+/// Returns the host in a value that is known to be one address, such as `db:5432`.
+pub(crate) fn only_host(text: &str) -> Option<&str> {
+    addresses(text, ExpectedValue::Host).into_iter().next().map(|it| &text[it.host])
+}
+
 /// Returns the addresses in `text`. Skips hosts that contain an unknown value such as `${NAME}`.
 pub(super) fn addresses(text: &str, expect: ExpectedValue) -> Vec<AddressRanges> {
     let mut scanner = Scanner { text, found: Vec::new() };

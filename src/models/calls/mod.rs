@@ -22,7 +22,7 @@ pub(crate) mod route;
 mod script;
 mod settings;
 
-pub(crate) use address::first_host;
+pub(crate) use address::{first_host, only_host};
 pub(crate) use call::{
     AddressRole, Balancing, CallSource, CallTarget, DnsAnswer, HostResolution, NameKind,
     ServiceCall, ServiceId, TASKS,

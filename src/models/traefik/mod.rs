@@ -28,6 +28,7 @@ mod form;
 mod implicit_defaults;
 mod judge;
 pub(crate) mod labels;
+pub(crate) mod links;
 pub(crate) mod matchers;
 mod merge;
 mod placeholder;

@@ -47,6 +47,11 @@ pub(crate) fn read(stack: &Stack, builds: &Builds, disk: &dyn Files) -> DerivedC
     DerivedCache::new(Kept::read(stack, builds, disk))
 }
 
+/// Returns the proxies in a result of [`read`].
+pub(super) fn cached_proxies(routing: &DerivedCache) -> &[Arc<TraefikProxy>] {
+    routing.get::<Kept>().map_or(&[], |it| &it.proxies)
+}
+
 /// Returns the Traefik that a service of the stack runs.
 pub(crate) fn proxy_of<'s>(service: &Named<Service>, stack: &'s Stack) -> Option<&'s TraefikProxy> {
     Kept::of(stack)

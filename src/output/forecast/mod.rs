@@ -168,6 +168,7 @@ impl UpdateForecast {
         let fixed = match &self.effect {
             UpdateEffect::Reruns(OneShot::Job) => "runs as a job",
             UpdateEffect::Reruns(OneShot::Once) => "runs once",
+            UpdateEffect::Reruns(OneShot::Repeats) => "reruns whenever it exits",
             UpdateEffect::Reruns(OneShot::Scheduled) => "runs on a schedule",
             UpdateEffect::Seamless => "no downtime",
             UpdateEffect::Rolling if !self.starts_first => return self.tasks_that_stay(),

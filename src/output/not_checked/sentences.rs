@@ -47,6 +47,7 @@ fn place(kind: GapKind) -> Place {
         | GapKind::Ports
         | GapKind::RequiredPorts
         | GapKind::NodeSizes
+        | GapKind::NodeLabels
         | GapKind::UnsetGiven
         | GapKind::RefusedStacks
         | GapKind::StackName

@@ -79,6 +79,7 @@ fn rank(kind: GapKind) -> u8 {
         | GapKind::Ports
         | GapKind::RequiredPorts
         | GapKind::NodeSizes
+        | GapKind::NodeLabels
         | GapKind::UnsetGiven
         | GapKind::NewerEngine => 2,
         GapKind::Variables
@@ -245,6 +246,7 @@ impl UncheckedTopic<'_> {
                 format!("bugs and options of Docker {names} (known up to {})", engines::NEWEST)
             }
             GapKind::NodeSizes => format!("reservations on {names}"),
+            GapKind::NodeLabels => format!("constraints on {names}"),
             GapKind::RequiredPorts => "the required ports".to_owned(),
             GapKind::Ports => format!("ports that depend on {names}"),
         }

@@ -51,8 +51,10 @@ pub(super) fn write_swarm(
     // If the real nodes are unknown, the report hides the made-up ones unless the user has asked about them.
     let assumption = wording::assumed_nodes(planned).filter(|_| !planned.hides_nodes());
     assumption.iter().chain(&swarm.remarks).try_for_each(|it| writeln!(out, "\n{}", rich(it)))?;
-    if plan.updates.iter().any(|it| wording::updates_server(plan, it)) {
-        details(out, "Updates", |out| updates(planned, out))?;
+    if let Some(remaining) = planned.on_remaining_nodes()
+        && remaining.plan.updates.iter().any(|it| wording::updates_server(plan, it))
+    {
+        details(out, "Updates", |out| updates(&remaining, out))?;
     }
     if planned.hides_nodes() { Ok(()) } else { node_sections(planned, out) }
 }
@@ -94,10 +96,12 @@ fn node_sections(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
     if !plan.addresses.is_empty() {
         details(out, "Addresses", |out| table(&human::addresses(plan, fault), out))?;
     }
-    if plan.capacities.is_empty() {
-        return Ok(());
+    if let Some(remaining) = planned.on_remaining_nodes()
+        && !remaining.plan.capacities.is_empty()
+    {
+        details(out, "Capacity", |out| table(&human::capacities(remaining.plan), out))?;
     }
-    details(out, "Capacity", |out| table(&human::capacities(plan), out))
+    Ok(())
 }
 
 fn updates(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {

@@ -24,6 +24,8 @@ use crate::rules::advice::dependents::{Caller, Dependents, PublicRoute};
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct SwarmPlan<'a> {
     pub plan: &'a Plan<'a>,
+    /// The plan after `--down` or `--drain`, for [`Self::on_remaining_nodes`].
+    pub after_loss: Option<&'a Plan<'a>>,
     /// What the specs don't say, such as which images are missing and which directories are shared.
     pub facts: &'a SpecFacts,
     pub failures: &'a FailureModel,
@@ -87,6 +89,7 @@ impl<'a> SwarmPlan<'a> {
         static NO_LINKS: LazyLock<FailureModel> = LazyLock::new(FailureModel::default);
         Self {
             plan,
+            after_loss: None,
             facts: SpecFacts::NONE,
             failures: &NO_LINKS,
             selection,
@@ -115,7 +118,7 @@ impl<'a> SwarmPlan<'a> {
         RemedyWriter {
             plan: self.plan,
             swarm: self.selection,
-            shared_paths: &self.facts.shared_paths,
+            shared_paths: &self.facts.inventory.shared_paths,
             service: &self.plan.services[service],
         }
     }
@@ -124,6 +127,13 @@ impl<'a> SwarmPlan<'a> {
     pub(super) fn showing_nodes(&self) -> Self {
         let assumed_nodes = self.assumed_nodes.map(|it| AssumedNodes { are_shown: true, ..it });
         Self { assumed_nodes, ..*self }
+    }
+
+    /// Returns the plan whose capacities and updates a report shows: after `--down` or `--drain`, if one is given. Returns
+    /// `None` if the managers have no quorum then, so that nothing can be deployed.
+    pub(super) fn on_remaining_nodes(&self) -> Option<Self> {
+        let plan = if self.plan.what_if.is_some() { self.after_loss? } else { self.plan };
+        Some(Self { plan, ..*self })
     }
 
     /// Whether the report has only what the files prove, and not the result on the assumed nodes.

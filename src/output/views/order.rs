@@ -97,7 +97,13 @@ impl SafeDeployOrder {
         if order.shows_steps {
             let swarm = inputs.deploy.swarm_selection().cloned().unwrap_or_default();
             // Following the steps can be unsafe, as after a failed migration. Say why instead of printing them.
-            let hazard = hazard(&updated, diff, dependencies, &swarm, &prepared.facts.shared_paths);
+            let hazard = hazard(
+                &updated,
+                diff,
+                dependencies,
+                &swarm,
+                &prepared.facts.inventory.shared_paths,
+            );
             order.listings = if let Some(reason) = hazard {
                 let label = inputs.deploy.label();
                 vec![format!("There are no steps for {label}, because {reason}.").into()]

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::swarm::unknown::ServiceUnknowns;
@@ -14,6 +15,7 @@ use crate::analysis::outcome::{DeployStatus, StatusFinding};
 use crate::analysis::swarm::{SwarmMember, SwarmModel};
 use crate::deploy::judged_swarm::{JudgedStack, RejectedStack, SwarmDeploys, missing_object};
 use crate::deploy::not_checked::nodes_without_size;
+use crate::deploy::report::requirements::UnmatchedRequirement;
 use crate::deploy::{InputError, StackDeploy};
 use crate::output::join_abbreviated;
 use crate::output::reported_finding::DisprovedPart;
@@ -22,7 +24,6 @@ use crate::output::{Connections, ReportedFinding};
 use crate::rules;
 use crate::rules::framework::duplicates::first_holders;
 use crate::rules::framework::finding::FindingOrigin;
-use crate::rules::framework::rule::Group;
 
 impl SwarmDeploys {
     /// Names the swarm after the labels of its chosen stacks.
@@ -85,7 +86,6 @@ impl PlannedSwarm {
         mut inspect: impl FnMut(&JudgedStack),
     ) -> Result<Self, InputError> {
         let names: Vec<String> = deploys.chosen().map(StackDeploy::stack_name).collect();
-        let inventory = deploys.inventory.as_ref().map(|it| it.sources.clone());
         let mut accepted = Vec::new();
         let mut connections = Connections::default();
         let mut missing = BTreeSet::new();
@@ -97,20 +97,9 @@ impl PlannedSwarm {
             let hidden = (!options.show_secrets).then(|| inputs.secrets(sources, &prepared.stack));
             let hidden = hidden.as_ref();
 
-            // A finding about the nodes themselves points into the inventory, which is not among the stack's files.
-            let (of_nodes, of_stack): (Vec<StatusFinding>, Vec<_>) =
-                status_findings.iter().partition(|it| {
-                    it.finding.service.is_none()
-                        && rules::definition(it.finding.rule).group == Group::Inventory
-                });
             let is_relative = !inputs.in_editor;
-            let mut status_findings = status_findings::shown(
-                &of_nodes,
-                inventory.as_ref().unwrap_or(sources),
-                None,
-                is_relative,
-            );
-            status_findings.extend(status_findings::shown(&of_stack, sources, hidden, is_relative));
+            let status_findings =
+                status_findings::shown(status_findings, sources, hidden, is_relative);
             connections.extend(connections::describe(prepared, sources, hidden, inputs, &names));
             // `true` says that there are nodes to place the tasks on, so the placement is not listed as unchecked.
             let mut not_checked = inputs.not_checked(&prepared.stack, sources, true);
@@ -130,6 +119,24 @@ impl PlannedSwarm {
         // The names only served to count an object once if several stacks lack it.
         let missing_objects = missing.into_iter().map(|(kind, _)| kind).collect();
         Ok(Self { swarm, accepted, rejected, connections, missing_objects })
+    }
+
+    /// Adds the warning about an entry of `min-available` that matches no service.
+    pub(crate) fn add_unmatched(&mut self, entry: &UnmatchedRequirement) {
+        let mut sources = Sources::default();
+        let (Some(finding), Some(stack)) =
+            (&entry.finding(&mut sources), self.accepted.first_mut())
+        else {
+            return;
+        };
+        let status = DeployStatus::of_problem(false);
+        stack.status = stack.status.max(status);
+        stack.status_findings.extend(status_findings::shown(
+            &[StatusFinding { finding, status }],
+            &sources,
+            None,
+            false,
+        ));
     }
 
     /// The names of the accepted stacks, each once.

@@ -89,13 +89,6 @@ impl<'a> Session<'a> {
         logs::read(&mut self.engine, ids, lines)
     }
 
-    /// Returns the id of the manager that leads the swarm, or `None` if the nodes do not show one.
-    pub(crate) fn leader(&mut self) -> Result<Option<String>, Error> {
-        let nodes = self.ask(List::Nodes)?.unwrap_or_default();
-        let leader = nodes.iter().find(|it| it["ManagerStatus"]["Leader"] == true);
-        Ok(leader.and_then(|it| it["ID"].as_str()).map(str::to_owned))
-    }
-
     /// Returns whether a manager needs a key after a restart, or `false` if the Engine does not show that.
     pub(crate) fn has_autolock(&mut self) -> Result<bool, Error> {
         const CLUSTER: JsonSelection = JsonSelection::Of(&[(

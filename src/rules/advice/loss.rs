@@ -74,8 +74,8 @@ pub(crate) enum ActionCost {
     TasksOfNode,
     /// So many tasks do not run again by themselves.
     TasksForGood(usize),
-    /// These volumes and directories stay on a drained node.
-    DataOnDrained { node: String, places: Vec<String> },
+    /// These volumes and directories stay on a drained node. That is `None` if the plan has only assumed it.
+    DataOnDrained { node: Option<String>, places: Vec<String>, has_volume: bool },
     /// The data is in the format of this major version.
     DataOfVersion(u32),
     /// The files that were written so far stay in the old volume.
@@ -134,12 +134,7 @@ impl ActionCost {
 
     /// Whether it lasts after a drained node is back. The nodes may share a directory, but not a volume.
     pub(crate) fn outlasts_drain(&self) -> bool {
-        match self {
-            Self::DataOnDrained { places, .. } => {
-                places.iter().any(|it| !it.starts_with(['/', '$']))
-            }
-            _ => matches!(self, Self::TasksForGood(_)),
-        }
+        matches!(self, Self::DataOnDrained { has_volume: true, .. } | Self::TasksForGood(_))
     }
 
     /// Returns it as a sentence of its own.
@@ -260,10 +255,11 @@ impl fmt::Display for ActionCost {
             }
             Self::TasksForGood(1) => "1 task will not return",
             Self::TasksForGood(tasks) => &format!("{tasks} tasks will not return"),
-            Self::DataOnDrained { node, places } => &format!(
-                "the data in {} will stay on {node}{}: add a constraint for that node first",
+            Self::DataOnDrained { node, places, has_volume } => &format!(
+                "the data in {} will stay on {}{}: add a constraint for that node first",
                 names(places),
-                if self.outlasts_drain() { "" } else { ", unless the nodes share it" }
+                node.as_deref().unwrap_or("whichever node runs it now"),
+                if *has_volume { "" } else { ", unless the nodes share it" }
             ),
             Self::DataOfVersion(major) => &format!(
                 "a newer version might not read the files of version {major}, so dump the data first"

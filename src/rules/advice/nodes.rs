@@ -1,7 +1,8 @@
 //! Advice that changes nodes.
 
 use swarm_plan_core::cluster::{Cluster, Node};
-use swarm_plan_core::plan::{DisplacedTask, Hit, Outcome, Plan};
+use swarm_plan_core::plan::failure_effect::FailureModel;
+use swarm_plan_core::plan::{DisplacedTask, Hit, Plan};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::constraint::Role;
 use swarm_plan_core::value::shared_paths::SharedPaths;
@@ -83,6 +84,7 @@ impl NodeChange<'_> {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Drain<'a> {
     pub plan: &'a Plan<'a>,
+    pub failures: &'a FailureModel,
     pub hit: &'a Hit,
     pub moves: &'a [DisplacedTask],
     /// The number of its running tasks after the node is active again.
@@ -96,14 +98,15 @@ impl Drain<'_> {
     /// `moves` has the simulated fate of each task on those nodes. `hit` counts the service's running tasks `before`
     /// the drain and immediately after it (`at_once`), and `restored` counts them once the nodes are active again.
     pub(super) fn losses(self) -> Vec<ActionCost> {
-        let Self { plan, hit, moves, restored, dependents } = self;
+        let Self { plan, failures, hit, moves, restored, dependents } = self;
         let mut losses = Vec::new();
 
         // A task that restarts on another node leaves its local volumes and directories behind.
-        let mut replaced = moves.iter().filter(|it| matches!(it.outcome, Outcome::To(_)));
-        if let Some(task) = replaced.find(|it| !it.left_behind.is_empty()) {
+        if let Some(task) = moves.iter().find(|it| it.leaves_data()) {
+            let is_node_known = !failures.has_assumed_nodes(task.service);
             losses.push(ActionCost::DataOnDrained {
-                node: plan.node(task.from).to_owned(),
+                node: is_node_known.then(|| plan.node(task.from).to_owned()),
+                has_volume: plan.starts_with_empty_volume(task),
                 places: task.left_behind.clone(),
             });
         }

@@ -123,7 +123,7 @@ fn local_storage(mount: &Mount, stack: &Stack) -> Option<String> {
     if let Some(path) = host_path(mount, stack) {
         let is_data = file_extension(path).is_none()
             && !is_system_path(path)
-            && !stack.context.shared_paths.contains_path(path);
+            && !stack.context.inventory.shared_paths.contains_path(path);
         // The absolute form of a relative path is that of this machine.
         return is_data.then(|| text(mount.target.as_ref()).to_owned());
     }

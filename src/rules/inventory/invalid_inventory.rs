@@ -28,6 +28,7 @@
 
 use swarm_plan_core::cluster::{Kind, Problem, inventory};
 use swarm_plan_core::sentence::Sentence;
+use swarm_plan_core::source::Sources;
 
 use crate::models::message_format::{backticked, backticked_sorted_list, did_you_mean};
 use crate::rules::framework::diagnostic::Severity;
@@ -53,7 +54,7 @@ pub(crate) const EXAMPLE: [&str; 4] = [
 ];
 
 fn check(problem: &Problem, context: &mut RuleContext) {
-    let Some(help) = help(&problem.kind) else { return };
+    let Some(help) = help(problem, context.sources()) else { return };
     let finding = context.report(problem.span, problem.message());
     finding.help(help);
     match &problem.kind {
@@ -69,8 +70,11 @@ fn check(problem: &Problem, context: &mut RuleContext) {
 ///
 /// Returns `None` for the kinds that `invalid-inventory` doesn't report, such as `Drift`, a difference from the running
 /// swarm.
-pub(crate) fn help(kind: &Kind) -> Option<Sentence> {
-    let text = match kind {
+pub(crate) fn help(problem: &Problem, sources: &Sources) -> Option<Sentence> {
+    let text = match &problem.kind {
+        Kind::Syntax if inventory::is_docker_listing(&sources.get(problem.span.source).text) => {
+            "use the output of plain `docker node ls`, without any other lines".to_owned()
+        }
         Kind::Drift(_) | Kind::LabelNotText { .. } => return None,
         Kind::Syntax => "correct the YAML here, or in the line above".to_owned(),
         Kind::DuplicateKey { .. } => "remove one of them".to_owned(),

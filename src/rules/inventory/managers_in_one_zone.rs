@@ -55,6 +55,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Minor,
     check: Check::Cluster(check),
     can_be_info: true,
+    in_table: Some("managers can fail together"),
     ..Rule::DEFAULT
 };
 

@@ -163,7 +163,7 @@ fn check_published(
     // The ports of a range have one place, and get one finding.
     let mut reported: FxHashSet<Span> = FxHashSet::default();
     for port in endpoint.iter().flat_map(|it| &it.ports) {
-        let Some(closed) = closed_port(service, port, deployment) else { continue };
+        let Some(closed) = closed_port(service, port, deployment, context) else { continue };
 
         let key = (port.published_port, port.transport());
         let at = places.get(&key).copied().unwrap_or(service.name.place);
@@ -181,6 +181,7 @@ fn closed_port<'a>(
     service: &Named<Service>,
     port: &PortConfig,
     deployment: &StackOnCluster<'a>,
+    context: &RuleContext,
 ) -> Option<ClosedPort<'a>> {
     let Ok(number @ 1..) = u16::try_from(port.published_port) else { return None };
     let transport = match port.transport() {
@@ -190,7 +191,7 @@ fn closed_port<'a>(
     };
     let ports = Ports::Of(transport, number..=number);
 
-    let listening = listening_nodes(service, port, deployment);
+    let listening = listening_nodes(service, port, deployment, context);
     let blocks_clients = |node: &&Named<Node>| {
         node.firewall
             .as_ref()
@@ -243,13 +244,16 @@ fn listening_nodes<'a>(
     service: &Named<Service>,
     port: &PortConfig,
     deployment: &StackOnCluster<'a>,
+    context: &RuleContext,
 ) -> Vec<&'a Named<Node>> {
     let cluster: &'a Cluster = deployment.cluster;
     if port.is_ingress() {
         return cluster.nodes.iter().collect();
     }
 
-    let tasks = deployment.scheduled(service).map_or(&[][..], |it| &it.tasks);
+    let scheduled =
+        || context.simulation?.final_schedule().service(&deployment.spec(service)?.name);
+    let tasks = scheduled().map_or(&[][..], |it| &it.tasks);
     let running = tasks
         .iter()
         .filter(|it| matches!(it.fate, TaskDisposition::Kept | TaskDisposition::Placed));

@@ -64,6 +64,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Minor,
     preset: Preset::Pedantic,
     check: Check::Cluster(check),
+    in_table: Some("no room if its node fails"),
     ..Rule::DEFAULT
 };
 

@@ -53,6 +53,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Minor,
     check: Check::Service(check),
     can_be_info: true,
+    in_table: Some("it sees only one node"),
     ..Rule::DEFAULT
 };
 

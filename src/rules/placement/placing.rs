@@ -31,7 +31,7 @@ pub(super) enum Obstacle {
     NoReadyNode,
     /// A constraint cannot be parsed or uses an unset variable, so the eligible nodes are unknown.
     UnparsedConstraint,
-    /// A constraint tests a node ID or address that the inventory does not record.
+    /// A constraint tests something, such as an address, that the inventory does not record.
     IncompleteInventory,
     /// No node is eligible, and the constraints have an error that shows without an inventory.
     InvalidConstraint,
@@ -73,7 +73,10 @@ pub(super) fn first_obstacle(
         return Some(Obstacle::UnparsedConstraint);
     }
     // A constraint on a node's ID or address can't be tested if the inventory doesn't record that.
-    if constraints.iter().any(|it| is_missing_from_inventory(&it.constraint.key, cluster)) {
+    let is_untestable = |key| {
+        is_missing_from_inventory(key, cluster) || deployment.stack.context.inventory.omits(key)
+    };
+    if constraints.iter().any(|it| is_untestable(&it.constraint.key)) {
         return Some(Obstacle::IncompleteInventory);
     }
 

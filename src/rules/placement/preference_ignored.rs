@@ -55,6 +55,7 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     mark: Mark::Unnecessary,
     can_be_info: true,
+    in_table: Some("its preference has no effect"),
     ..Rule::DEFAULT
 };
 

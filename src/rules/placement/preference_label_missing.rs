@@ -61,10 +61,14 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Placement(check),
     covered_by: &[super::preference_ignored::RULE.id],
     suggests_spelling: true,
+    in_table: Some("its preference has no effect"),
     ..Rule::DEFAULT
 };
 
 fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut RuleContext) {
+    if deployment.stack.context.inventory.reported.is_node_table {
+        return;
+    }
     let nodes = &deployment.cluster.nodes;
     let preferences = service.deploy.iter().flat_map(|it| &it.placement.preferences).flatten();
     for text in known_items(preferences) {

@@ -103,6 +103,20 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         return;
     }
 
+    if stack.context.nodes.confine_to_workers(service)
+        && let Some(constraint) = constraints.first()
+    {
+        let message = format!(
+            "{} works only on a manager, but its constraints allow only workers",
+            backticked(name)
+        );
+        context.report(constraint.text, message).help(
+            to_manager
+                .help_with_caveats("change the constraints so that they select an active manager"),
+        );
+        return;
+    }
+
     // Any other constraint, such as a label, may keep the service on managers, so only one without any is reported.
     let has_worker = stack.context.nodes.have_worker();
     if has_worker == HoldsOnNodes::No || !service.constraints().is_empty() {

@@ -31,7 +31,7 @@ pub(super) fn tried_help(
     RemedyWriter {
         plan,
         swarm: &context.swarm_selection(),
-        shared_paths: &deployment.stack.context.shared_paths,
+        shared_paths: &deployment.stack.context.inventory.shared_paths,
         service: &plan.services[index],
     }
     .help(&remedies)

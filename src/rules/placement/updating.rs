@@ -37,6 +37,7 @@ pub(super) fn report_blocked(
     context: &mut RuleContext,
 ) {
     let settled = OnceCell::new();
+    let Some(simulation) = context.simulation else { return };
     for service in deployment.stack.services.iter().filter(|it| should_check(it)) {
         let FieldValue::Known(order) = service.update_order() else { continue };
         if UpdateOrder::parse(order) != Some(UpdateOrder::StartFirst) {
@@ -45,7 +46,7 @@ pub(super) fn report_blocked(
 
         // Either of two updates can get stuck. The first is any future one, with the spec that is being deployed. The
         // second is the one that this deploy starts, whose old tasks may reserve more than the new ones.
-        let dead_end = find_dead_end(service, deployment, &settled)
+        let dead_end = find_dead_end(service, deployment, simulation.final_schedule(), &settled)
             .or_else(|| dead_end_of_deploy(service, deployment, context));
         if let Some(end) = dead_end
             && let Some((_, why)) = causes.iter().find(|(kind, _)| *kind == end.kind)
@@ -91,10 +92,11 @@ fn dead_end_of_deploy(
 fn find_dead_end<'a>(
     service: &Named<Service>,
     deployment: &StackOnCluster<'a>,
+    schedule: &'a Schedule<'a>,
     settled: &OnceCell<Option<Settled<'a>>>,
 ) -> Option<DeadEnd> {
-    let schedule = deployment.schedule?;
-    let scheduled = deployment.scheduled(service)?;
+    let scheduled =
+        StackOnCluster { schedule: Some(schedule), ..*deployment }.scheduled(service)?;
     // Tasks that are pending without any update are left to the other rules about placement. A job has no rolling
     // update.
     if scheduled.pending() > 0 || scheduled.spec.mode.is_job() {

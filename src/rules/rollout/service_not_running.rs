@@ -217,7 +217,7 @@ fn trouble_of_kept_tasks(
         _ => format!("{name} is running only {running} of {}", format_count(desired, "task")),
     };
     let help = if is_given_up {
-        let shared_paths = &deployment.stack.context.shared_paths;
+        let shared_paths = &deployment.stack.context.inventory.shared_paths;
         force_restart_advice(&context.swarm_selection(), &service.spec, shared_paths)
     } else if let Some(help) = help_for_down_callee(change, diff, context) {
         help

@@ -57,6 +57,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Minor,
     check: Check::Service(check),
     can_be_info: true,
+    in_table: Some("old and new tasks can overlap"),
     ..Rule::DEFAULT
 };
 

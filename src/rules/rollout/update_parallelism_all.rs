@@ -54,6 +54,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Minor,
     check: Check::Several(&[Check::Service(check), Check::Change(check_update)]),
     can_be_planned: true,
+    in_table: Some("all tasks are replaced at once"),
     ..Rule::DEFAULT
 };
 

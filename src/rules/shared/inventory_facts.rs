@@ -69,7 +69,7 @@ pub(crate) fn more_managers(count: usize, deployment: &StackOnCluster) -> String
             nodes,
             cluster,
             services: services.clone(),
-            shared_paths: &deployment.stack.context.shared_paths,
+            shared_paths: &deployment.stack.context.inventory.shared_paths,
         }
         .if_harmless(format!("promote {names}"))
     });

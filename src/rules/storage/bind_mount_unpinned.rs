@@ -104,7 +104,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         // Every node has the `SYSTEM` paths, such as `/proc`, and those under `shared-paths` in the inventory.
         let is_system =
             SYSTEM.iter().any(|it| path_contains(it, &source.value)) || source.value == "/";
-        let is_shared = stack.context.shared_paths.contains_path(&source.value);
+        let is_shared = stack.context.inventory.shared_paths.contains_path(&source.value);
         // The source text decides, because `./data` is absolute too once it is loaded. `relative-bind-mount`
         // reports that.
         if written.starts_with('/') && !is_system && !is_shared {

@@ -70,7 +70,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         let kind = file_extension(&target.value);
         let is_file =
             kind.is_some_and(|it| FILES.contains(&it)) && file_extension(&source.value) == kind;
-        let is_shared = stack.context.shared_paths.contains_path(&source.value);
+        let is_shared = stack.context.inventory.shared_paths.contains_path(&source.value);
         let is_rewritten = REWRITTEN.iter().any(|it| source.ends_with(it));
 
         if is_file && !is_rewritten && !is_shared {

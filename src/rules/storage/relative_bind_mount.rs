@@ -88,7 +88,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         let is_bind = mount.has_type(MountType::Bind);
         let source = if is_bind { mount.source.as_ref() } else { None };
         let Some(source) = source.or_else(|| bound_directory(mount, stack)) else { continue };
-        if stack.context.shared_paths.contains_path(&source.value) {
+        if stack.context.inventory.shared_paths.contains_path(&source.value) {
             continue;
         }
 

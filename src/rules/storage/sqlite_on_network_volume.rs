@@ -105,6 +105,7 @@ fn network_file_system(mount: &Mount, stack: &Stack) -> Option<&'static str> {
         "cifs" | "smb3" => Some("CIFS"),
         _ => stack
             .context
+            .inventory
             .shared_paths
             .contains_path(host_path(mount, stack)?)
             .then_some("shared storage"),

@@ -122,11 +122,10 @@ fn help(
     deployment: &StackOnCluster,
     guessed_stack: Option<&str>,
 ) -> Help {
-    SuggestedAction::Recreate(spec, &deployment.stack.context.shared_paths).help_with_caveats(
-        format!(
+    SuggestedAction::Recreate(spec, &deployment.stack.context.inventory.shared_paths)
+        .help_with_caveats(format!(
             "run `{}` first{}",
             SuggestedCommand::remove_service(swarm, &spec.name, guessed_stack),
             stack_placeholder_hint(guessed_stack)
-        ),
-    )
+        ))
 }

@@ -1,4 +1,4 @@
-"""The table is read however it was copied. It has no labels, so a missing one is no certain error."""
+"""The table is read however it was copied. It has no labels, so a constraint on one is not checked."""
 from pathlib import Path
 
 from mocks import attempt, put, run
@@ -13,15 +13,17 @@ STACK = "services: {web: {image: 'example/web:1.4', deploy: {placement: {constra
 put("stack.yml", STACK % "node.hostname == w2")
 for name, content in [
     ("swarm", f"$ docker node ls\n{TABLE}$ \n".encode()),
+    ("over-ssh", f"{TABLE}Connection to m1 closed.\n".replace("\n", "\r\n").encode()),
     ("nodes.txt", TABLE.replace("\n", "\r\n").encode("utf-16")),
     ("nodes.yml", TABLE.replace("   ", "\t").encode("utf-8-sig")),
 ]:
     Path(name).write_bytes(content)
     run(f"check stack.yml {name}").exits(1).says("constraint-unsatisfiable").says("availability active w2")
 
-put("stack.yml", STACK % "node.labels.disk == ssd")
-for command in ("check", "plan"):
-    run(command).exits(0).verdict("!").says("disk")
+for key, value in (("node.labels.disk", "ssd"), ("node.platform.arch", "aarch64")):
+    put("stack.yml", STACK % f"{key} == {value}")
+    for command, verdict in (("check", "✓"), ("plan", "!")):
+        run(command).exits(0).verdict(verdict).says(f"constraints on {key}").lacks("no available node|x86_64|pending")
 
 put("nodes.yml", TABLE + "x4 w3 Sleepy Active\n")
-attempt("plan").exits(2).says("nodes.yml:5").says("expected a row")
+attempt("plan").exits(2).says("nodes.yml:5").says("expected a row").lacks("correct the YAML")

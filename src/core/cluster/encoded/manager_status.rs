@@ -1,4 +1,4 @@
-//! What Docker's `ManagerStatus` adds to the status of a node, stored as entries of [`Node::label_places`].
+//! Stores the reachability and the reported address of a manager as entries of [`Node::label_places`].
 
 use std::net::IpAddr;
 
@@ -41,6 +41,19 @@ impl Node {
         self.label_places.insert(0, Named { name, value: self.address.clone() });
         let real = advertised.filter(|it| !it.is_unspecified());
         self.address.value = real.map(|it| it.to_string()).unwrap_or_default();
+    }
+
+    /// Takes these entries from the `reported` copy of the same node.
+    pub(crate) fn copy_manager_status(&mut self, reported: &Self) {
+        if reported.status_address() != reported.address.value {
+            let located = |text: &str| Spanned::new(text.to_owned(), self.role.place);
+            let entry =
+                Named { name: located(STATUS_ADDRESS), value: located(reported.status_address()) };
+            self.label_places.insert(0, entry);
+        }
+        if let Some(reachability) = reported.reachability() {
+            self.set_reachability(reachability);
+        }
     }
 
     /// Returns the address with which Swarm compares `node.ip`. Unlike [`Node::address`], it can be `0.0.0.0`.

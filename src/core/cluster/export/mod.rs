@@ -13,6 +13,7 @@ use std::fmt::Write;
 
 use crate::cluster::export::scalar::{comment, list, scalar};
 use crate::cluster::{Cluster, Settings};
+use crate::source::Spanned;
 
 /// The first line, which points editors to the schema.
 const SCHEMA: &str = "# yaml-language-server: $schema=nodes.schema.json\n";
@@ -57,6 +58,24 @@ pub fn inventory(cluster: &Cluster, source: &str) -> String {
     object::services(cluster, &mut out);
     object::tasks(cluster, &node_names, &mut out);
     out
+}
+
+/// Adds to `exported`, which was read from the [`inventory`] of `reported`, all that this text leaves out.
+///
+/// The result has the facts of the Engine, and locations in a text that findings can quote.
+#[doc(hidden)]
+pub fn restore_omitted(exported: &mut Cluster, reported: &Cluster) {
+    for (node, original) in exported.nodes.iter_mut().zip(&reported.nodes) {
+        let version = original.engine.as_deref().cloned();
+        node.value.engine = version.map(|it| Spanned::new(it, node.name.place));
+        node.value.copy_manager_status(original);
+    }
+    for service in exported.services.iter_mut().flatten() {
+        if let Some(original) = reported.service(&service.name) {
+            service.value = original.value.clone();
+        }
+    }
+    exported.running.clone_from(&reported.running);
 }
 
 /// Writes the swarm-wide settings that are known.

@@ -29,6 +29,7 @@ pub use spelling::{is_key, reported_architecture};
 #[doc(hidden)]
 pub use table::is_node_table;
 
+use crate::cluster::facts::InventoryFacts;
 use crate::cluster::inventory::documents::InventoryDocuments;
 use crate::cluster::inventory::reader::{InventoryReader, InventoryRecord};
 use crate::cluster::running::DeployedState;
@@ -44,21 +45,36 @@ use std::net::IpAddr;
 
 /// Reads an inventory. Never fails: returns the usable part, and the problems in the order of the text.
 pub fn read(source: SourceId, text: &str) -> (Cluster, Vec<Problem>) {
-    read_with_shared_paths(source, text, &mut SharedPaths::default())
+    let (cluster, _, problems) = read_with_facts(source, text);
+    (cluster, problems)
 }
 
-/// Reads an inventory such as `nodes.yml`, like [`read`]. Never fails: returns the usable part of the cluster, and
-/// the problems in the order of the text.
-///
-/// It also adds the inventory's `shared-paths` to `shared`. Those are directories that all nodes share, as over
-/// NFS, so a task that moves doesn't leave their data behind.
+/// Like [`read`], but also returns the facts that a [`Cluster`] has no field for, such as `shared-paths`.
 #[doc(hidden)]
-pub fn read_with_shared_paths(
-    source: SourceId,
-    text: &str,
-    shared: &mut SharedPaths,
-) -> (Cluster, Vec<Problem>) {
+pub fn read_with_facts(source: SourceId, text: &str) -> (Cluster, InventoryFacts, Vec<Problem>) {
+    let mut facts = InventoryFacts::default();
+    let (cluster, problems) = read_text(source, text, &mut facts);
+    facts.reported.leader = facts.reported.leader.or_else(|| written_leader(&cluster, text));
+    (cluster, facts, problems)
+}
+
+/// Whether a text is printed by `docker node`, and is neither YAML nor JSON that describes nodes.
+#[doc(hidden)]
+pub fn is_docker_listing(text: &str) -> bool {
+    is_node_table(text) || inspect::unusable_output(SourceId::default(), text).is_some()
+}
+
+/// Returns the index of the node whose role is written as `Leader`, in a table or in YAML.
+fn written_leader(cluster: &Cluster, text: &str) -> Option<u32> {
+    let mut roles =
+        cluster.nodes.iter().map(|it| text.get(it.role.span().range()).unwrap_or_default());
+    let index = roles.position(|it| it.trim_matches(['"', '\'']).eq_ignore_ascii_case("leader"))?;
+    Some(index as u32)
+}
+
+fn read_text(source: SourceId, text: &str, facts: &mut InventoryFacts) -> (Cluster, Vec<Problem>) {
     if is_node_table(text) {
+        facts.reported.is_node_table = true;
         return table::read(source, text);
     }
     if let Some(problem) = inspect::unusable_output(source, text) {
@@ -71,7 +87,7 @@ pub fn read_with_shared_paths(
     }
 
     let mut reader = InventoryReader { text, problems: document.errors.clone() };
-    let cluster = any_format(&mut reader, &document.root, shared);
+    let cluster = any_format(&mut reader, &document.root, facts);
 
     for (key, first, again) in document.duplicates {
         reader.report(duplicate_key(&cluster, key, first, again), again);
@@ -91,12 +107,12 @@ pub fn read_with_shared_paths(
 /// Recognizes the format of a file that describes a swarm, and reads it.
 ///
 /// It can be the content of `nodes` without that key, the output of `docker node inspect`, a snapshot of the
-/// Engine's responses, or a whole inventory. Only the last can add to the `shared` paths. The first two can both be
-/// lists, so the order of the checks matters.
+/// Engine's responses, or a whole inventory. The first two can both be lists,
+/// so the order of the checks matters.
 fn any_format(
     reader: &mut InventoryReader,
     tree: &yaml::Node,
-    shared: &mut SharedPaths,
+    facts: &mut InventoryFacts,
 ) -> Cluster {
     if has_only_nodes(tree) {
         let nodes = node::all(reader, "nodes", Some(tree), &Defaults::default());
@@ -106,12 +122,14 @@ fn any_format(
     // `docker node inspect` prints a JSON array.
     if matches!(tree.value, Value::List(_)) {
         let (cluster, problems) = inspect::nodes(tree);
+        facts.reported.leader = inspect::leader(tree, &cluster);
         reader.problems.extend(problems);
         return cluster;
     }
 
     if snapshot::is_snapshot(tree) {
         let (mut cluster, problems) = snapshot::cluster(tree);
+        facts.reported.leader = tree.get("nodes").and_then(|it| inspect::leader(it, &cluster));
         // Without its list of services, a snapshot has no state to compare a deploy with.
         let read = Snapshot::read(reader.text).ok().filter(|it| it.services.is_some());
         cluster.running = read.map(|it| Box::new(DeployedState::of_snapshot(&it)));
@@ -119,7 +137,7 @@ fn any_format(
         return cluster;
     }
 
-    root(reader, tree, shared)
+    root(reader, tree, facts)
 }
 
 /// Describes a key that is written twice, which may be the name of a node.
@@ -176,8 +194,8 @@ fn existing<T>(
     reader.whole(|reader| read(reader, Some(node)))
 }
 
-/// Reads all sections of an inventory, and adds its `shared-paths` to `shared`.
-fn root(reader: &mut InventoryReader, node: &yaml::Node, shared: &mut SharedPaths) -> Cluster {
+/// Reads all sections of an inventory, into the result or into `facts`.
+fn root(reader: &mut InventoryReader, node: &yaml::Node, facts: &mut InventoryFacts) -> Cluster {
     let root = reader.record("the inventory", node, &keys::ROOT);
     let mut cluster = Cluster { settings: settings(reader, root), ..Cluster::default() };
     let (defaults, default_firewall) = defaults(reader, root);
@@ -189,7 +207,7 @@ fn root(reader: &mut InventoryReader, node: &yaml::Node, shared: &mut SharedPath
         node.value.firewall.clone_from(&default_firewall);
     }
 
-    read_shared_paths(reader, root, shared);
+    read_shared_paths(reader, root, &mut facts.shared_paths);
 
     cluster.secrets = existing(reader, root, "secrets", |reader, it| reader.texts("secrets", it));
     cluster.configs = existing(reader, root, "configs", |reader, it| reader.texts("configs", it));

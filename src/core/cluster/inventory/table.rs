@@ -1,10 +1,8 @@
-//! Reads the table that `docker node ls` prints. It has no labels, addresses or resources.
+//! Reads the table that `docker node ls` prints. It has no labels, platforms, addresses or resources.
 //!
 //! Rows are read word by word, because copying a table often loses its alignment.
 
-use crate::cluster::{
-    Availability, Cluster, Kind, Node, NodeStatus, Platform, Problem, Reachability,
-};
+use crate::cluster::{Availability, Cluster, Kind, Node, NodeStatus, Problem, Reachability};
 use crate::source::{Named, SourceId, Span, Spanned, ValueLocation};
 use crate::value::constraint::Role;
 
@@ -19,6 +17,13 @@ pub fn is_node_table(text: &str) -> bool {
 
 fn has_content(line: &str) -> bool {
     !line.trim().is_empty() && !line.trim_start().starts_with('#')
+}
+
+/// Whether a line is the one with which `ssh -t` ends, such as `Connection to m1 closed.`
+fn is_ssh_farewell(line: &str) -> bool {
+    let line = line.trim();
+    ["Connection to ", "Shared connection to "].iter().any(|it| line.starts_with(it))
+        && line.contains(" closed")
 }
 
 fn is_header(line: &str) -> bool {
@@ -36,7 +41,7 @@ pub(super) fn read(source: SourceId, text: &str) -> (Cluster, Vec<Problem>) {
     let mut cluster = Cluster::default();
     let mut problems = Vec::new();
     let rows = text.lines().skip_while(|it| !is_header(it)).skip(1);
-    for row in rows.filter(|it| has_content(it) && !is_prompt(it)) {
+    for row in rows.filter(|it| has_content(it) && !is_prompt(it) && !is_ssh_farewell(it)) {
         // A star marks the node on which the command ran.
         let words = row.split_whitespace().filter(|it| *it != "*");
         let cells: Vec<_> =
@@ -77,8 +82,6 @@ fn node(cells: &[Spanned<String>], hostname_at: usize) -> Option<Node> {
             availability.place,
         ),
         engine: engine.cloned(),
-        // These are the defaults of every inventory.
-        platform: Some(Platform { os: "linux".to_owned(), arch: "x86_64".to_owned() }),
         ..Node::default()
     };
     if let Some(status) = manager_status {

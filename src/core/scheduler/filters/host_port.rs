@@ -5,6 +5,9 @@
 
 use crate::scheduler::filter::{Filter, UnmetNodeRequirement, count};
 
+/// The words with which Swarm's message names this filter.
+pub(crate) const PORT_IN_USE: &str = "host-mode port already in use";
+
 pub(super) const FILTER: Filter = Filter {
     name: "host-ports",
     applies: |it| !it.host_ports.is_empty(),
@@ -14,8 +17,8 @@ pub(super) const FILTER: Filter = Filter {
         taken.map(|it| UnmetNodeRequirement::HostPort(*it)).collect()
     },
     explain: |nodes| {
-        let one = "host-mode port already in use on 1 node";
-        count(nodes, one, "host-mode port already in use on ", " nodes")
+        let start = format!("{PORT_IN_USE} on ");
+        count(nodes, &format!("{start}1 node"), &start, " nodes")
     },
     changes: true,
 };

@@ -11,6 +11,7 @@ mod ready;
 mod resource;
 mod volume;
 
+pub(crate) use host_port::PORT_IN_USE;
 pub(crate) use resource::INSUFFICIENT_RESOURCES;
 
 use crate::scheduler::filter::Filter;

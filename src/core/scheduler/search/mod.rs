@@ -64,6 +64,20 @@ pub(crate) struct DeployPosition {
     pub(crate) sequence: usize,
 }
 
+impl DeployPosition {
+    /// The sequence of the services that come after all stacks, as `docker service scale` does.
+    pub(crate) const AFTER_ALL: usize = usize::MAX;
+
+    fn is_after_all(self) -> bool {
+        self.sequence == Self::AFTER_ALL
+    }
+
+    /// Whether it certainly comes after `other`.
+    fn follows(self, other: Self) -> bool {
+        (self.is_after_all() || self.sequence == other.sequence) && self.stack > other.stack
+    }
+}
+
 /// The services of a deploy, and the swarm just before the first of them is placed.
 pub(crate) struct SearchSpace<'a> {
     state: State<'a>,
@@ -120,7 +134,7 @@ impl<'a> SearchSpace<'a> {
         }
         // If the tasks reserve more than all nodes have free, some stay pending in any order, and a large deploy is not
         // searched. A small one still is, because only trials show how many tasks stay pending, and whose.
-        if !self.is_small() && contention::exceeds_capacity(&self.state, self.active_services()) {
+        if !self.is_small() && self.is_any_order_as_bad() {
             return PlacementSearch::without_room();
         }
 
@@ -178,7 +192,7 @@ impl<'a> SearchSpace<'a> {
             && updated.iter().all(|&it| self.services[it].keeps_requirements());
         // So far, `self.active` has only the services that gain tasks.
         let only_replaces = keeps_requirements && self.active.is_empty();
-        if keeps_requirements && contention::exceeds_capacity(&self.state, self.active_services()) {
+        if keeps_requirements && self.is_any_order_as_bad() {
             return PlacementSearch::without_room();
         }
 
@@ -231,6 +245,12 @@ impl<'a> SearchSpace<'a> {
         search
     }
 
+    /// Whether the tasks reserve more than all nodes have free, and no service has to wait for the others.
+    fn is_any_order_as_bad(&self) -> bool {
+        !self.positions.iter().any(|it| it.is_after_all())
+            && contention::exceeds_capacity(&self.state, self.active_services())
+    }
+
     /// Whether to stop looking for failures. Each stack gets its own warning, so a small swarm needs a
     /// failure for every stack that might have one.
     fn has_enough_failures(&self, search: &PlacementSearch) -> bool {
@@ -246,9 +266,7 @@ impl<'a> SearchSpace<'a> {
 
     /// Whether a stack provably fits, together with all stacks that can be deployed before it.
     fn stack_has_room(&self, own: DeployPosition) -> bool {
-        let is_later =
-            |other: DeployPosition| other.sequence == own.sequence && other.stack > own.stack;
-        let rivals = self.active.iter().filter(|&&index| !is_later(self.positions[index]));
+        let rivals = self.active.iter().filter(|&&index| !self.positions[index].follows(own));
         contention::has_room(&self.state, rivals.map(|&it| &self.services[it]), TaskScope::Missing)
     }
 

@@ -86,7 +86,10 @@ impl SearchSpace<'_> {
 
         let stacks = turns.iter().filter_map(|sequence| sequences.get_mut(sequence)?.pop_first());
         let turn_of_stack: BTreeMap<usize, usize> = stacks.zip(0..).collect();
-        order.sort_by_cached_key(|&index| turn_of_stack[&self.positions[index].stack]);
+        order.sort_by_cached_key(|&index| {
+            let position = self.positions[index];
+            (position.is_after_all(), turn_of_stack[&position.stack])
+        });
         order
     }
 
@@ -100,7 +103,7 @@ impl SearchSpace<'_> {
             let own = self.positions[own];
             let other = self.positions[other];
             let is_in_progress = Some(other.stack) == current_stack && other.stack != own.stack;
-            is_in_progress || (other.sequence == own.sequence && other.stack < own.stack)
+            is_in_progress || own.follows(other)
         };
         let is_next = |&own: &usize| !remaining.iter().any(|&other| must_wait(own, other));
         remaining.iter().copied().filter(is_next).collect()

@@ -88,14 +88,20 @@ fn optional_sections(
     for section in PlanSection::ALL.into_iter().filter(|it| sections.shows(*it)) {
         match section {
             _ if planned.hides_nodes() && ShownSections(&[section]).are_about_nodes() => {}
-            PlanSection::Updates => update::write(planned, page)?,
+            PlanSection::Updates => match planned.on_remaining_nodes() {
+                Some(remaining) => update::write(&remaining, page)?,
+                None => page.line(0, "Without a quorum, no update can be deployed.")?,
+            },
             PlanSection::Failures => failure::write(plan, selection, planned.fault(), page)?,
             PlanSection::Nodes => match &plan.what_if {
                 Some(failure) => node::write_after(plan, planned.facts, failure, page)?,
                 None => node::write(plan, planned.facts, page)?,
             },
             PlanSection::Addresses => limits::write_addresses(plan, planned.fault(), page)?,
-            PlanSection::Capacity => limits::write_capacities(plan, page)?,
+            PlanSection::Capacity => match planned.on_remaining_nodes() {
+                Some(remaining) => limits::write_capacities(remaining.plan, page)?,
+                None => page.line(0, "Without a quorum, no more tasks can be deployed.")?,
+            },
         }
     }
 

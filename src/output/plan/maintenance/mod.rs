@@ -8,7 +8,7 @@ mod human;
 mod markdown;
 mod step;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 
 use serde::Serialize;
@@ -25,7 +25,9 @@ use crate::output::plan::maintenance::step::{ShownMaintenanceStep, set_availabil
 use crate::output::plan::{PlanFormat, SwarmPlan, wording};
 use crate::output::swarm_report::{Conclusion, SwarmResult, Swarms};
 use crate::output::table::ColumnTable;
-use crate::output::text::{comma_list_abbreviated, join_abbreviated, join_abbreviated_with_or};
+use crate::output::text::{
+    comma_list_abbreviated, join_abbreviated, join_abbreviated_with_or, join_with_and,
+};
 use crate::rules::advice::SuggestedAction;
 
 const SCHEMA: &str = "swarm-plan/maintenance/1";
@@ -284,6 +286,7 @@ fn notes(planned: &SwarmPlan, maintenance: &Maintenance, managers: ManagerFacts)
         notes.push(format!("The steps start after a deploy, which changes {names}."));
     }
 
+    notes.extend(data_on_unknown_nodes(planned, maintenance));
     notes.extend(unready_nodes(plan, maintenance));
     notes.extend(drained_nodes(plan, swarm, maintenance));
 
@@ -295,6 +298,22 @@ fn notes(planned: &SwarmPlan, maintenance: &Maintenance, managers: ManagerFacts)
     notes.extend(manager_notes(plan, swarm, managers));
     notes.extend(uncertainties(planned, maintenance));
     notes
+}
+
+/// Names the services whose data any step might leave behind, because their nodes are only the plan's choice.
+fn data_on_unknown_nodes(planned: &SwarmPlan, maintenance: &Maintenance) -> Option<String> {
+    let moves = maintenance.steps.iter().flat_map(|it| &it.drain.moves);
+    let at_risk =
+        moves.filter(|it| it.leaves_data() && planned.failures.has_assumed_nodes(it.service));
+    let names: BTreeSet<_> = at_risk.map(|it| planned.plan.services[it.service].name).collect();
+    let tasks = SuggestedCommand::docker(planned.selection, "service ps").argument(names.first()?);
+    let (whose, others) =
+        if names.len() == 1 { ("its", "") } else { ("their", " Do the same for the others.") };
+    Some(format!(
+        "Any drain might move {} away from {whose} data, because the inventory does not list {whose} tasks. Before the \
+         first step, find the node with `{tasks}`, and add a constraint for it.{others}",
+        join_with_and(&Vec::from_iter(names))
+    ))
 }
 
 /// Returns the notes on nodes that get no step, or whose state is not known.

@@ -8,7 +8,7 @@ use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::cluster::Availability;
 use swarm_plan_core::cluster::running::VersionState;
 use swarm_plan_core::plan::maintenance::{self};
-use swarm_plan_core::plan::{DisplacedTask, Hit, Outcome, PendingCause, Plan};
+use swarm_plan_core::plan::{DisplacedTask, Hit, Outcome, Plan};
 use swarm_plan_core::plural::format_count;
 
 use crate::analysis::outcome::DeployStatus;
@@ -99,7 +99,14 @@ impl<'a> ShownMaintenanceStep<'a> {
         let hits = step.drain.hits.iter().zip(&step.restored);
         let effect = |(hit, restored): (&Hit, &usize)| {
             let moves = step.drain.moves_of(hit.service);
-            let drain = Drain { plan, hit, moves, restored: *restored, dependents };
+            let drain = Drain {
+                plan,
+                failures: planned.failures,
+                hit,
+                moves,
+                restored: *restored,
+                dependents,
+            };
             Effect::new(plan, drain, swarm, failure.closed_ports(hit.service))
         };
         let services: Vec<Effect> = hits.map(effect).collect();
@@ -338,7 +345,7 @@ impl<'a> Effect<'a> {
         let node = moves.first().map_or("", |it| plan.node(it.from));
         let restart = SuggestedCommand::restart_service(swarm, service.name);
         // The text says how many tasks run for how long, and then has a sentence for each cost.
-        let mut sentences = vec![effect.describe_task_counts(node, moves)];
+        let mut sentences = vec![effect.describe_task_counts(plan, node, moves)];
         for loss in losses {
             sentences.extend(match loss {
                 ActionCost::TasksForGood(_) => Some(format!("{loss}; `{restart}` tries again.")),
@@ -368,7 +375,7 @@ impl<'a> Effect<'a> {
     ///
     /// There are up to two parts: the dip while tasks move to other nodes, and the shortfall that remains if some
     /// cannot move, as in "2 of 3 running until w1 returns".
-    fn describe_task_counts(&self, node: &str, moves: &[DisplacedTask]) -> String {
+    fn describe_task_counts(&self, plan: &Plan, node: &str, moves: &[DisplacedTask]) -> String {
         let running = |tasks: usize| match tasks {
             0 => "down".to_owned(),
             _ => format!("{tasks} of {} running", self.before),
@@ -391,11 +398,10 @@ impl<'a> Effect<'a> {
         }
 
         if self.drained < self.before {
-            let cause = moves.iter().find_map(|it| it.outcome.pending_cause());
-            let reason = cause.map(|it| match it {
-                PendingCause::NodesFull => ", as the other nodes are full",
-                PendingCause::NoEligibleNode => ", as no other node is suitable",
-            });
+            let reason = moves
+                .iter()
+                .find_map(|it| wording::why_pending(plan, it))
+                .map(|it| format!(", as {it}"));
             let end = if self.restored > self.drained {
                 format!("until {node} returns")
             } else {

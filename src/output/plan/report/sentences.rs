@@ -129,7 +129,12 @@ pub(super) fn about_swarm(planned: &SwarmPlan) -> Vec<String> {
         if let Some(failure) = &plan.what_if {
             let leaves_node = failure.nodes.len() < plan.cluster.nodes.len();
             sentences.extend(wording::quorum_after(&plan.quorum, failure).filter(|_| leaves_node));
-        } else {
+            sentences.extend(possible_election(planned, failure));
+        } else if planned
+            .status_findings
+            .iter()
+            .all(|it| it.rule != crate::rules::id::MANAGERS_IN_ONE_ZONE)
+        {
             // Name each zone or host that has so many managers that its failure breaks the quorum.
             let weak_spots =
                 wording::shared(plan).into_iter().filter(|(breaks_quorum, _)| *breaks_quorum);
@@ -159,6 +164,17 @@ pub(super) fn about_swarm(planned: &SwarmPlan) -> Vec<String> {
         sentences.extend(wording::left_out(plan).map(|it| it + "."));
     }
     sentences
+}
+
+/// Says that the times of a failure are longer if it takes the leader, unless the leader is known.
+fn possible_election(
+    planned: &SwarmPlan,
+    failure: &swarm_plan_core::plan::Failure,
+) -> Option<String> {
+    let loses_manager = failure.managers < planned.plan.quorum.reachable.len();
+    let has_times = failure.hits.iter().any(|it| it.back_after.is_some());
+    (loses_manager && has_times && planned.facts.inventory.reported.leader.is_none())
+        .then(|| "If the leader fails, the recovery takes about 30s longer.".to_owned())
 }
 
 /// Names the node whose tasks may use the most memory for its size, if that is clearly more than it has.

@@ -226,7 +226,7 @@ impl<'a> FailureText<'a> {
             &failure.nodes.iter().map(|it| plan.node(*it)).collect::<Vec<_>>(),
         );
         for (service, guessed) in &self.effect.possible {
-            let result = if guessed.is_pinned || !failure.has_quorum {
+            let result = if guessed.stays_down || !failure.has_quorum {
                 "stay down"
             } else if guessed.has_data {
                 "move without its data"
@@ -258,7 +258,8 @@ impl<'a> FailureText<'a> {
     }
 }
 
-fn port_list(ports: &BTreeSet<u32>) -> String {
+/// Returns a phrase such as `ports 80 and 443`.
+pub(super) fn port_list(ports: &BTreeSet<u32>) -> String {
     let numbers: Vec<_> = ports.iter().map(u32::to_string).collect();
     format!("{} {}", plural(ports.len(), "port"), join_abbreviated(&numbers))
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use swarm_plan_core::amount::format_duration;
-use swarm_plan_core::plan::{Breach, DisplacedTask, Failure, Hit, Limit, Lost, Plan};
+use swarm_plan_core::plan::{Breach, Failure, Hit, Limit, Lost, Plan};
 use swarm_plan_core::plural::format_count;
 
 use crate::output::plan::wording::changed;
@@ -49,7 +49,7 @@ pub(in crate::output::plan) fn hit(plan: &Plan, failure: &Failure, hit: &Hit) ->
     let duration_suffix =
         hit.back_after.map(|it| format!(" for about {}", format_duration(it))).unwrap_or_default();
     let moves = failure.moves_of(hit.service);
-    let gets_empty_volume = moves.iter().any(DisplacedTask::starts_with_empty_volume);
+    let gets_empty_volume = moves.iter().any(|it| plan.starts_with_empty_volume(it));
 
     let text = match (at_once, after) {
         (0, 0) => "will stay down".to_owned(),

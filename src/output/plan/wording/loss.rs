@@ -3,11 +3,13 @@
 use std::collections::BTreeMap;
 
 use swarm_plan_core::cluster::TaskState;
-use swarm_plan_core::plan::{DisplacedTask, Failure, Lost, Outcome, PendingCause, Plan};
+use swarm_plan_core::plan::failure_effect::host_ports;
+use swarm_plan_core::plan::{DisplacedTask, Failure, Lost, Outcome, PendingCause, Plan, Service};
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::constraints::with_spaces;
 use crate::output::plan::wording::address::moved_ports;
+use crate::output::plan::wording::effect::port_list;
 use crate::output::plan::wording::needs;
 use crate::output::text::join_with_and;
 
@@ -42,13 +44,13 @@ pub(in crate::output::plan) fn reason(plan: &Plan, task: &DisplacedTask) -> Opti
     match &task.outcome {
         Outcome::To(_) if volumes.is_empty() => None,
         // Only the directories of bind mounts stay behind, and those can be on a network file system.
-        Outcome::To(_) if !task.starts_with_empty_volume() => Some(format!(
+        Outcome::To(_) if !plan.starts_with_empty_volume(task) => Some(format!(
             "the data in {} is only on {home}, unless the nodes share it",
             join_with_and(&volumes)
         )),
         Outcome::To(_) => Some(format!("{} stays on {home}", join_with_and(&volumes))),
         Outcome::Pending(..) => {
-            let others = others(plan, task);
+            let others = why_pending(plan, task)?;
             let data = if volumes.is_empty() {
                 String::new()
             } else {
@@ -80,15 +82,28 @@ fn node_with_data(plan: &Plan, task: &DisplacedTask) -> u32 {
     earlier.and_then(|it| it.node_index).map_or(task.from, |it| it as u32)
 }
 
-/// Explains why no other node can run the task.
-fn others(plan: &Plan, task: &DisplacedTask) -> String {
+/// Explains why no other node can run a task, if it stays pending.
+pub(in crate::output::plan) fn why_pending(plan: &Plan, task: &DisplacedTask) -> Option<String> {
     let service = &plan.services[task.service];
-    if task.outcome.pending_cause() == Some(PendingCause::NodesFull) {
-        let needs = needs(service.spec).map(|it| format!("{it} free"));
-        let needs = needs.unwrap_or_else(|| "room for it".to_owned());
-        return format!("no other node has {needs}");
-    }
+    // Other nodes can lack resources, so a port or a limit may only explain those that have room.
+    let with_room = if task.outcome.lacks_resources() { " with enough room" } else { "" };
+    Some(match task.pending_cause()? {
+        PendingCause::NoEligibleNode => no_eligible_node(service),
+        PendingCause::HostPort => {
+            format!("no other node{with_room} has {} free", port_list(&host_ports(service)))
+        }
+        PendingCause::ReplicaLimit => {
+            format!("the other nodes{with_room} have reached its `max_replicas_per_node`")
+        }
+        PendingCause::Resources => match needs(service.spec) {
+            Some(amounts) => format!("no other node has {amounts} free"),
+            None => "no other node has room for it".to_owned(),
+        },
+        PendingCause::Volume => "no other node can use its volume".to_owned(),
+    })
+}
 
+fn no_eligible_node(service: &Service) -> String {
     let constraints = service.why.iter().flat_map(|it| &it.constraints);
     let constraints: Vec<String> =
         constraints.map(|(text, _)| format!("`{}`", with_spaces(text))).collect();
@@ -161,14 +176,15 @@ fn fates(plan: &Plan, failure: &Failure) -> Vec<String> {
 
 /// Returns the sort rank and the description of a task's outcome.
 fn fate(task: &DisplacedTask) -> (u8, &'static str) {
-    let are_nodes_full = task.outcome.pending_cause() == Some(PendingCause::NodesFull);
     match (&task.outcome, task.left_behind.is_empty()) {
         (Outcome::To(_), true) => (7, "replaced on other nodes"),
         (Outcome::To(_), false) => (6, "replaced on other nodes without the data"),
-        (Outcome::Pending(..), true) if are_nodes_full => {
-            (0, "pending, because the other nodes are full")
-        }
-        (Outcome::Pending(..), true) => (1, "pending, because no other node is suitable"),
+        (Outcome::Pending(..), true) => match task.pending_cause() {
+            Some(PendingCause::Resources) => (0, "pending, because the other nodes are full"),
+            Some(PendingCause::HostPort) => (0, "pending, because a host port is in use"),
+            Some(PendingCause::ReplicaLimit) => (0, "pending, because of `max_replicas_per_node`"),
+            _ => (1, "pending, because no other node is suitable"),
+        },
         (Outcome::Pending(..), false) => (2, "down until the node with the data returns"),
         (Outcome::NoQuorum, _) => (3, "not replaced"),
         (Outcome::NotMoved, _) => {

@@ -24,7 +24,7 @@ pub(super) use effect::FailureText;
 pub(super) use failure::{affected, after_deploy, breach, chance, hit, limit, lost, lost_short};
 pub(super) use holder::holders;
 pub(super) use lack::{lack, lacks, needs};
-pub(super) use loss::{is_harmless, is_worth_listing, reason, summary};
+pub(super) use loss::{is_harmless, is_worth_listing, reason, summary, why_pending};
 pub(super) use matrix::{FailureCell, FailureRow, matrix};
 pub(in crate::output) use nowhere::nowhere;
 pub(super) use order::order;

@@ -391,7 +391,7 @@ fn not_survived(plan: &Plan, failure: &Failure) -> String {
 
     let is_replaced = |task: &DisplacedTask| matches!(task.outcome, Outcome::To(_) | Outcome::Gone);
     let emptied = failure.hits.iter().filter(|it| {
-        failure.moves_of(it.service).iter().any(DisplacedTask::starts_with_empty_volume)
+        failure.moves_of(it.service).iter().any(|it| plan.starts_with_empty_volume(it))
     });
     let names: Vec<&str> = emptied.map(|it| plan.services[it.service].name).collect();
     if names.is_empty() || !failure.moves.iter().all(is_replaced) {

@@ -44,7 +44,8 @@ pub(crate) struct Rule {
     pub can_rise_to: Option<Severity>,
     /// Whether `plan` explains the same problem. This is implied for the rules that place tasks.
     pub is_in_plan: bool,
-    /// The words that mark a service in the table of a plan, if the `summary` is too long for a cell.
+    /// The words that mark a service in the table of a plan, in place of the `summary`. A minor rule needs them to
+    /// [concern a plan](Self::concerns_plan).
     pub in_table: Option<&'static str>,
     /// Whether the findings say that Docker does not get the value of a variable, on which a plan rests.
     pub loses_variable: bool,
@@ -140,13 +141,16 @@ impl Rule {
     /// Whether a plan shows the rule's warnings even if they stop nothing, because they concern placement, updates or
     /// data. A lost variable counts too, since the simulation has a value for it.
     pub(crate) fn concerns_plan(&self) -> bool {
+        let is_marked = self.in_table.is_some();
         let is_topic = match self.group {
-            Group::Placement | Group::Storage | Group::Inventory => true,
+            Group::Placement | Group::Storage | Group::Inventory => {
+                is_marked || self.impact == RuleImpact::Breaks
+            }
             // This group also has rules about restart policies and deploy scripts.
-            Group::Rollout => self.in_table.is_some(),
+            Group::Rollout => is_marked,
             _ => false,
         };
-        is_topic && self.impact == RuleImpact::Breaks || self.loses_variable
+        is_topic || self.loses_variable
     }
 
     /// Whether the rule reports something missing that another file could provide.

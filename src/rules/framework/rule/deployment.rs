@@ -67,6 +67,10 @@ pub(crate) trait SimulationView: std::fmt::Debug + Sync {
     /// the stack has no such service.
     fn certain_schedule(&self) -> Option<&Schedule<'_>>;
 
+    /// Where the tasks run once the deploy and its updates have ended. The schedule of the deployment still has
+    /// replaced tasks on their old nodes.
+    fn final_schedule(&self) -> &Schedule<'_>;
+
     /// Returns the links between the services of [`Self::plan`], which must exist.
     fn failure_model(&self) -> &FailureModel;
 

@@ -77,5 +77,6 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Minor,
     check: Check::Several(&[Check::Cluster(managers::check), Check::Service(members::check)]),
     formerly: &["even-quorum"],
+    in_table: Some("an even number of managers"),
     ..Rule::DEFAULT
 };

@@ -305,7 +305,7 @@ fn activation(
     RemedyWriter {
         plan,
         swarm: &context.swarm_selection(),
-        shared_paths: &deployment.stack.context.shared_paths,
+        shared_paths: &deployment.stack.context.inventory.shared_paths,
         service: &plan.services[index],
     }
     .command(&remedy.fix)
@@ -333,7 +333,7 @@ fn labeling(
         .flat_map(|it| &it.services)
         .map(|it| it.spec)
         .filter(needs_label);
-    let shared_paths = &deployment.stack.context.shared_paths;
+    let shared_paths = &deployment.stack.context.inventory.shared_paths;
     let with_data: Vec<_> =
         specs.filter(|it| Workload::of_spec(it, shared_paths).node_with_data().is_some()).collect();
 

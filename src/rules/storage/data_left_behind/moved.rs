@@ -143,7 +143,7 @@ pub(super) fn node_storage<'a>(
     // A bind mount counts only if it is the data directory of a known program, and the nodes don't share it.
     let data = data_mount(service, &services::recognized_image(service)?)?;
     let directory = host_path(kept_mounts.find(|it| std::ptr::eq(*it, data))?, stack)?;
-    if stack.context.shared_paths.contains_path(&directory.value) {
+    if stack.context.inventory.shared_paths.contains_path(&directory.value) {
         return None;
     }
 

@@ -1,0 +1,37 @@
+//! The facts in an inventory for which the released [`Cluster`](super::Cluster) has no field.
+
+use crate::value::constraint::Key;
+use crate::value::shared_paths::SharedPaths;
+
+/// The facts that are read together with the nodes. Rules get them in `stack.context`, and the planner in `SpecFacts`.
+///
+/// A new top-level key of `nodes.yml` needs only a field here. It then also applies to a live swarm and to a snapshot.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct InventoryFacts {
+    /// The directories that all nodes mount.
+    pub shared_paths: SharedPaths,
+    pub reported: ReportedFacts,
+}
+
+/// The facts that come with the list of nodes. A live swarm or a snapshot replaces those of the inventory.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ReportedFacts {
+    /// The index of the manager that leads the swarm, if that is known.
+    pub leader: Option<u32>,
+    /// Whether the nodes come from the table of `docker node ls`, which has no labels or platforms.
+    pub is_node_table: bool,
+}
+
+impl InventoryFacts {
+    /// The facts without an inventory.
+    pub const NONE: Self = Self {
+        shared_paths: SharedPaths::NONE,
+        reported: ReportedFacts { leader: None, is_node_table: false },
+    };
+
+    /// Whether the nodes can have any value for this key of a constraint, because their description omits it.
+    pub fn omits(&self, key: &Key) -> bool {
+        self.reported.is_node_table
+            && matches!(key, Key::NodeLabel(_) | Key::EngineLabel(_) | Key::Os | Key::Arch)
+    }
+}
