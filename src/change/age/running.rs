@@ -20,6 +20,7 @@ use crate::analysis::{self, AnalyzedDeploy, DeployContext, Request};
 use crate::change::age;
 use crate::deploy::DeployInputs;
 use crate::deploy::export::Exporter;
+use crate::models::constraints::constraints;
 use crate::models::subject::FindingSubject;
 use crate::rules;
 use crate::rules::framework::age::{Age, WhyExisting, WhyNew};
@@ -85,7 +86,7 @@ impl<'a> SwarmEdits<'a> {
             }
         }
 
-        if self.edits_location_of(finding) {
+        if self.edits_location_of(finding) || self.moves_host_port_of(finding) {
             Age::New(WhyNew::AtEditedSetting)
         } else {
             Age::Existing(WhyExisting::NotAtEditedSetting)
@@ -101,6 +102,19 @@ impl<'a> SwarmEdits<'a> {
         });
         let gets_tasks = service.is_some_and(|it| starts_tasks(it) && !is_down(it, self.diff));
         finding.fails_deploy() && (finding.stops == FailureScope::Deploy || gets_tasks)
+    }
+
+    /// Whether a finding about the nodes concerns a service whose host port gets other nodes. The exports are checked
+    /// without nodes, so they cannot show that a new constraint takes the port behind a firewall.
+    fn moves_host_port_of(&self, finding: &TrackedFinding) -> bool {
+        let Some(new) = finding.service.as_ref().and_then(|it| self.diff.specs.services.get(it))
+        else {
+            return false;
+        };
+        let Some(old) = self.diff.running.services.get(&new.name) else { return false };
+        rules::definition(finding.rule).group == Group::Inventory
+            && new.endpoint_spec.iter().flat_map(|it| &it.ports).any(|it| !it.is_ingress())
+            && constraints(&old.spec) != constraints(new)
     }
 
     fn edits_location_of(&self, finding: &TrackedFinding) -> bool {

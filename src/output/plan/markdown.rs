@@ -109,7 +109,9 @@ fn updates(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
     for update in plan.updates.iter().filter(|it| wording::updates_server(plan, it)) {
         let name = escape_markdown(plan.services[update.service].name);
         writeln!(out, "- {name}: {}", rich(&wording::crash(plan, update, planned.entrances)))?;
-        for (_, text) in wording::dead_ends(plan, update).into_iter().filter(|(blocks, _)| !blocks)
+        for (_, text) in wording::dead_ends(plan, update)
+            .into_iter()
+            .filter(|(blocks, _)| plan.what_if.is_some() || !blocks)
         {
             writeln!(out, "  - {} {}", StatusSymbol::Risk.emoji(), rich(&text))?;
         }

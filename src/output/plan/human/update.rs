@@ -46,9 +46,12 @@ pub(super) fn write(planned: &SwarmPlan, page: &mut TerminalPage) -> io::Result<
     }
 
     // List the obstacles that an update might run into. An example is a grace period so long that old and new tasks
-    // overlap. Those that block it for certain are reported elsewhere.
+    // overlap. Those that block it for certain have a finding, unless they need the loss of a node.
+    let is_after_loss = plan.what_if.is_some();
     for update in &plan.updates {
-        for (_, risk) in wording::dead_ends(plan, update).into_iter().filter(|(blocks, _)| !blocks)
+        for (_, risk) in wording::dead_ends(plan, update)
+            .into_iter()
+            .filter(|(blocks, _)| is_after_loss || !blocks)
         {
             page.blank()?;
             page.hanging_line(0, &format!("{}: {risk}", name(update)))?;
