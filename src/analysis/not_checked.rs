@@ -97,7 +97,7 @@ impl GapKind {
             Self::PullSwitch => "add --resolve-image",
             Self::Images => "use --images to query their registries",
             Self::PartialStack => {
-                "if you deploy with several -c files, pass them all to `swarm-plan add`"
+                "if you deploy several files, run `swarm-plan add -c FILE -c FILE NAME`"
             }
             Self::Files => {
                 "assumed to exist at deploy time; use --strict to report missing files as errors"

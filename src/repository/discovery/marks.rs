@@ -18,7 +18,7 @@ static MARK: LazyLock<Option<Regex>> = LazyLock::new(|| {
     let name = "[A-Za-z][A-Za-z0-9_.-]*";
     let upper = "[A-Z][A-Z0-9_]+";
     Regex::new(&format!(
-        r#"\{{\{{ *(?:'[^'\n]*'|"[^"\n]*") *\}}\}}|\{{\{{[^{{}}\n]+\}}\}}|\[\[ *{name} *\]\]|#\{{{name}\}}|__{name}__|%%{name}%%|@@{name}@@|<{name}>|%{upper}%|@{upper}@"#
+        r#"\{{\{{ *(?:'[^'\n]*'|"[^"\n]*") *\}}\}}|\{{\{{(?:\$\{{[A-Za-z0-9_]+\}}|[^{{}}\n])+\}}\}}|\[\[ *{name} *\]\]|#\{{{name}\}}|__{name}__|%%{name}%%|@@{name}@@|<{name}>|%{upper}%|@{upper}@"#
     ))
     .ok()
 });

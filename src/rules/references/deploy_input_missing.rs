@@ -106,7 +106,7 @@ fn check(_: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
                     backticked_path(script),
                     backticked(deployment.name)
                 ),
-                "restore the command\nor pass its arguments to `swarm-plan add`",
+                "restore the command\nor list the stack with `swarm-plan add -c FILE NAME`",
             ),
         };
         let Some(span) = mention(file, stack).or_else(|| services_key_span(stack)) else {

@@ -9,16 +9,13 @@ use swarm_plan_core::plan::diff::{Object, Outcome};
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::analysis::verdict::{self, Blame};
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::diff::ReviewedComparison;
 use crate::output::diff::report::effect::{Effect, EffectKind};
 use crate::output::diff::report::subject::{ExistsIn, ObjectKind};
 use crate::output::diff::report::{ComparedStack, Problem};
 use crate::output::finding::HelpLine;
 use crate::rules::id;
-
-/// The help for files that something might complete before Docker gets them.
-const DECLARE_STEP: &str =
-    "if your deploy adds or edits files, run `swarm-plan add` with `-c` or `--rewritten-by`";
 
 /// What a deploy would do to each edited or removed service if Docker accepted it, by the key of the service.
 #[derive(Default)]
@@ -81,8 +78,12 @@ impl ComparedStack {
             row.effect.make_conditional();
         }
 
+        let command = SuggestedCommand::add_stack(&self.about.files, None);
+        let help = format!(
+            "if your deploy adds or edits files, run `{command}` with another `-c` or with `--rewritten-by`"
+        );
         for problem in self.problems.iter_mut().filter(|it| it.might_be_completed()) {
-            problem.block.help.push(HelpLine::new(DECLARE_STEP));
+            problem.block.help.push(HelpLine::new(help.clone()));
         }
     }
 }
