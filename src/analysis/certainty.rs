@@ -17,7 +17,7 @@ use crate::rules;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
 use crate::rules::framework::finding::{Finding, FindingOrigin};
-use crate::rules::framework::rule::{FailureScope, Group, Rule};
+use crate::rules::framework::rule::{Absence, FailureScope, Group, Rule};
 use crate::rules::framework::suppression::Directive;
 
 /// The parts of one stack that are unknown or assumed.
@@ -366,7 +366,7 @@ impl<'a> Uncertainty<'a> {
         }
 
         // Another file may use what this one does not, and all files must have the same version.
-        let is_of_unused = rule.group == Group::References && rule.is_of_absence;
+        let is_of_unused = rule.group == Group::References && rule.absence == Absence::Common;
         if is_of_unused || fix.edits.iter().any(|it| self.has_version(it.span)) {
             return !unknown.shared && unknown.partial.is_none();
         }

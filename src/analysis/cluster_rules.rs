@@ -31,7 +31,7 @@ use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::collected::CollectedFindings;
 use crate::rules::framework::finding::{Finding, FindingOrigin};
-use crate::rules::framework::rule::{FailureScope, Group};
+use crate::rules::framework::rule::{CapacityRole, FailureScope, Group};
 use crate::rules::framework::rule::{Rule, SimulationView, StackOnCluster, Subjects};
 
 /// Runs the rules that need the nodes or the running services, and adds their findings to `found`. Does nothing if the
@@ -258,7 +258,8 @@ impl Runner<'_> {
         let deployment =
             StackOnCluster { schedule: Some(simulation_as_last.schedule()), ..deployment };
         let view = View::new(in_swarm, &simulation_as_last, deployment);
-        let capacity_rules = rules::checking(Subjects::CLUSTER).filter(|it| it.depends_on_capacity);
+        let capacity_rules =
+            rules::checking(Subjects::CLUSTER).filter(|it| it.depends_on_capacity());
         let mut found_as_last = CollectedFindings::for_swarm(context.swarm);
         self.run(capacity_rules, deployment, Some(&view), &mut found_as_last);
 
@@ -305,7 +306,7 @@ fn name_rivals(finding: &mut Finding, in_swarm: &StackInSwarm, simulation: &Simu
 }
 
 fn is_of_pending(finding: &Finding) -> bool {
-    rules::definition(finding.rule).is_of_pending
+    rules::definition(finding.rule).capacity == CapacityRole::PendingTasks
 }
 
 /// Drops the findings about pending tasks that find a node once the deploy has replaced old tasks.

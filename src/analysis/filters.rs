@@ -9,6 +9,7 @@ use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::{Finding, JudgedFinding};
 use crate::rules::framework::invisible;
 use crate::rules::framework::rule::Group;
+use crate::rules::framework::rule::Grouping;
 
 /// The maximum number of YAML errors that are listed per file and rule. Later errors are usually
 /// caused by the first ones.
@@ -115,7 +116,7 @@ fn coverers(findings: &[JudgedFinding]) -> Vec<Option<usize>> {
         let mut others = rules.filter_map(|(first, _)| by_place.get(&(*first, finding.span)));
         let mut coverer = others.find(|it| findings[**it].severity >= finding.severity).copied();
 
-        if rules::definition(finding.rule).reports_subject_once {
+        if rules::definition(finding.rule).grouping == Grouping::OncePerSubject {
             let first = *by_subject.entry((finding.rule, &finding.subjects)).or_insert(index);
             coverer = coverer.or((first != index).then_some(first));
         }

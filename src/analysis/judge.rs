@@ -68,7 +68,7 @@ impl JudgmentScope {
     /// Whether the findings of a rule are needed.
     pub(super) fn includes(self, rule: &Rule) -> bool {
         let is_of_change =
-            || rule.depends_on_capacity || rule.check.subjects().intersects(Subjects::CHANGES);
+            || rule.depends_on_capacity() || rule.check.subjects().intersects(Subjects::CHANGES);
         match self.rules {
             RulesToRun::All => true,
             RulesToRun::Plan if rule.concerns_plan() => true,
@@ -321,7 +321,7 @@ impl<'a> Trial<'a, '_> {
         if self.scope.rules == RulesToRun::AssumedChange {
             for finding in findings {
                 // A rule that only compares two versions of the repository is right whatever runs.
-                if !rules::definition(finding.rule).is_of_repository {
+                if !rules::definition(finding.rule).is_of_repository() {
                     finding.assumptions.push(Assumption::BaseRuns);
                 }
             }

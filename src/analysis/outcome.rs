@@ -14,7 +14,7 @@ use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::{Finding, FindingOrigin, TrackedFinding};
 use crate::rules::framework::found::Unlisted;
-use crate::rules::framework::rule::{FailureScope, Group, Impact};
+use crate::rules::framework::rule::{ChangeRole, FailureScope, Group, Impact};
 use crate::rules::framework::suppression::Silenced;
 
 /// The result of `judge` for one deploy. Each command shows a part of it.
@@ -357,7 +357,7 @@ fn status_of_finding(finding: &TrackedFinding, fate: Fate) -> DeployStatus {
 
     let rule = rules::lookup(finding.rule);
     // Too little room on the nodes counts in every command, even if the deploy does not cause it.
-    let lacks_capacity = rule.is_some_and(|it| it.depends_on_capacity);
+    let lacks_capacity = rule.is_some_and(|it| it.depends_on_capacity());
     let is_certain_error = finding.is_certain && finding.severity == Severity::Error;
     let is_old_and_untouched = fate == Fate::Stays && !finding.is_new();
     // `outages` are the addresses that worked before the change, and that it takes down.
@@ -393,7 +393,8 @@ fn status_of_finding(finding: &TrackedFinding, fate: Fate) -> DeployStatus {
         // anonymous volume, so `fate` has to show that the service restarts.
         FailureScope::Nothing if finding.origin == FindingOrigin::Restart => DeployStatus::Risk,
         FailureScope::Nothing
-            if fate == Fate::Restarts && rules::definition(finding.rule).is_of_restart =>
+            if fate == Fate::Restarts
+                && rules::definition(finding.rule).in_change == ChangeRole::EachRestart =>
         {
             DeployStatus::Risk
         }
@@ -405,7 +406,8 @@ fn status_of_finding(finding: &TrackedFinding, fate: Fate) -> DeployStatus {
 impl Finding {
     /// Whether a change can have this effect on purpose.
     pub(crate) fn can_be_planned(&self) -> bool {
-        self.origin == FindingOrigin::Change && rules::definition(self.rule).can_be_planned
+        self.origin == FindingOrigin::Change
+            && rules::definition(self.rule).in_change == ChangeRole::Intentional
     }
 }
 
@@ -437,7 +439,9 @@ impl TrackedFinding {
     /// PostgreSQL task on one volume only exists during an update.
     pub(crate) fn affects_new_tasks(&self) -> bool {
         let rule = rules::definition(self.rule);
-        self.impact >= Impact::Failure || rule.is_of_restart || rule.depends_on_capacity
+        self.impact >= Impact::Failure
+            || rule.in_change == ChangeRole::EachRestart
+            || rule.depends_on_capacity()
     }
 
     /// Whether it says that tasks will get no node.

@@ -12,7 +12,7 @@ use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::rule::Check;
-use crate::rules::framework::rule::{Group, Rule};
+use crate::rules::framework::rule::{Absence, Group, Rule};
 use crate::rules::framework::suppression::Directive;
 
 /// The lines of a stack that could not be parsed, and the keys and services that contain them.
@@ -133,7 +133,7 @@ impl<'a> UnparsedLines<'a> {
 
         let service = finding.service.as_deref();
         // The setting that the service seems to lack may be on one of its unparsed lines.
-        if service.is_some_and(|it| self.affects_service(it)) && rule.is_of_absence {
+        if service.is_some_and(|it| self.affects_service(it)) && rule.absence == Absence::Common {
             return true;
         }
 

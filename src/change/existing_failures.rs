@@ -56,7 +56,7 @@ fn accepted_failures<'a>(outcome: &'a DeployAnalysis) -> impl Iterator<Item = &'
 
 fn can_fail(finding: &Diagnostic, stops: FailureScope) -> bool {
     finding.severity >= Severity::Warning
-        && (stops != FailureScope::Nothing || rules::definition(finding.rule).depends_on_capacity)
+        && (stops != FailureScope::Nothing || rules::definition(finding.rule).depends_on_capacity())
 }
 
 /// The services of a running swarm that are already down, and that a deploy neither changes nor resumes updating.

@@ -1,16 +1,17 @@
 //! Lists the rules whose findings are grouped or kept apart in the output.
 
+use crate::rules::framework::rule::Grouping;
 use crate::rules::list::BUILT_IN;
 
 /// The IDs of the rules that have a property, followed by any others.
 macro_rules! ids_with {
-    ($field:ident $(, $other:expr)?) => {{
+    ($field:ident == $value:pat_param $(, $other:expr)?) => {{
         const ALL: ([&str; BUILT_IN.len()], usize) = {
             let mut ids = [""; BUILT_IN.len()];
             let mut count = 0;
             let mut at = 0;
             while at < BUILT_IN.len() {
-                if BUILT_IN[at].$field {
+                if matches!(BUILT_IN[at].$field, $value) {
                     ids[count] = BUILT_IN[at].id;
                     count += 1;
                 }
@@ -28,8 +29,8 @@ macro_rules! ids_with {
 
 /// Rules whose findings have one cause if they have the same message, such as a missing file. They
 /// are merged into one finding with several locations.
-pub const ONE_CAUSE: &[&str] = ids_with!(has_one_cause);
+pub const ONE_CAUSE: &[&str] = ids_with!(grouping == Grouping::OneCause);
 
 /// Rules that can suggest a spelling. Their findings are not grouped, because each suggestion is
 /// different.
-pub const GUESSING: &[&str] = ids_with!(suggests_spelling, "settings");
+pub const GUESSING: &[&str] = ids_with!(suggests_spelling == true, "settings");

@@ -132,7 +132,7 @@ impl FailureFilter {
     /// Selects all findings about a change from the level `least` on.
     pub(super) fn from_level(least: Severity) -> Self {
         let rules = rules::checking(Subjects::CHANGES).map(|it| it.id);
-        let rules = rules.filter(|it| !rules::definition(it).is_of_repository).collect();
+        let rules = rules.filter(|it| !rules::definition(it).is_of_repository()).collect();
         Self { rules, least, depth: PreparationDepth::Surroundings }
     }
 }

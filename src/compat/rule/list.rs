@@ -3,6 +3,7 @@
 use crate::compat::rule::adapters::ADAPTERS;
 use crate::compat::rule::{Check, Rule, Subjects};
 use crate::rules::framework::rule as private;
+use crate::rules::framework::rule::Absence;
 use crate::rules::{self, BUILT_IN};
 
 /// A rule and the source of its documentation.
@@ -49,7 +50,7 @@ const fn released(rule: &private::Rule, checks: &'static [Check]) -> Rule {
         formerly: rule.formerly,
         covered_by: rule.covered_by,
         mark: rule.mark,
-        is_of_absence: rule.is_of_absence,
+        is_of_absence: matches!(rule.absence, Absence::Common),
         check: match rule.check {
             private::Check::Several(_) => Check::Several(checks),
             _ => checks[0],
@@ -88,5 +89,5 @@ pub fn find(id: &str) -> Option<&'static Entry> {
 
 /// Returns whether a rule reports something missing that another file could provide.
 pub fn is_of_absence(rule: &Rule) -> bool {
-    rule.is_of_absence || rules::definition(rule.id).needs_all_files
+    rule.is_of_absence || rules::definition(rule.id).absence == Absence::Specific
 }

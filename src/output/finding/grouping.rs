@@ -8,6 +8,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use crate::output::finding::{FindingBlock, OtherPlace, OwnNames, orphans};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::Grouping;
 
 /// The most other findings that a block names.
 const MAX_OTHERS: usize = 4;
@@ -42,7 +43,7 @@ impl Remedy {
 }
 
 fn has_one_remedy(rule: Option<&str>) -> bool {
-    rule.is_some_and(|it| rules::definition(it).has_one_remedy)
+    rule.is_some_and(|it| rules::definition(it).grouping == Grouping::OneRemedy)
 }
 
 /// Groups items by their keys, in order of first appearance. Each group is its first item and the rest.

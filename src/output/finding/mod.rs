@@ -39,7 +39,7 @@ const MAX_NAMES: usize = 10;
 /// One finding, or several with the same remedy, ready to be printed. Its texts are masked, but not escaped.
 ///
 /// Findings share a block if they have the same rule and severity, and their helps differ only in their own names or
-/// the rule sets `has_one_remedy`. If `web` and `api` need the same edit, the block shows `web` in full, and has
+/// the rule has `Grouping::OneRemedy`. If `web` and `api` need the same edit, the block shows `web` in full, and has
 /// `api` in `others`.
 ///
 /// The `ListedFinding`s of `check` and the `ReportedFinding`s of other commands are both converted to this type.

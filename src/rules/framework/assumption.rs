@@ -5,7 +5,7 @@ use swarm_plan_core::stack::nodes::HoldsOnNodes;
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, FindingOrigin, JudgedFinding};
-use crate::rules::framework::rule::{FailureScope, Group, Rule};
+use crate::rules::framework::rule::{ChangeRole, FailureScope, Group, Rule};
 
 /// Something that a finding rests on, and that the files do not prove.
 ///
@@ -88,7 +88,9 @@ impl Assumption {
             | Self::Reachable
             | Self::NotInOtherFiles(_) => Some(Severity::Info),
             // The less of a stack we can read, the more it matters to say that an edit was not checked.
-            Self::UnreadLinesDoNotMatter if rule.is_some_and(|it| it.reports_unchecked_edits) => {
+            Self::UnreadLinesDoNotMatter
+                if rule.is_some_and(|it| it.in_change == ChangeRole::UncheckedEdit) =>
+            {
                 Some(Severity::Warning)
             }
             Self::NoBaseFile | Self::StandIn | Self::UnreadLinesDoNotMatter => None,

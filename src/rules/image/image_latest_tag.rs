@@ -65,7 +65,9 @@ use crate::models::services::{
     is_official, parsed_image_reference, recognized_image, resolved_image_text,
 };
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{
+    Absence, Check, Group, Grouping, Rule, RuleContext, RuleImpact,
+};
 use crate::rules::shared::built::is_built;
 
 pub(crate) const RULE: Rule = Rule {
@@ -77,8 +79,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     formerly: &["image-without-tag"],
     covered_by: &[super::image_latest_absent::RULE.id],
-    is_of_absence: true,
-    has_one_remedy: true,
+    absence: Absence::Common,
+    grouping: Grouping::OneRemedy,
     can_rise_to: Some(Severity::Warning),
     ..Rule::DEFAULT
 };

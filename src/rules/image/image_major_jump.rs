@@ -82,7 +82,9 @@ use crate::models::services;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
+};
 use crate::rules::image::image_data_path_moved::refuses_target;
 use crate::rules::shared::data::{chosen_directory, data_writer, gets_same_data, major_jump};
 
@@ -93,7 +95,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
     check: Check::Change(check),
-    can_be_planned: true,
+    in_change: ChangeRole::Intentional,
     ..Rule::DEFAULT
 };
 

@@ -72,7 +72,7 @@ use crate::models::subject::FindingSubject;
 use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Severity, Spot};
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "alias-conflict",
@@ -85,7 +85,7 @@ pub(crate) const RULE: Rule = Rule {
         Check::Stack(check_aliases_in_stack),
         Check::Stack(check_names_across_stacks),
     ]),
-    has_one_remedy: true,
+    grouping: Grouping::OneRemedy,
     can_rise_to: Some(Severity::Warning),
     ..Rule::DEFAULT
 };

@@ -57,7 +57,7 @@ use crate::models::proxy_networks::{PeerService, is_called};
 use crate::models::services::{attached_network_keys, backticked_name, known_env_value};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::caddy::{is_label, proxies};
 
 pub(crate) const RULE: Rule = Rule {
@@ -67,7 +67,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Service(check),
-    is_of_absence: true,
+    absence: Absence::Common,
     ..Rule::DEFAULT
 };
 

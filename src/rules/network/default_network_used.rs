@@ -44,7 +44,7 @@ use swarm_plan_core::stack::Stack;
 
 use crate::models::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "default-network-used",
@@ -54,7 +54,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Minor,
     preset: Preset::Pedantic,
     check: Check::Stack(check),
-    needs_all_files: true,
+    absence: Absence::Specific,
     ..Rule::DEFAULT
 };
 

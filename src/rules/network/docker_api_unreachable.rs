@@ -57,7 +57,7 @@ use crate::models::message_format::backticked;
 use crate::models::services::{backticked_name, command_line, image_basename};
 use crate::models::traefik::{TraefikProxy, proxy_of};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "docker-api-unreachable",
@@ -67,7 +67,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Breaks,
     check: Check::Service(check),
     can_rise_to: Some(Severity::Error),
-    needs_all_files: true,
+    absence: Absence::Specific,
     ..Rule::DEFAULT
 };
 

@@ -43,7 +43,7 @@ use crate::models::message_format::backticked;
 use crate::models::services::users;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "network-not-encrypted",
@@ -53,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Exposes,
     preset: Preset::Pedantic,
     check: Check::Stack(check),
-    needs_all_files: true,
+    absence: Absence::Specific,
     ..Rule::DEFAULT
 };
 

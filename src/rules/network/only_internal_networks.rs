@@ -54,7 +54,7 @@ use crate::models::services::{
     backticked_name, command_line, has_unknown_network, host_port, published_port_location,
 };
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "only-internal-networks",
@@ -63,7 +63,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Service(check),
-    is_of_absence: true,
+    absence: Absence::Common,
     ..Rule::DEFAULT
 };
 

@@ -34,7 +34,7 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "random-published-port",
@@ -43,7 +43,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Info,
     impact: RuleImpact::Minor,
     check: Check::Service(check),
-    has_one_remedy: true,
+    grouping: Grouping::OneRemedy,
     ..Rule::DEFAULT
 };
 

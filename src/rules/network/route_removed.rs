@@ -62,7 +62,9 @@ use crate::models::message_format::backticked_short_list;
 use crate::models::subject::FindingSubject;
 use crate::models::traefik::route_change::{RouteChange, RouteEvent};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
+};
 use crate::rules::shared::traefik::outage::{subject, unexplained};
 
 pub(crate) const RULE: Rule = Rule {
@@ -72,7 +74,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Change(check),
-    can_be_planned: true,
+    in_change: ChangeRole::Intentional,
     ..Rule::DEFAULT
 };
 

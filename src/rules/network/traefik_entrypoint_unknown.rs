@@ -55,7 +55,7 @@
 
 use crate::models::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Absence, ChangeRole, Check, Group, Rule, RuleImpact};
 use crate::rules::shared::traefik::{report, report_further_routers};
 
 pub(crate) const RULE: Rule = Rule {
@@ -68,7 +68,7 @@ pub(crate) const RULE: Rule = Rule {
         Check::Stack(|stack, context| report(FaultTopic::EntryPoint, stack, context)),
         Check::Change(report_further_routers),
     ]),
-    is_of_repository: true,
-    needs_all_files: true,
+    in_change: ChangeRole::Repository,
+    absence: Absence::Specific,
     ..Rule::DEFAULT
 };

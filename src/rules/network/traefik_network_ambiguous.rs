@@ -67,7 +67,7 @@ use crate::models::services::attached_network_keys;
 use crate::models::traefik::{TraefikProxy, labels_of, traefik_routing_table};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::network::mesh::{may_be_in_mesh, mesh_ports};
 
 pub(crate) const RULE: Rule = Rule {
@@ -78,7 +78,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Breaks,
     check: Check::Stack(check),
     can_be_info: true,
-    needs_all_files: true,
+    absence: Absence::Specific,
     ..Rule::DEFAULT
 };
 

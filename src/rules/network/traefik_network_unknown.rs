@@ -59,7 +59,7 @@ use crate::models::proxy_networks::{PeerService, ProxyKind, described_name, is_c
 use crate::models::services::{attached_network_keys, network};
 use crate::models::traefik::{is_traefik, labels_of, proxy_of};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-network-unknown",
@@ -69,7 +69,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Breaks,
     check: Check::Service(check),
     can_be_info: true,
-    needs_all_files: true,
+    absence: Absence::Specific,
     ..Rule::DEFAULT
 };
 

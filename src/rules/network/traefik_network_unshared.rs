@@ -75,7 +75,7 @@ use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-network-unshared",
@@ -84,7 +84,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::Breaks,
     check: Check::Stack(check),
-    needs_all_files: true,
+    absence: Absence::Specific,
     ..Rule::DEFAULT
 };
 

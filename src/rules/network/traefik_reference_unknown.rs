@@ -52,7 +52,7 @@
 
 use crate::models::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleImpact};
 use crate::rules::shared::traefik::report;
 
 pub(crate) const RULE: Rule = Rule {
@@ -63,7 +63,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Breaks,
     check: Check::Stack(|stack, context| report(FaultTopic::Reference, stack, context)),
     suggests_spelling: true,
-    needs_all_files: true,
+    absence: Absence::Specific,
     can_rise_to: Some(Severity::Error),
     ..Rule::DEFAULT
 };

@@ -42,7 +42,7 @@
 
 use crate::models::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleImpact};
 use crate::rules::shared::traefik::report;
 
 pub(crate) const RULE: Rule = Rule {
@@ -52,6 +52,6 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Stack(|stack, context| report(FaultTopic::NoRule, stack, context)),
-    needs_all_files: true,
+    absence: Absence::Specific,
     ..Rule::DEFAULT
 };

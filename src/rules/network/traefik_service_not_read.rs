@@ -51,7 +51,7 @@
 
 use crate::models::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleImpact};
 use crate::rules::shared::traefik::report;
 
 pub(crate) const RULE: Rule = Rule {
@@ -61,6 +61,6 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Stack(|stack, context| report(FaultTopic::NotRead, stack, context)),
-    is_of_absence: true,
+    absence: Absence::Common,
     ..Rule::DEFAULT
 };

@@ -65,7 +65,9 @@ use crate::models::services::{
 use crate::models::traefik::{TraefikNode, TraefikProxy, labels_of, proxy_of};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, FailureScope, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{
+    Absence, Check, FailureScope, Group, Rule, RuleContext, RuleImpact,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-without-docker",
@@ -75,7 +77,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::StopsTasks,
     check: Check::Service(check),
     covered_by: &[super::traefik_provider_mismatch::RULE.id],
-    needs_all_files: true,
+    absence: Absence::Specific,
     ..Rule::DEFAULT
 };
 

@@ -39,7 +39,7 @@ use crate::models::services::has_unknown_variable;
 use crate::models::traefik::{OptionsSyntax, proxy_of};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::health::{HealthCommand, health_calls};
 
 pub(crate) const RULE: Rule = Rule {
@@ -49,7 +49,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
     check: Check::Service(check),
-    needs_all_files: true,
+    absence: Absence::Specific,
     ..Rule::DEFAULT
 };
 

@@ -71,7 +71,9 @@ use crate::models::services::{backticked_name, known_replica_count, may_skip_vir
 use crate::models::traefik::{TraefikNode, labels_of};
 use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{
+    Absence, Check, Group, Grouping, Rule, RuleContext, RuleImpact,
+};
 use crate::rules::shared::node_agent::speaks_for_node;
 
 pub(crate) const RULE: Rule = Rule {
@@ -81,8 +83,8 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Several(&[Check::Stack(check), Check::Service(check_labels)]),
-    has_one_remedy: true,
-    needs_all_files: true,
+    grouping: Grouping::OneRemedy,
+    absence: Absence::Specific,
     ..Rule::DEFAULT
 };
 

@@ -58,7 +58,9 @@ use crate::models::services::{
 };
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, StackOnCluster};
+use crate::rules::framework::rule::{
+    CapacityRole, Check, Group, Rule, RuleContext, StackOnCluster,
+};
 use crate::rules::framework::rule::{RuleImpact, SimulationView};
 use crate::rules::placement::unknown::has_unknown_count;
 use crate::rules::shared::amounts::format_count;
@@ -70,7 +72,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::of(Cause::Policy),
     impact: RuleImpact::Breaks,
     check: Check::Cluster(check),
-    depends_on_capacity: true,
+    capacity: CapacityRole::Room,
     in_table: Some("fewer tasks than `min-available`"),
     ..Rule::DEFAULT
 };

@@ -63,7 +63,9 @@ use swarm_plan_core::stack::Service;
 use crate::models::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::RuleImpact;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, StackOnCluster};
+use crate::rules::framework::rule::{
+    CapacityRole, Check, Group, Rule, RuleContext, StackOnCluster,
+};
 use crate::rules::placement::unknown::has_unknown_count;
 use rustc_hash::FxHashSet;
 
@@ -74,7 +76,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::of(Cause::Policy),
     impact: RuleImpact::Breaks,
     check: Check::Cluster(check),
-    depends_on_capacity: true,
+    capacity: CapacityRole::Room,
     in_table: Some("does not survive a failure"),
     ..Rule::DEFAULT
 };

@@ -59,7 +59,9 @@ use crate::models::message_format::{backticked, backticked_sorted_list, tried_or
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::SimulationView;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    CapacityRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
+};
 use crate::rules::placement::placing::first_obstacle;
 use crate::rules::placement::tried_help::tried_help;
 use crate::rules::placement::unknown::{
@@ -77,8 +79,7 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Placement(check),
     covered_by: &[super::reservation_exceeds_node::RULE.id],
     can_be_info: true,
-    is_of_pending: true,
-    depends_on_capacity: true,
+    capacity: CapacityRole::PendingTasks,
     in_table: Some("pending if it is deployed last"),
     ..Rule::DEFAULT
 };

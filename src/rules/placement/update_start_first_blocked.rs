@@ -48,7 +48,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    CapacityRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
+};
 use crate::rules::placement::updating::report_blocked;
 use crate::rules::rollout::host_port_start_first;
 
@@ -59,7 +61,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::of(Cause::NextUpdateStuck),
     impact: RuleImpact::StopsTasks,
     check: Check::Cluster(check),
-    depends_on_capacity: true,
+    capacity: CapacityRole::Room,
     ..Rule::DEFAULT
 };
 

@@ -71,7 +71,9 @@ use crate::models::message_format::{backticked, backticked_short_list};
 use crate::models::services::{attached_network_keys, services_key_span};
 use crate::models::subject::FindingSubject;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    Absence, ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "called-port-closed",
@@ -80,8 +82,8 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Change(check),
-    can_be_planned: true,
-    needs_all_files: true,
+    in_change: ChangeRole::Intentional,
+    absence: Absence::Specific,
     ..Rule::DEFAULT
 };
 

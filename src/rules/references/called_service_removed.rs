@@ -75,7 +75,9 @@ use crate::models::calls::{AddressRole, ServiceCall, incoming};
 use crate::models::message_format::backticked;
 use crate::models::services::services_key_span;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    Absence, ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "called-service-removed",
@@ -84,8 +86,8 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Change(check),
-    needs_all_files: true,
-    can_be_planned: true,
+    absence: Absence::Specific,
+    in_change: ChangeRole::Intentional,
     ..Rule::DEFAULT
 };
 

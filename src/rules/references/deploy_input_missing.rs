@@ -61,7 +61,7 @@ use crate::rules::framework::change::LostInput;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{
-    Check, FailureScope, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
+    ChangeRole, Check, FailureScope, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
 };
 
 pub(crate) const RULE: Rule = Rule {
@@ -72,7 +72,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Breaks,
     check: Check::Change(check),
     can_rise_to: Some(Severity::Error),
-    is_of_repository: true,
+    in_change: ChangeRole::Repository,
     ..Rule::DEFAULT
 };
 

@@ -47,7 +47,7 @@ use crate::models::services::{image_basename, recognized_image};
 use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "misspelt-host",
@@ -62,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
     ],
     can_be_info: true,
     suggests_spelling: true,
-    needs_all_files: true,
+    absence: Absence::Specific,
     ..Rule::DEFAULT
 };
 

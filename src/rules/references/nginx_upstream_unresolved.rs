@@ -78,7 +78,7 @@ use crate::models::services::{
 };
 use crate::rules::advice::{SuggestedAction, with_file_edit_caveat};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "nginx-upstream-unresolved",
@@ -87,7 +87,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::StopsTasks,
     check: Check::Service(check),
-    is_of_absence: true,
+    absence: Absence::Common,
     ..Rule::DEFAULT
 };
 

@@ -51,7 +51,9 @@ use crate::models::service_update::ServiceUpdate;
 use crate::models::services::{backticked_name, command_line};
 use crate::models::unmounted_paths::UnmountedPath;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    Absence, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
+};
 use crate::rules::shared::built::is_built;
 use crate::rules::shared::data::data_mounts;
 
@@ -64,7 +66,7 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Several(&[Check::Service(check), Check::Change(check_change)]),
     cuts_service_off: true,
     covered_by: &[super::secret_file_path_mismatch::RULE.id],
-    needs_all_files: true,
+    absence: Absence::Specific,
     ..Rule::DEFAULT
 };
 

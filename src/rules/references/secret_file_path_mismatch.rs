@@ -61,7 +61,9 @@ use crate::models::services::{backticked_name, command_line, is_official, resolv
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, FailureScope, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{
+    Absence, ChangeRole, Check, FailureScope, Group, Rule, RuleContext, RuleImpact,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-file-path-mismatch",
@@ -71,8 +73,8 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::StopsTasks,
     check: Check::Several(&[Check::Service(check), Check::Service(check_commands)]),
     covered_by: &[crate::rules::secrets::secret_path_as_value::RULE.id],
-    needs_all_files: true,
-    is_of_restart: true,
+    absence: Absence::Specific,
+    in_change: ChangeRole::EachRestart,
     ..Rule::DEFAULT
 };
 

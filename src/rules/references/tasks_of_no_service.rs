@@ -45,7 +45,7 @@ use crate::models::calls::{AddressRole, HostResolution, TASKS};
 use crate::models::message_format::{backticked, closest_spelling, did_you_mean_help};
 use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "tasks-of-no-service",
@@ -59,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
         super::nginx_upstream_unresolved::RULE.id,
     ],
     suggests_spelling: true,
-    needs_all_files: true,
+    absence: Absence::Specific,
     ..Rule::DEFAULT
 };
 

@@ -40,7 +40,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::message_format::{backticked, did_you_mean};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "undefined-service",
@@ -51,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
     preset: Preset::Pedantic,
     check: Check::Service(check),
     suggests_spelling: true,
-    needs_all_files: true,
+    absence: Absence::Specific,
     ..Rule::DEFAULT
 };
 

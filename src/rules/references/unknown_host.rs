@@ -50,7 +50,9 @@ use crate::models::subject::FindingSubject;
 use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{
+    Absence, Check, Group, Grouping, Rule, RuleContext, RuleImpact,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "unknown-host",
@@ -64,10 +66,9 @@ pub(crate) const RULE: Rule = Rule {
         super::misspelt_host::RULE.id,
         super::nginx_upstream_unresolved::RULE.id,
     ],
-    is_of_absence: true,
+    absence: Absence::Common,
     can_be_info: true,
-    needs_all_files: true,
-    reports_subject_once: true,
+    grouping: Grouping::OncePerSubject,
     ..Rule::DEFAULT
 };
 

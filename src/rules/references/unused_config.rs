@@ -36,7 +36,9 @@ use swarm_plan_core::stack::model::{Text, is_true};
 use swarm_plan_core::stack::problem::Object;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Mark, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{
+    Absence, Check, Group, Grouping, Mark, Rule, RuleContext, RuleImpact,
+};
 use crate::rules::references::unused;
 
 pub(crate) const RULE: Rule = Rule {
@@ -47,8 +49,8 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Minor,
     check: Check::Stack(check),
     mark: Mark::Unnecessary,
-    is_of_absence: true,
-    has_one_remedy: true,
+    absence: Absence::Common,
+    grouping: Grouping::OneRemedy,
     ..Rule::DEFAULT
 };
 

@@ -2,7 +2,7 @@
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Group::{Compose, References, Swarm, Variables, Yaml};
-use crate::rules::framework::rule::{Check, Group, Mark, Rule, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Grouping, Mark, Rule, RuleImpact};
 use crate::rules::refusals::{check, created};
 
 pub(crate) const COMMAND_SYNTAX: Rule =
@@ -197,7 +197,7 @@ impl Rule {
     }
 
     const fn with_one_cause(mut self) -> Self {
-        self.has_one_cause = true;
+        self.grouping = Grouping::OneCause;
         self
     }
 
@@ -207,7 +207,7 @@ impl Rule {
     }
 
     const fn needing_all_files(mut self) -> Self {
-        self.needs_all_files = true;
+        self.absence = Absence::Specific;
         self
     }
 }

@@ -58,7 +58,7 @@ use crate::models::message_format::backticked;
 use crate::models::services::{may_be_job, service_report_location};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-memory-limit",
@@ -67,7 +67,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Info,
     impact: RuleImpact::Minor,
     check: Check::Stack(check),
-    is_of_absence: true,
+    absence: Absence::Common,
     ..Rule::DEFAULT
 };
 

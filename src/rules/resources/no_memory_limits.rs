@@ -34,7 +34,7 @@
 use swarm_plan_core::stack::Stack;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Preset, Rule, RuleContext, RuleImpact};
 use crate::rules::resources::no_memory_limit::{has_limit, most_have_limits, report};
 
 pub(crate) const RULE: Rule = Rule {
@@ -45,7 +45,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Minor,
     preset: Preset::Pedantic,
     check: Check::Stack(check),
-    needs_all_files: true,
+    absence: Absence::Specific,
     ..Rule::DEFAULT
 };
 

@@ -94,7 +94,9 @@ use crate::models::services::{
 };
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::PartialRelease;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
+};
 use crate::rules::rollout::prospect::{callees_in_other_stacks, changes_tasks};
 use crate::rules::rollout::restarts::{RestartedService, SEE_STEPS};
 use crate::rules::shared::clusters::store;
@@ -107,7 +109,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Minor,
     check: Check::Change(check),
-    can_be_planned: true,
+    in_change: ChangeRole::Intentional,
     ..Rule::DEFAULT
 };
 

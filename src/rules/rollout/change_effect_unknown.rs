@@ -71,7 +71,9 @@ use crate::models::subject::FindingSubject;
 use crate::rules::framework::change::{ChangeDoubt, LostInput, ScriptError, UncheckedFile};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
+};
 use crate::rules::framework::unchecked_reason::UncheckedReason;
 use crate::rules::id;
 
@@ -82,8 +84,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Info,
     impact: RuleImpact::Minor,
     check: Check::Change(check),
-    is_of_repository: true,
-    reports_unchecked_edits: true,
+    in_change: ChangeRole::UncheckedEdit,
     ..Rule::DEFAULT
 };
 

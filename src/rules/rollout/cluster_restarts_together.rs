@@ -54,7 +54,9 @@ use swarm_plan_core::plan::diff::Diff;
 
 use crate::models::message_format::backticked_sorted_list;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
+};
 use crate::rules::rollout::restarts::{RestartedService, SEE_STEPS};
 use crate::rules::shared::clusters::clusters;
 
@@ -65,7 +67,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Minor,
     check: Check::Change(check),
-    can_be_planned: true,
+    in_change: ChangeRole::Intentional,
     ..Rule::DEFAULT
 };
 

@@ -61,7 +61,9 @@ use crate::models::services::{
 };
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::FindingOrigin;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    Absence, ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-port-unpinned",
@@ -70,8 +72,8 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Several(&[Check::Service(on_assumed_nodes), Check::Placement(on_known_nodes)]),
-    is_of_absence: true,
-    is_of_restart: true,
+    absence: Absence::Common,
+    in_change: ChangeRole::EachRestart,
     in_table: Some("its port can move to another node"),
     ..Rule::DEFAULT
 };

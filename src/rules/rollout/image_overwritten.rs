@@ -64,7 +64,9 @@ use swarm_plan_core::plan::diff::{Change, Diff, ServiceNote};
 use crate::models::manual_change::{IMAGE_PATH, is_same_image, overwritten, without_digest};
 use crate::models::message_format::{backticked, backticked_snippet};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-overwritten",
@@ -73,7 +75,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Change(check),
-    can_be_planned: true,
+    in_change: ChangeRole::Intentional,
     in_table: Some("undoes a manual update"),
     ..Rule::DEFAULT
 };

@@ -86,7 +86,9 @@ use swarm_plan_core::plan::diff::Diff;
 use crate::models::manual_change::{IMAGE_PATH, REPLICAS_PATH, overwritten};
 use crate::models::message_format::{backticked, backticked_short_list};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "manual-change-overwritten",
@@ -95,7 +97,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Change(check),
-    can_be_planned: true,
+    in_change: ChangeRole::Intentional,
     in_table: Some("undoes a manual change"),
     ..Rule::DEFAULT
 };

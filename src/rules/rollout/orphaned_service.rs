@@ -51,7 +51,9 @@ use crate::models::services::{services_key_span, unconfirmed_stack_name};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::{Finding, Help};
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "orphaned-service",
@@ -60,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Minor,
     check: Check::Change(check),
-    can_be_planned: true,
+    in_change: ChangeRole::Intentional,
     ..Rule::DEFAULT
 };
 

@@ -51,7 +51,7 @@ use crate::models::services::may_be_job;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::lifetime;
 
 pub(crate) const RULE: Rule = Rule {
@@ -61,7 +61,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Info,
     impact: RuleImpact::Minor,
     check: Check::Stack(check),
-    has_one_remedy: true,
+    grouping: Grouping::OneRemedy,
     can_rise_to: Some(Severity::Warning),
     ..Rule::DEFAULT
 };

@@ -42,7 +42,7 @@ use crate::models::message_format::backticked;
 use crate::models::services::{rolls_back, start_first_setting};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "rollback-config-missing",
@@ -52,7 +52,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Minor,
     preset: Preset::Pedantic,
     check: Check::Service(check),
-    needs_all_files: true,
+    absence: Absence::Specific,
     ..Rule::DEFAULT
 };
 

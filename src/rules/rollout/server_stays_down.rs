@@ -55,7 +55,9 @@ use crate::models::services::{backticked_name, may_be_job};
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    Check, Group, Grouping, Rule, RuleContext, RuleImpact, StackOnCluster,
+};
 use crate::rules::shared::lifetime::{self, ended_server, policy, restarts_on_failure};
 
 pub(crate) const RULE: Rule = Rule {
@@ -65,7 +67,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Several(&[Check::Service(check_program), Check::Change(check_tasks)]),
-    has_one_remedy: true,
+    grouping: Grouping::OneRemedy,
     can_be_info: true,
     ..Rule::DEFAULT
 };

@@ -44,7 +44,7 @@ use crate::models::message_format::backticked;
 use crate::models::mounts::data_mount;
 use crate::models::services::{recognized_image, service_report_location};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "stateful-short-grace",
@@ -54,7 +54,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Minor,
     preset: Preset::Pedantic,
     check: Check::Service(check),
-    is_of_absence: true,
+    absence: Absence::Common,
     ..Rule::DEFAULT
 };
 

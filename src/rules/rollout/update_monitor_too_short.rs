@@ -41,7 +41,7 @@ use crate::models::services::{
 };
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "update-monitor-too-short",
@@ -50,7 +50,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Info,
     impact: RuleImpact::Minor,
     check: Check::Service(check),
-    is_of_absence: true,
+    absence: Absence::Common,
     ..Rule::DEFAULT
 };
 

@@ -44,7 +44,9 @@ use crate::models::message_format::backticked;
 use crate::models::services::{known_replica_count, may_start_first};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "update-parallelism-all",
@@ -53,7 +55,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Minor,
     check: Check::Several(&[Check::Service(check), Check::Change(check_update)]),
-    can_be_planned: true,
+    in_change: ChangeRole::Intentional,
     in_table: Some("all tasks are replaced at once"),
     ..Rule::DEFAULT
 };

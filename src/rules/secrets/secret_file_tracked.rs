@@ -58,7 +58,7 @@ use crate::models::files::as_typed;
 use crate::models::message_format::{backticked, backticked_snippet};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
 use crate::rules::secrets::rotation::ANY_SECRET;
 
 pub(crate) const RULE: Rule = Rule {
@@ -68,7 +68,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::Exposes,
     check: Check::Stack(check),
-    has_one_remedy: true,
+    grouping: Grouping::OneRemedy,
     ..Rule::DEFAULT
 };
 

@@ -49,7 +49,7 @@ use swarm_plan_core::value::interpolation::{VariableUse, substitute};
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::message_format::{backticked, backticked_snippet};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
 use crate::rules::secrets::leak::{GENERAL, format_step, other_reader};
 
 pub(crate) const RULE: Rule = Rule {
@@ -59,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Info,
     impact: RuleImpact::Exposes,
     check: Check::Service(check),
-    has_one_remedy: true,
+    grouping: Grouping::OneRemedy,
     ..Rule::DEFAULT
 };
 

@@ -43,7 +43,7 @@ use swarm_plan_core::stack::exposure::{Exposure, Section};
 
 use crate::models::services::resolved_image_text;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
 use crate::rules::secrets::leak::{CREATE_SECRET, report};
 
 pub(crate) const RULE: Rule = Rule {
@@ -53,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::Exposes,
     check: Check::Exposure(check),
-    has_one_remedy: true,
+    grouping: Grouping::OneRemedy,
     can_be_info: true,
     ..Rule::DEFAULT
 };

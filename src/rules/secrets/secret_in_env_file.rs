@@ -56,7 +56,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::exposure::{Exposure, Section};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
 use crate::rules::secrets::leak::{report, variable_help};
 
 pub(crate) const RULE: Rule = Rule {
@@ -66,7 +66,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::Exposes,
     check: Check::Exposure(check),
-    has_one_remedy: true,
+    grouping: Grouping::OneRemedy,
     can_be_info: true,
     ..Rule::DEFAULT
 };

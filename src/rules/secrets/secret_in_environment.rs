@@ -76,7 +76,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::resolved_image_text;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
 use crate::rules::secrets::leak::{other_reader, report, variable_help};
 use crate::rules::shared::fixes::declare;
 
@@ -87,7 +87,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::Exposes,
     check: Check::Exposure(check),
-    has_one_remedy: true,
+    grouping: Grouping::OneRemedy,
     can_be_info: true,
     ..Rule::DEFAULT
 };

@@ -34,7 +34,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{backticked_name, service_report_location};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "not-read-only",
@@ -44,7 +44,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Exposes,
     preset: Preset::Pedantic,
     check: Check::Service(check),
-    needs_all_files: true,
+    absence: Absence::Specific,
     ..Rule::DEFAULT
 };
 

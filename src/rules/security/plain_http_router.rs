@@ -45,7 +45,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::message_format::backticked;
 use crate::models::traefik::{TraefikProtocol, TraefikSection, labels_of, traefik_routing_table};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "plain-http-router",
@@ -55,7 +55,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Exposes,
     preset: Preset::Pedantic,
     check: Check::Service(check),
-    needs_all_files: true,
+    absence: Absence::Specific,
     ..Rule::DEFAULT
 };
 

@@ -66,7 +66,9 @@ use crate::models::traefik::{
     ProxyView, TraefikDefinition, TraefikProtocol, TraefikSection, traefik_routing_table,
 };
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{
+    Absence, Check, Group, Grouping, Rule, RuleContext, RuleImpact,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "routed-without-login",
@@ -75,9 +77,9 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Info,
     impact: RuleImpact::Exposes,
     check: Check::Stack(check),
-    has_one_remedy: true,
+    grouping: Grouping::OneRemedy,
     can_rise_to: Some(Severity::Warning),
-    needs_all_files: true,
+    absence: Absence::Specific,
     needs_visitors: true,
     ..Rule::DEFAULT
 };

@@ -56,7 +56,7 @@ use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{ChangeRole, Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::data::{is_data_directory, is_scratch};
 use crate::rules::storage::windows_path::may_be_for_windows;
 
@@ -70,7 +70,7 @@ pub(crate) const RULE: Rule = Rule {
     covered_by: &[crate::rules::refusals::DUPLICATE_MOUNT_TARGET.id],
     can_be_info: true,
     needs_registry: true,
-    is_of_restart: true,
+    in_change: ChangeRole::EachRestart,
     in_table: Some("a restart empties its volume"),
     ..Rule::DEFAULT
 };

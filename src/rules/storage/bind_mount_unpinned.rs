@@ -51,7 +51,9 @@ use crate::models::message_format::backticked_path;
 use crate::models::mounts::{host_path, path_contains};
 use crate::models::services::{backticked_name, may_be_global};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{
+    Absence, Check, Group, Grouping, Rule, RuleContext, RuleImpact,
+};
 
 /// Paths that every node has.
 const SYSTEM: &[&str] = &[
@@ -84,8 +86,8 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Info,
     impact: RuleImpact::Minor,
     check: Check::Service(check),
-    is_of_absence: true,
-    has_one_remedy: true,
+    absence: Absence::Common,
+    grouping: Grouping::OneRemedy,
     ..Rule::DEFAULT
 };
 

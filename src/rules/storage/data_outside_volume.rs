@@ -62,7 +62,9 @@ use crate::models::services::{
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{
+    Absence, ChangeRole, Check, Group, Grouping, Rule, RuleContext, RuleImpact,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "data-outside-volume",
@@ -71,11 +73,11 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Service(check),
-    is_of_absence: true,
-    has_one_remedy: true,
+    absence: Absence::Common,
+    grouping: Grouping::OneRemedy,
     can_be_info: true,
     needs_registry: true,
-    is_of_restart: true,
+    in_change: ChangeRole::EachRestart,
     in_table: Some("a restart loses its data"),
     ..Rule::DEFAULT
 };

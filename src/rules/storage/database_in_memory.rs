@@ -51,7 +51,7 @@ use crate::models::mounts::{find_volume_declaration, path_contains};
 use crate::models::services::recognized_image;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{ChangeRole, Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "database-in-memory",
@@ -60,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Service(check),
-    is_of_restart: true,
+    in_change: ChangeRole::EachRestart,
     ..Rule::DEFAULT
 };
 

@@ -45,7 +45,7 @@ use crate::models::services::{
     has_unknown_variable, recognized_image, resolved_image_text, service_report_location,
 };
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "database-never-starts",
@@ -54,7 +54,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::StopsTasks,
     check: Check::Service(check),
-    is_of_absence: true,
+    absence: Absence::Common,
     in_table: Some("the database needs a password"),
     ..Rule::DEFAULT
 };

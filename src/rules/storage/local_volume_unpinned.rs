@@ -53,7 +53,9 @@ use crate::models::mounts::{find_volume_declaration, may_be_per_task, volume_sou
 use crate::models::services::{backticked_name, known_replica_count, recognized_image};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{
+    Absence, Check, Group, Grouping, Rule, RuleContext, RuleImpact,
+};
 use swarm_plan_core::stack::model::{Mount, Text, is_true, text};
 
 pub(crate) const RULE: Rule = Rule {
@@ -64,8 +66,8 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Breaks,
     check: Check::Service(check),
     covered_by: &[super::volume_shared_by_services::RULE.id],
-    is_of_absence: true,
-    has_one_remedy: true,
+    absence: Absence::Common,
+    grouping: Grouping::OneRemedy,
     can_be_info: true,
     in_table: Some("can move away from its data"),
     ..Rule::DEFAULT

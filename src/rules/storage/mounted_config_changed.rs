@@ -80,7 +80,9 @@ use crate::models::services::{
 use crate::models::traefik::proxy_of;
 use crate::rules::advice::{SuggestedAction, Workload, stack_placeholder_hint};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
+};
 use crate::rules::shared::built::{is_built, known_or_base};
 
 pub(crate) const RULE: Rule = Rule {
@@ -90,7 +92,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Minor,
     check: Check::Change(check),
-    is_of_repository: true,
+    in_change: ChangeRole::Repository,
     ..Rule::DEFAULT
 };
 

@@ -45,7 +45,7 @@ use crate::models::mounts::data_mount;
 use crate::models::services::{backticked_name, recognized_image};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{ChangeRole, Check, Group, Rule, RuleContext, RuleImpact};
 
 /// Variables that set the name of RabbitMQ's data directory.
 const NAMES: &[&str] = &["RABBITMQ_MNESIA_DIR", "RABBITMQ_NODENAME"];
@@ -57,7 +57,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Service(check),
-    is_of_restart: true,
+    in_change: ChangeRole::EachRestart,
     ..Rule::DEFAULT
 };
 

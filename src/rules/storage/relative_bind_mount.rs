@@ -60,7 +60,7 @@ use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::fixes::raise_version_hint;
 use crate::rules::shared::mount_as_config::{can_be_config, replace_with_config};
 
@@ -78,7 +78,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Minor,
     check: Check::Service(check),
     covered_by: &[crate::rules::variables::home_not_set::RULE.id],
-    is_of_absence: true,
+    absence: Absence::Common,
     can_be_info: true,
     ..Rule::DEFAULT
 };

@@ -42,7 +42,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::message_format::backticked;
 use crate::models::services::backticked_name;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "missing-label",
@@ -51,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Minor,
     check: Check::Service(check),
-    needs_all_files: true,
+    absence: Absence::Specific,
     ..Rule::DEFAULT
 };
 

@@ -80,7 +80,9 @@ use swarm_plan_core::plan::diff::{Diff, Object};
 use swarm_plan_core::stack::{self, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    Check, Group, Grouping, Rule, RuleContext, RuleImpact, StackOnCluster,
+};
 use crate::rules::swarm::{content, recreated};
 
 pub(crate) const RULE: Rule = Rule {
@@ -90,7 +92,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::StopsDeploy,
     check: Check::Several(&[Check::Change(check), Check::Stack(check_script)]),
-    has_one_remedy: true,
+    grouping: Grouping::OneRemedy,
     ..Rule::DEFAULT
 };
 

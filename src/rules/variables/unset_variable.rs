@@ -55,7 +55,7 @@ use crate::models::message_format::{
 use crate::models::subject::FindingSubject;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Severity};
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::dollars::is_meant_for_container;
 
 pub(crate) const RULE: Rule = Rule {
@@ -65,7 +65,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::StopsDeploy,
     check: Check::Stack(check),
-    has_one_cause: true,
+    grouping: Grouping::OneCause,
     suggests_spelling: true,
     ..Rule::DEFAULT
 };

@@ -41,7 +41,7 @@ use swarm_plan_core::value::interpolation::{Operator, VariableUse};
 
 use crate::models::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::texts;
 
 pub(crate) const RULE: Rule = Rule {
@@ -51,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Minor,
     check: Check::Stack(check),
-    has_one_remedy: true,
+    grouping: Grouping::OneRemedy,
     ..Rule::DEFAULT
 };
 

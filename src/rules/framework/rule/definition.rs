@@ -9,7 +9,10 @@ use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Group, Preset, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    Absence, CapacityRole, ChangeRole, Group, Grouping, Preset, RuleContext, RuleImpact,
+    StackOnCluster,
+};
 use crate::rules::framework::suppression::Directive;
 
 /// A lint rule. Its documentation is the module comment of its file.
@@ -35,9 +38,10 @@ pub(crate) struct Rule {
     pub covered_by: &'static [&'static str],
     /// The style in which an editor shows the findings.
     pub mark: Mark,
-    /// Whether the rule reports something that is missing, such as a health check. Most short
-    /// examples trigger such a rule, so tests ignore it unless a fixture expects it.
-    pub is_of_absence: bool,
+    pub absence: Absence,
+    pub capacity: CapacityRole,
+    pub grouping: Grouping,
+    pub in_change: ChangeRole,
     /// Whether a mild or doubtful finding is only info, although the rule is usually more.
     pub can_be_info: bool,
     /// The level of its worst findings, if that is above the usual one.
@@ -49,37 +53,14 @@ pub(crate) struct Rule {
     pub in_table: Option<&'static str>,
     /// Whether the findings say that Docker does not get the value of a variable, on which a plan rests.
     pub loses_variable: bool,
-    /// Whether the findings are about tasks that find no node. Old tasks may make room for them during
-    /// the deploy, so the simulation must confirm each finding.
-    pub is_of_pending: bool,
-    /// Whether findings with the same message have one cause, such as a missing file, and are merged.
-    pub has_one_cause: bool,
-    /// Whether the help of one finding shows how to fix the others, although they have other values. Reports then
-    /// make one block of them all. Otherwise the helps must be equal, apart from the service and the reported text.
-    pub has_one_remedy: bool,
     /// Whether the findings can suggest a spelling.
     pub suggests_spelling: bool,
-    /// Whether the rule reports a lack that another file of the stack could make up for. This is
-    /// implied by `is_of_absence`.
-    pub needs_all_files: bool,
     /// Whether the findings are about an open port or page, which does no harm on a developer's machine.
     pub needs_visitors: bool,
-    /// Whether the findings depend on how much room the other stacks of the swarm take.
-    pub depends_on_capacity: bool,
     /// Whether some findings need what only the registry knows about an image.
     pub needs_registry: bool,
-    /// Whether a change can have the effect on purpose, so that the findings name the comment that accepts them.
-    pub can_be_planned: bool,
     /// Whether the new tasks run, but without their clients or their files, so that no update is "without downtime".
     pub cuts_service_off: bool,
-    /// Whether the impact recurs each time that the tasks of the service are replaced.
-    pub is_of_restart: bool,
-    /// Whether the findings compare two versions of the repository, and hold whatever runs.
-    pub is_of_repository: bool,
-    /// Whether the findings say that an edit was not checked, which also holds in a file that cannot be parsed.
-    pub reports_unchecked_edits: bool,
-    /// Whether the first finding about a subject, such as a host name, covers all later ones.
-    pub reports_subject_once: bool,
 }
 
 impl Rule {
@@ -96,26 +77,19 @@ impl Rule {
         formerly: &[],
         covered_by: &[],
         mark: Mark::Plain,
-        is_of_absence: false,
+        absence: Absence::NotReported,
+        capacity: CapacityRole::Independent,
+        grouping: Grouping::ByHelp,
+        in_change: ChangeRole::Ordinary,
         can_be_info: false,
         can_rise_to: None,
         is_in_plan: false,
         in_table: None,
         loses_variable: false,
-        is_of_pending: false,
-        has_one_cause: false,
-        has_one_remedy: false,
         suggests_spelling: false,
-        needs_all_files: false,
         needs_visitors: false,
-        depends_on_capacity: false,
         needs_registry: false,
-        can_be_planned: false,
         cuts_service_off: false,
-        is_of_restart: false,
-        is_of_repository: false,
-        reports_unchecked_edits: false,
-        reports_subject_once: false,
     };
 
     /// Returns the rule's checks in the order in which they run.
@@ -151,11 +125,6 @@ impl Rule {
             _ => false,
         };
         is_topic || self.loses_variable
-    }
-
-    /// Whether the rule reports something missing that another file could provide.
-    pub(crate) fn reports_absence(&self) -> bool {
-        self.is_of_absence || self.needs_all_files
     }
 
     /// Returns the levels that the rule's findings can have without settings, the lowest first.

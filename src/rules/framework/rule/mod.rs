@@ -12,6 +12,7 @@ mod findings;
 mod group;
 mod impact;
 mod refusal;
+mod roles;
 mod run;
 mod subject;
 
@@ -22,4 +23,5 @@ pub use deployment::StackOnCluster;
 pub(crate) use findings::RuleContext;
 pub use group::{Group, Preset};
 pub(crate) use impact::{FailureScope, Impact, RuleImpact};
+pub(crate) use roles::{Absence, CapacityRole, ChangeRole, Grouping};
 pub use subject::Subjects;

@@ -64,7 +64,7 @@ use crate::models::services::backticked_name;
 use crate::models::traefik::traefik_routing_table;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::network::address_filter_behind_mesh::filters::{AddressFilter, MatchedClients};
 use crate::rules::network::mesh::mesh_ports;
 use crate::rules::shared::caddy;
@@ -76,7 +76,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Stack(check),
-    needs_all_files: true,
+    absence: Absence::Specific,
     ..Rule::DEFAULT
 };
 

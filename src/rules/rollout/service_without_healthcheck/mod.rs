@@ -58,7 +58,7 @@ mod absent;
 mod disabled;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "service-without-healthcheck",
@@ -73,7 +73,7 @@ pub(crate) const RULE: Rule = Rule {
         super::single_writer_start_first::RULE.id,
         super::update_monitor_too_short::RULE.id,
     ],
-    is_of_absence: true,
+    absence: Absence::Common,
     can_be_info: true,
     ..Rule::DEFAULT
 };
