@@ -142,7 +142,10 @@ impl<'a> UnparsedLines<'a> {
         // to be that name.
         let is_about_name = rule.group == Group::References || service.is_none();
         let marked = sources.get(span.source).text.get(span.range()).unwrap_or_default();
-        is_about_name && self.texts.iter().any(|it| is_in(it, marked.trim_matches(['"', '\''])))
+        let marked = marked.trim_matches(['"', '\'']);
+        // A mount such as `data:/var/lib/data` refers to the name before its target.
+        let name = marked.split_once(":/").map_or(marked, |(source, _)| source);
+        is_about_name && self.texts.iter().any(|it| is_in(it, name))
     }
 }
 

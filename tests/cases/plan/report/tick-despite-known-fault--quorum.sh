@@ -7,7 +7,7 @@ for key in zone host; do
 managers: {m1: {$key: a}, m2: {$key: a}, m3: {$key: b}}
 workers: {w1: {$key: $last}}
 END
-        run plan; says "$key a: if it fails, the managers will have no quorum"
+        run plan; says "$key (a: if it fails, the managers will have no quorum|.a., so they will lose their quorum)"; once "if it fails"
         run nodes check; exits 0; says '2 of 3 managers'; says '(✓ 1 info-level finding|! 1 warning) in nodes.yml'
     done
 done
