@@ -107,6 +107,10 @@ impl DeployAnalysis<'_> {
 }
 
 impl<'a> StatusFinding<'a> {
+    /// Takes a finding about a topic of a plan, which stops nothing.
+    pub(crate) fn of_risk(finding: &'a TrackedFinding) -> Self {
+        Self { finding, status: DeployStatus::Risk }
+    }
     /// Takes a finding that is listed although it leaves the status alone.
     pub(crate) fn without_effect(finding: &'a TrackedFinding) -> Self {
         Self { finding, status: DeployStatus::Works }

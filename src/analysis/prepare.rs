@@ -6,7 +6,6 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, LazyLock, Mutex, OnceLock};
 
 use swarm_plan_core::cluster::Cluster;
-use swarm_plan_core::cluster::facts::InventoryFacts;
 use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::plan::diff::{self, Diff, ExtraDiffInputs};
 use swarm_plan_core::source::{Sources, normalize_path};
@@ -19,6 +18,7 @@ use swarm_plan_core::swarm::env_files::EnvFilePath;
 use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::swarm::{convert, manager, newer, unknown};
+use swarm_plan_core::value::inventory_facts::InventoryFacts;
 
 use crate::analysis::certainty::Uncertainty;
 use crate::analysis::contents::ContentLoading;

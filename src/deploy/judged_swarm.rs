@@ -293,8 +293,7 @@ fn status_findings<'a>(judgment: &'a DeployAnalysis) -> Vec<StatusFinding<'a>> {
         let is_relevant = rules::definition(finding.rule).concerns_plan()
             && finding.severity >= Severity::Warning;
         if is_relevant && !status_findings.iter().any(|it| std::ptr::eq(it.finding, finding)) {
-            status_findings
-                .push(StatusFinding { finding, status: DeployStatus::of_problem(false) });
+            status_findings.push(StatusFinding::of_risk(finding));
         }
     }
     status_findings

@@ -6,13 +6,13 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use swarm_plan_core::cluster::Cluster;
-use swarm_plan_core::cluster::facts::{InventoryFacts, ReportedFacts};
 use swarm_plan_core::cluster::pairing::ManualSettings;
 use swarm_plan_core::source::{Files, SourceId, Sources};
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::swarm::convert::Existing;
 use swarm_plan_core::value::client::DockerClient;
+use swarm_plan_core::value::inventory_facts::{InventoryFacts, ReportedFacts};
 use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::deploy::footprint::CreatedObjects;

@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use swarm_plan_core::cluster::facts::InventoryFacts;
 use swarm_plan_core::cluster::pairing::copy_manual_settings;
 use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::cluster::{Cluster, Problem, export, inventory};
 use swarm_plan_core::source::{SourceId, Sources};
+use swarm_plan_core::value::inventory_facts::InventoryFacts;
 
 use crate::deploy::parse_cache::ParseCache;
 use crate::deploy_tools::command::SwarmSelection;

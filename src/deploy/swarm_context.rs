@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use swarm_plan_core::cluster::facts::InventoryFacts;
 use swarm_plan_core::stack::neighborhood::Neighborhood;
+use swarm_plan_core::value::inventory_facts::InventoryFacts;
 
 use crate::analysis::swarm::StackInSwarm;
 use crate::deploy::LiveSwarm;

@@ -18,7 +18,7 @@ const MAX_DOUBTS: usize = 4;
 
 /// The changes whose effect is not known.
 #[derive(Default)]
-pub(super) struct Doubts {
+pub(super) struct UnknownEffects {
     /// The changed files, each with the reason.
     files: IndexMap<String, UncheckedReason>,
     /// The edited files that are not taken for stacks, each with the reason. They leave the verdict alone.
@@ -31,7 +31,7 @@ pub(super) struct Doubts {
     others: IndexSet<String>,
 }
 
-impl Doubts {
+impl UnknownEffects {
     /// Adds a finding. Its texts must be masked.
     pub(super) fn add(
         &mut self,

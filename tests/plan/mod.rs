@@ -678,8 +678,8 @@ fn simulates_jobs() {
     assert_eq!(with(&plan["services"], "name", "shop_migrate")["pending"], 1);
     assert_eq!(plan["summary"]["succeeds"], true);
     let lost = with(&plan["failures"], "lost", "w1");
-    assert_eq!(with(&lost["moves"], "service", "shop_migrate")["outcome"], "not-moved");
-    assert_eq!(with(&lost["moves"], "service", "shop_report")["outcome"], "gone");
+    // The jobs have finished by the time that a node fails.
+    assert_eq!((&lost["survived"], &lost["moves"]), (&true.into(), &serde_json::json!([])));
 }
 
 #[test]

@@ -49,9 +49,9 @@ impl PolicyBudget {
 /// The keywords that may pass for another value of the unknown inputs. Each is the JSON pointer of a
 /// value and the evaluation path of the keyword.
 #[derive(Default)]
-pub(super) struct Doubts(FxHashSet<(String, String)>);
+pub(super) struct UndecidedKeywords(FxHashSet<(String, String)>);
 
-impl Doubts {
+impl UndecidedKeywords {
     /// Adds `keywords` of the schema at the evaluation `path`, for the value at a JSON `pointer`.
     fn add(&mut self, pointer: &str, path: &str, keywords: &[&str]) {
         self.0.extend(keywords.iter().map(|it| (pointer.to_owned(), format!("{path}/{it}"))));
@@ -80,12 +80,13 @@ pub(super) fn survey(
     schema: &PolicySchema,
     view: &PolicyView,
     budget: &mut PolicyBudget,
-) -> Result<Doubts, TooMuchWork> {
+) -> Result<UndecidedKeywords, TooMuchWork> {
     // What a service leaves unused is not saved, so that memory stays bounded.
     let before = budget.left;
     budget.left += STEPS_PER_VALUE * size(&view.config);
 
-    let mut survey = Survey { schema, view, budget, doubts: Doubts::default(), depth: 0 };
+    let mut survey =
+        Survey { schema, view, budget, doubts: UndecidedKeywords::default(), depth: 0 };
     survey.part(&schema.root, "", &view.config, "")?;
     survey.budget.left = survey.budget.left.min(before);
     Ok(survey.doubts)
@@ -95,7 +96,7 @@ struct Survey<'a> {
     schema: &'a PolicySchema,
     view: &'a PolicyView,
     budget: &'a mut PolicyBudget,
-    doubts: Doubts,
+    doubts: UndecidedKeywords,
     depth: usize,
 }
 

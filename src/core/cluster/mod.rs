@@ -9,8 +9,6 @@
 pub mod drift;
 mod encoded;
 pub mod export;
-#[doc(hidden)]
-pub mod facts;
 pub mod firewall;
 pub mod hide;
 pub mod inspect;

@@ -7,7 +7,6 @@ use std::sync::OnceLock;
 
 use indexmap::IndexSet;
 
-use crate::cluster::facts::InventoryFacts;
 use crate::image::build::Builds;
 use crate::image::quirks::keeps_newline;
 use crate::memo::Memo;
@@ -21,6 +20,7 @@ use crate::stack::neighborhood::Neighborhood;
 use crate::stack::nodes::SwarmNodes;
 use crate::stack::{Service, Stack, StackProblemDetails};
 use crate::value::env_file;
+use crate::value::inventory_facts::InventoryFacts;
 use crate::value::keyword::MountType;
 use crate::value::release::Version;
 use crate::value::sha256::sha256;

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::cluster::facts::InventoryFacts;
 use crate::stack::Stack;
 use crate::swarm::env_files::EnvFilePath;
 use crate::swarm::spec::{HealthConfig, ServiceSpec};
 use crate::swarm::unknown::ServiceUnknowns;
+use crate::value::inventory_facts::InventoryFacts;
 
 /// The facts about the services of one or more deploys.
 #[derive(Clone, Debug, Default)]

@@ -26,6 +26,8 @@ pub mod env_file;
 pub mod extra_host;
 pub mod image;
 pub mod interpolation;
+#[doc(hidden)]
+pub mod inventory_facts;
 pub mod key_value;
 #[doc(hidden)]
 pub mod keyword;

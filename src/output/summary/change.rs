@@ -4,7 +4,7 @@ use indexmap::IndexSet;
 use swarm_plan_core::plural::format_count;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
-use crate::output::doubts::Doubts;
+use crate::output::doubts::UnknownEffects;
 use crate::output::needs::{self, required_variables};
 use crate::output::summary::{existing_findings, finding_counts, printed, threshold};
 use crate::output::text::join_abbreviated;
@@ -45,7 +45,7 @@ impl ChangeOmissions {
         &self,
         report: &CheckReport,
         gaps: &NotChecked,
-        doubts: &mut Doubts,
+        doubts: &mut UnknownEffects,
     ) -> (String, Vec<String>) {
         // A deploy that fails without any new finding. It goes into the verdict or, below, into a sentence.
         let mut failure = self.failure();

@@ -20,7 +20,7 @@ use swarm_plan_core::plural::format_count;
 use crate::analysis::not_checked::{GapKind, GapWeight, NotChecked};
 use crate::analysis::verdict::{Effect, FailureReason, Objection, ProblemAssessment};
 use crate::output::check::ListedFinding;
-use crate::output::doubts::Doubts;
+use crate::output::doubts::UnknownEffects;
 use crate::output::text::{join_abbreviated, join_at_most};
 use crate::output::{CheckReport, CheckScope, ReportedStack, StatusSymbol, masked, not_checked};
 use crate::rules::framework::diagnostic::Severity;
@@ -78,7 +78,7 @@ fn threshold(report: &CheckReport) -> String {
 }
 
 /// Returns the text of the verdict of a report that has all findings of its stacks.
-fn verdict_on_all(report: &CheckReport, doubts: &Doubts) -> String {
+fn verdict_on_all(report: &CheckReport, doubts: &UnknownEffects) -> String {
     let counts = finding_counts(printed(report).map(|it| it.severity));
     let unprinted = report.findings().filter(|it| it.severity < report.options.least);
     let suggestions = unprinted.filter(|it| !is_doubt(it.rule, it.severity)).count();
@@ -173,8 +173,8 @@ fn dead_workers(report: &CheckReport) -> Option<String> {
 }
 
 /// Collects the changed inputs that were not understood.
-fn doubts(report: &CheckReport) -> Doubts {
-    let mut doubts = Doubts::default();
+fn doubts(report: &CheckReport) -> UnknownEffects {
+    let mut doubts = UnknownEffects::default();
     for finding in report.findings().filter(|it| is_doubt(it.rule, it.severity)) {
         let stack = finding.stack.masked();
         let cause = finding.mark.facts.cause.doubt.map_paths(|it| masked(&stack, it));

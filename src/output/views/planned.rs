@@ -129,14 +129,9 @@ impl PlannedSwarm {
         else {
             return;
         };
-        let status = DeployStatus::of_problem(false);
-        stack.status = stack.status.max(status);
-        stack.status_findings.extend(status_findings::shown(
-            &[StatusFinding { finding, status }],
-            &sources,
-            None,
-            false,
-        ));
+        let warning = StatusFinding::of_risk(finding);
+        stack.status = stack.status.max(warning.status);
+        stack.status_findings.extend(status_findings::shown(&[warning], &sources, None, false));
     }
 
     /// The names of the accepted stacks, each once.

@@ -29,7 +29,6 @@ pub use spelling::{is_key, reported_architecture};
 #[doc(hidden)]
 pub use table::is_node_table;
 
-use crate::cluster::facts::InventoryFacts;
 use crate::cluster::inventory::documents::InventoryDocuments;
 use crate::cluster::inventory::reader::{InventoryReader, InventoryRecord};
 use crate::cluster::running::DeployedState;
@@ -38,6 +37,7 @@ use crate::cluster::{
     Cluster, Defaults, Firewall, Kind, NodeStatus, Problem, Settings, Twice, inspect,
 };
 use crate::source::{SourceId, Span, Spanned};
+use crate::value::inventory_facts::InventoryFacts;
 use crate::value::shared_paths::SharedPaths;
 use crate::yaml::{self, Value};
 use std::collections::BTreeMap;

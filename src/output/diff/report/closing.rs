@@ -4,7 +4,7 @@ use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
 use crate::output::diff::report::effect::EffectKind;
 use crate::output::diff::report::problems::Problem;
 use crate::output::diff::report::stack::{ComparedStack, StackState};
-use crate::output::doubts::Doubts;
+use crate::output::doubts::UnknownEffects;
 use crate::output::needs;
 use crate::rules::framework::change::ChangeDoubt;
 
@@ -40,11 +40,11 @@ pub(super) fn doubts<'a>(
     problems: impl Iterator<Item = &'a Problem>,
     stacks: &[ComparedStack],
     gaps: &NotChecked,
-) -> Doubts {
+) -> UnknownEffects {
     let mut effects = stacks.iter().flat_map(ComparedStack::service_effects);
     let has_doubtful_row = effects.any(|it| it == EffectKind::MightRestart);
 
-    let mut doubts = Doubts::default();
+    let mut doubts = UnknownEffects::default();
     for Problem { finding, block, .. } in problems {
         let cause = finding.as_ref().map_or(&ChangeDoubt::Other, |it| &it.cause.doubt);
         if !(has_doubtful_row && matches!(cause, ChangeDoubt::ShownInRows)) {

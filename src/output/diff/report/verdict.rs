@@ -10,7 +10,7 @@ use crate::analysis::verdict::{
 };
 use crate::output::diff::report::counts;
 use crate::output::diff::report::stack::{ComparedStack, StackState};
-use crate::output::doubts::Doubts;
+use crate::output::doubts::UnknownEffects;
 use crate::output::summary::finding_counts;
 use crate::output::text::{join_at_most, join_with_and};
 use crate::rules::framework::diagnostic::Severity;
@@ -30,7 +30,7 @@ pub(super) struct Counts<'a> {
     pub orphans: usize,
     /// The number of rows about the state of a swarm.
     pub troubles: usize,
-    pub doubts: &'a Doubts,
+    pub doubts: &'a UnknownEffects,
     /// Whether the user has chosen the level of `--fail-on` for `diff`. A CI job always has one.
     pub names_threshold: bool,
 }

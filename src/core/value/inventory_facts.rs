@@ -1,4 +1,4 @@
-//! The facts in an inventory for which the released [`Cluster`](super::Cluster) has no field.
+//! The facts in an inventory for which the released `Cluster` has no field.
 
 use crate::value::constraint::Key;
 use crate::value::shared_paths::SharedPaths;
