@@ -14,7 +14,7 @@ use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::{Finding, FindingOrigin, TrackedFinding};
 use crate::rules::framework::found::Unlisted;
-use crate::rules::framework::rule::{ChangeRole, FailureScope, Group, Impact};
+use crate::rules::framework::rule::{ChangeRole, FailureScope, Group, Impact, Rule};
 use crate::rules::framework::suppression::Silenced;
 
 /// The result of `judge` for one deploy. Each command shows a part of it.
@@ -361,7 +361,7 @@ fn status_of_finding(finding: &TrackedFinding, fate: Fate) -> DeployStatus {
 
     let rule = rules::lookup(finding.rule);
     // Too little room on the nodes counts in every command, even if the deploy does not cause it.
-    let lacks_capacity = rule.is_some_and(|it| it.depends_on_capacity());
+    let lacks_capacity = rule.is_some_and(Rule::depends_on_capacity);
     let is_certain_error = finding.is_certain && finding.severity == Severity::Error;
     let is_old_and_untouched = fate == Fate::Stays && !finding.is_new();
     // `outages` are the addresses that worked before the change, and that it takes down.

@@ -19,7 +19,7 @@ use swarm_plan_core::plan::{self, Assumptions, Plan, Progress, WhatIf};
 use swarm_plan_core::scheduler::Scheduled;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::{Problem, Stack, Step};
-use swarm_plan_core::swarm::facts::SpecFacts;
+use swarm_plan_core::swarm::facts::{JobRun, SpecFacts};
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::value::constraint::{self, Key, Operator};
 
@@ -104,8 +104,10 @@ impl SwarmMember {
             min_available: policy.min_available.clone(),
             specs,
         };
-        for spec in member.specs.services.values().filter(|it| member.jobs.contains(&it.name)) {
-            member.facts.entry(spec).is_started_job = true;
+        for spec in member.specs.services.values().filter(|it| it.mode.is_job()) {
+            let run =
+                if member.jobs.contains(&spec.name) { JobRun::OfDeploy } else { JobRun::Current };
+            member.facts.entry(spec).job_run = Some(run);
         }
         if member.facts.inventory.reported.is_node_table {
             member.omit_untestable_placement();

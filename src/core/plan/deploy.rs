@@ -14,7 +14,7 @@ use crate::rollout::{
     self, Containers, Effect, Left, RolloutSummary, Scenario, SlotOrNode, Timeline,
 };
 use crate::scheduler::{Options, Task, TaskDisposition, TieBreaker};
-use crate::swarm::facts::SpecFacts;
+use crate::swarm::facts::{JobRun, SpecFacts};
 use crate::swarm::spec::{Mode, ServiceSpec};
 use crate::value::constraint;
 use rustc_hash::{FxHashMap, FxHashSet};
@@ -148,6 +148,7 @@ impl DeployInput<'_> {
         let mut tasks = (self.cluster.tasks.iter().flatten())
             .filter(|task| task.service.value == spec.name && task.state <= TaskState::Running);
         match service.effect {
+            _ if self.conditions.facts.of(spec).job_run == Some(JobRun::Current) => false,
             // Every deploy runs a job again, even if its spec is unchanged.
             _ if spec.mode.is_job() => tasks.next().is_some(),
             Effect::Keep => false,

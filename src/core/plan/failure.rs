@@ -10,7 +10,7 @@ use crate::plan::service::{Service, is_running};
 use crate::plan::{Plan, Policy, Quorum, load};
 use crate::scheduler::{INSUFFICIENT_RESOURCES, Next, NodeLossSimulator, Options, PORT_IN_USE};
 use crate::sentence::Sentence;
-use crate::swarm::facts::SpecFacts;
+use crate::swarm::facts::{JobRun, SpecFacts};
 use crate::swarm::local_data::{is_named_volume, node_local_storage};
 use crate::swarm::spec::{Mode, ServiceSpec};
 use std::collections::{BTreeMap, BTreeSet};
@@ -249,7 +249,7 @@ impl LossFacts {
         let of = |service: &Service| Self {
             has_finished: match service.one_shot(services) {
                 // The swarm can have a job that really runs.
-                Some(OneShot::Job) => facts.of(service.spec).is_started_job,
+                Some(OneShot::Job) => facts.of(service.spec).job_run == Some(JobRun::OfDeploy),
                 other => other.is_some(),
             },
             left_behind: node_local_storage(service.spec, &facts.inventory.shared_paths),

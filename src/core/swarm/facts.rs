@@ -40,12 +40,21 @@ pub struct ServiceFacts {
     pub assumed_constraints: Vec<String>,
     /// Whether its spec omits a label that a node must have, because the labels of the nodes are not known.
     pub needs_unknown_label: bool,
-    /// Whether it is a job that the deploy runs, which has finished by the time that a node fails.
-    pub is_started_job: bool,
+    /// For a job, whether the deploy runs it. `None` if the caller has not said so.
+    pub job_run: Option<JobRun>,
     /// Whether `--scale` gives it more replicas. It then gets only the room that the other services leave.
     pub is_scaled_up: bool,
     /// Its env files, if it comes from a stack file.
     pub env_files: Option<Vec<EnvFilePath>>,
+}
+
+/// Which run of a job a plan is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum JobRun {
+    /// The deploy starts it, and it has finished by the time that a node fails.
+    OfDeploy,
+    /// Nothing is deployed, so the tasks in the swarm stay as they are.
+    Current,
 }
 
 static NO_FACTS: ServiceFacts = ServiceFacts {
@@ -56,7 +65,7 @@ static NO_FACTS: ServiceFacts = ServiceFacts {
     unknown: None,
     written: None,
     needs_unknown_label: false,
-    is_started_job: false,
+    job_run: None,
     is_scaled_up: false,
     env_files: None,
     assumed_constraints: Vec::new(),

@@ -8,9 +8,10 @@ put("nodes.yml", "nodes: {alder: {role: manager}, birch: {zone: b, host: rack, m
 commit()
 engine = Engine()
 engine.deploy(STACK)
+engine.tasks[0]["NodeID"] = engine.node("birch")["ID"]
 run("snapshot -o ../swarm.json").exits(0)
 
-run("check --live --images=false").says("mtu-too-large")
+run("check --live --images=false -c stack.yml -s blog").says("mtu-too-large")
 for failure in ("any-zone", "any-host"):
     put("swarm-plan.toml", f'images = false\nplan.survive = ["{failure}"]\n')
     for command in ("check --live", "plan --live", "diff --snapshot ../swarm.json -v"):
