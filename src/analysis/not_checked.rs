@@ -160,6 +160,9 @@ pub(crate) struct Gap {
 }
 
 impl Gap {
+    /// The cause for a file that a program loads, but that the repository lacks.
+    pub(crate) const FILE_NOT_FOUND: &str = "this file was not found in the repository";
+
     /// Creates a gap that has its own cause.
     pub(crate) fn new(name: String, cause: &str, remedy: Option<&'static str>) -> Self {
         Self {

@@ -168,7 +168,7 @@ impl DeployInputs {
         let proxies = stack.services.iter().filter_map(|service| traefik::proxy_of(service, stack));
         let missing_files = proxies.flat_map(|proxy| &proxy.unread).map(|path| {
             let subject = self.shown_path(format!("Traefik's {path}").into());
-            Gap::new(subject, "this file was not found in the repository", None)
+            Gap::new(subject, Gap::FILE_NOT_FOUND, None)
         });
         gaps.add(GapKind::UnreadParts, missing_files);
 

@@ -5,7 +5,9 @@
 mod sentences;
 mod topic;
 
-pub(super) use sentences::{advice_for_commands, advice_for_files, offline_limits, unread_inputs};
+pub(super) use sentences::{
+    Phrasing, advice_for_commands, advice_for_files, offline_limits, unread_inputs,
+};
 
 use std::io;
 
@@ -41,7 +43,11 @@ fn closing_sentences(
     not_checked: &NotChecked,
     main_limit: Option<&str>,
 ) -> impl Iterator<Item = String> {
-    unread_inputs(not_checked).into_iter().chain(offline_limits(not_checked, main_limit))
+    unread_inputs(not_checked, Phrasing::Brief).into_iter().chain(offline_limits(
+        not_checked,
+        main_limit,
+        Phrasing::Brief,
+    ))
 }
 
 /// Writes a table in which no name is left out, followed by an empty line.

@@ -1,6 +1,6 @@
 //! The two sentences of a closing paragraph: what could not be read, and the limits of running offline.
 
-use swarm_plan_core::plural::format_count;
+use swarm_plan_core::plural::{NAMED, format_count};
 
 use crate::analysis::not_checked::{GapKind, GapWeight, NotChecked};
 use crate::output::escape_control_chars;
@@ -9,6 +9,15 @@ use crate::output::text::{join_at_most, join_with_and};
 
 /// The most reasons that "Could not read" gives.
 const MAX_REASONS: usize = 2;
+
+/// How much the closing paragraph explains.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(in crate::output) enum Phrasing {
+    /// For `check`, as in `your swarm's external secrets (use --live)`.
+    Full,
+    /// For the reports with tables, as in `external secrets (--live)`.
+    Brief,
+}
 
 /// Where a gap belongs in the closing paragraph.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -59,7 +68,7 @@ fn place(kind: GapKind) -> Place {
 }
 
 /// Returns the sentence about the inputs in the repository that could hide a problem.
-pub(in crate::output) fn unread_inputs(gaps: &NotChecked) -> Option<String> {
+pub(in crate::output) fn unread_inputs(gaps: &NotChecked, phrasing: Phrasing) -> Option<String> {
     let mut serious = NotChecked::default();
     for (kind, gap) in
         gaps.each().filter(|(kind, it)| place(*kind) == Place::Unread && !it.is_minor())
@@ -73,11 +82,12 @@ pub(in crate::output) fn unread_inputs(gaps: &NotChecked) -> Option<String> {
         (it.weight(), it.kind == GapKind::Files, it.kind == GapKind::SkippedFiles)
     });
 
-    let phrases = topics.iter().take(MAX_REASONS).map(UncheckedTopic::with_cause);
+    let phrases = topics.iter().take(MAX_REASONS).map(|it| it.with_cause(phrasing));
     let mut phrases: Vec<_> = phrases.collect();
     let omitted: usize = topics.iter().skip(MAX_REASONS).map(UncheckedTopic::len).sum();
     if omitted > 0 {
-        phrases.push(format!("and {} (use -v)", format_count(omitted, "more input")));
+        let option = if phrasing == Phrasing::Full { "use -v" } else { "-v" };
+        phrases.push(format!("and {} ({option})", format_count(omitted, "more input")));
     }
     (!phrases.is_empty()).then(|| format!("Could not read: {}.", phrases.join("; ")))
 }
@@ -113,10 +123,12 @@ pub(in crate::output) fn advice_for_commands(gaps: &NotChecked) -> Option<String
 pub(in crate::output) fn offline_limits(
     gaps: &NotChecked,
     main_limit: Option<&str>,
+    phrasing: Phrasing,
 ) -> Option<String> {
     let mut topics = topics(gaps, Coverage::Usual);
     topics.sort_by_key(|it| it.kind);
-    let mut with_options = Vec::from_iter(swarm_subject(&topics).map(|it| (it, "--live")));
+    let mut with_options =
+        Vec::from_iter(swarm_subject(&topics, phrasing).map(|it| (it, "--live")));
     let mut without_options = Vec::new();
     for topic in topics.iter().filter(|it| place(it.kind) == Place::Limit) {
         match topic.kind {
@@ -127,13 +139,17 @@ pub(in crate::output) fn offline_limits(
             GapKind::Variables => {
                 with_options.push((format_count(topic.len(), "variable"), "--env-file"));
             }
+            GapKind::StackName if phrasing == Phrasing::Brief => {
+                with_options.push((topic.subject(NAMED), "-s NAME"));
+            }
             _ => without_options.push(topic.with_explanation()),
         }
     }
 
     // The first phrase shows that the options are something to use.
     let phrases = with_options.iter().enumerate().map(|(index, (subject, option))| {
-        format!("{subject} ({}{option})", if index == 0 { "use " } else { "" })
+        let verb = if index == 0 && phrasing == Phrasing::Full { "use " } else { "" };
+        format!("{subject} ({verb}{option})")
     });
     let phrases: Vec<_> = phrases.chain(without_options).collect();
     let rest = (!phrases.is_empty()).then(|| join_with_and(&phrases));
@@ -142,7 +158,7 @@ pub(in crate::output) fn offline_limits(
 }
 
 /// Says what only the running swarm knows. Objects are named by their kinds if nothing else about it is open.
-fn swarm_subject(topics: &[UncheckedTopic]) -> Option<String> {
+fn swarm_subject(topics: &[UncheckedTopic], phrasing: Phrasing) -> Option<String> {
     let of_swarm = topics.iter().filter(|it| place(it.kind) == Place::Swarm);
     let nouns = of_swarm.map(|topic| match topic.kind {
         GapKind::ExternalNetworks => Some("networks"),
@@ -150,9 +166,10 @@ fn swarm_subject(topics: &[UncheckedTopic]) -> Option<String> {
         GapKind::ExternalConfigs => Some("configs"),
         _ => None,
     });
+    let owner = if phrasing == Phrasing::Full { "your swarm's " } else { "" };
     match nouns.collect::<Option<Vec<_>>>() {
         None => Some("your swarm".to_owned()),
         Some(nouns) if nouns.is_empty() => None,
-        Some(nouns) => Some(format!("your swarm's external {}", join_with_and(&nouns))),
+        Some(nouns) => Some(format!("{owner}external {}", join_with_and(&nouns))),
     }
 }

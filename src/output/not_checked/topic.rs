@@ -6,6 +6,7 @@ use swarm_plan_core::plural::{NAMED, format_count, plural};
 
 use crate::analysis::not_checked::{Gap, GapKind, GapWeight, NotChecked};
 use crate::output::escape_control_chars;
+use crate::output::not_checked::Phrasing;
 use crate::output::text::join_at_most;
 use crate::rules::shared::engines;
 
@@ -135,11 +136,16 @@ impl UncheckedTopic<'_> {
     }
 
     /// Returns a phrase such as `stack.yml.j2 (written as a template)`, which follows "Could not read".
-    pub(super) fn with_cause(&self) -> String {
+    pub(super) fn with_cause(&self, phrasing: Phrasing) -> String {
         let names: Vec<_> = self.gaps.iter().map(|it| escape_control_chars(&it.name)).collect();
         let names = join_at_most(&names, 1, "and");
         let reason = escape_control_chars(self.reason.as_deref().unwrap_or(self.kind.remedy()));
+        let is_missing_file = self
+            .reason
+            .as_deref()
+            .map_or(self.kind == GapKind::Files, |it| it == Gap::FILE_NOT_FOUND);
         match self.kind {
+            _ if is_missing_file && phrasing == Phrasing::Brief => format!("{names} (not found)"),
             GapKind::SkippedFiles => format!("the {} ({reason})", self.subject(1)),
             GapKind::PartialStack => {
                 format!("the files that the deploy might add to {names} (not found)")

@@ -77,7 +77,7 @@ impl ChangeOmissions {
             // The skipped files go into `doubts` instead, so that they are named only once.
             let mut unread = gaps.clone();
             unread.remove(GapKind::SkippedFiles);
-            sentences.extend(not_checked::unread_inputs(&unread));
+            sentences.extend(not_checked::unread_inputs(&unread, not_checked::Phrasing::Full));
             doubts.add_skipped_files(gaps);
         } else if !self.kept.is_empty() {
             sentences.push(existing_findings(self.kept.iter().copied()));

@@ -144,13 +144,17 @@ fn sentences_on_all(report: &CheckReport, gaps: &NotChecked) -> Vec<String> {
     sentences.extend(dead_workers(report));
     // With `-v`, a table has every gap.
     if !report.options.shows_all {
-        sentences.extend(not_checked::unread_inputs(gaps));
+        sentences.extend(not_checked::unread_inputs(gaps, not_checked::Phrasing::Full));
         // A hook would repeat the limits at every commit.
         if matches!(report.scope, CheckScope::All) {
             // Every report would name the images, which teaches people to skip this sentence.
             let mut limits = gaps.clone();
             limits.remove(GapKind::Images);
-            sentences.extend(not_checked::offline_limits(&limits, None));
+            sentences.extend(not_checked::offline_limits(
+                &limits,
+                None,
+                not_checked::Phrasing::Full,
+            ));
         }
     }
     // A report suggests `swarm-plan add` once, and an error matters more than a file that was not checked.
